@@ -140,7 +140,14 @@ public final class FakeWatch extends Watch {
   public synchronized void onRound(Consumer<? super Round> listener) {
     Objects.requireNonNull(listener, "listener");
     if (!isClosed) {
-      results.subscribe(listener);
+      results.subscribe(
+          results
+              .ids()
+              .<Round>checking(
+                  listener,
+                  error -> {
+                    throw error;
+                  }));
     }
   }
 

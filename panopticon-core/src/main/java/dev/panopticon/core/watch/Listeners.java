@@ -2,7 +2,9 @@ package dev.panopticon.core.watch;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -12,6 +14,7 @@ final class Listeners {
   private final ProblemHandler problems;
   private final Function<String, Worker> workers;
   private final List<ListenerQueue<?>> queues = new ArrayList<>();
+  private final Set<String> reportedErrors = ConcurrentHashMap.newKeySet();
   private boolean isEnded;
 
   /**
@@ -26,11 +29,27 @@ final class Listeners {
   }
 
   void onTransition(Consumer<? super Transition> listener) {
-    add(worker -> new ListenerQueue.TransitionQueue(listener, problems, worker));
+    add(worker -> new ListenerQueue.TransitionQueue(checked(listener), problems, worker));
   }
 
   void onRound(Consumer<? super Round> listener) {
-    add(worker -> new ListenerQueue.RoundQueue(listener, problems, worker));
+    add(worker -> new ListenerQueue.RoundQueue(checked(listener), problems, worker));
+  }
+
+  /**
+   * Reports each unknown id once. Throwing would skip the rest of the listener, which may handle
+   * other components correctly.
+   */
+  private <T> Consumer<T> checked(Consumer<? super T> listener) {
+    return results
+        .ids()
+        .checking(
+            listener,
+            error -> {
+              if (reportedErrors.add(error.toString())) {
+                problems.report(error);
+              }
+            });
   }
 
   private void add(Function<Worker, ListenerQueue<?>> factory) {

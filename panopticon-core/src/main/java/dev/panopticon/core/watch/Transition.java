@@ -14,8 +14,8 @@ import java.util.Optional;
  * transition, to unknown.
  *
  * <p>If planned {@linkplain Maintenance maintenance} covers a problem, the transition is marked as
- * {@linkplain #silence silenced}: nobody should be alerted. If the subject is still unhealthy when
- * the maintenance ends, the transition is repeated without that mark. A listener that ignores
+ * {@linkplain #silence silenced}: it should not raise an alert. If the subject is still unhealthy
+ * when the maintenance ends, the transition is repeated without that mark. A listener that ignores
  * silenced transitions therefore sees each problem once. The recovery from a problem that was never
  * reported is silenced too.
  *
@@ -48,10 +48,16 @@ public record Transition(
    * became("database", Rating.CRITICAL)}. The result is false for the {@linkplain #isRemoval
    * removal} of a component.
    *
+   * <p>If a listener of a {@link Watch} passes an id that the rules have never had, the result is
+   * false and the {@linkplain Panopticon#onProblem problem handler} receives an {@link
+   * IllegalArgumentException}. A {@link FakeWatch} throws that exception instead. The id is only
+   * checked on the listener's thread. In a cluster with families, any component may be absent.
+   *
    * @param id the id of a component such as {@code database}, a component and one of its checks
    *     such as {@code database/replication}, or {@code cluster} for the whole cluster
    */
   public boolean became(String id, Rating rating) {
+    KnownIds.check(id);
     return now.rating() == rating && !isRemoval() && id.equals(subject.toString());
   }
 

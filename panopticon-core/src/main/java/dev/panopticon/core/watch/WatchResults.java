@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 /** Holds the latest result of a watch, and passes each round to its subscribers. Thread-safe. */
 final class WatchResults {
   private final StatusTracker tracker;
+  private final KnownIds ids;
   private final List<Consumer<? super Round>> subscribers = new CopyOnWriteArrayList<>();
   private final CountDownLatch first = new CountDownLatch(1);
   private volatile ClusterStatus status;
@@ -20,11 +21,16 @@ final class WatchResults {
 
   WatchResults(StatusTracker tracker, ClusterStatus status) {
     this.tracker = tracker;
+    this.ids = new KnownIds(tracker.state(), status);
     this.status = status;
   }
 
   StatusTracker tracker() {
     return tracker;
+  }
+
+  KnownIds ids() {
+    return ids;
   }
 
   ClusterStatus status() {
@@ -39,19 +45,20 @@ final class WatchResults {
     boolean unused = first.await(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
   }
 
-  /** Releases those who wait for a first round that will not come. */
+  /** Wakes the threads that wait for the first round, because there will be none. */
   void end() {
     first.countDown();
   }
 
   synchronized void publish(Round round) {
+    ids.update(round);
     lastRound = Optional.of(round);
     status = round.status();
     first.countDown();
     subscribers.forEach(subscriber -> subscriber.accept(round));
   }
 
-  /** Sets a status that the tracker could not take, so that there is no round. */
+  /** Sets a status that the tracker failed to process. Such a status has no round. */
   synchronized void replace(ClusterStatus untracked) {
     status = untracked;
     lastRound = Optional.empty();

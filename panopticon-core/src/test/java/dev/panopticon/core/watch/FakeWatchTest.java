@@ -104,6 +104,17 @@ class FakeWatchTest {
   }
 
   @Test
+  void rate_listenerUsesUnknownId_failsTheTest() {
+    fake.onTransition(transition -> transition.became("database", CRITICAL));
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> fake.rate("db", CRITICAL))
+        .withMessageContaining("has no component 'database'; it has ");
+    Transition outsideListener = fake.lastRound().orElseThrow().transitions().get(0);
+    assertThat(outsideListener.became("database", CRITICAL)).isFalse();
+  }
+
+  @Test
   void rate_listenerThrows_failsTheTest() {
     fake.onTransition(
         transition -> {

@@ -4,6 +4,7 @@ import static dev.panopticon.core.watch.Given.single;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.rating.Rating;
@@ -12,12 +13,17 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What an application does with a watch that has started. */
 class RunningWatchTest extends WatchedSource {
+  private static final Cluster WITHOUT_A =
+      Given.cluster(Component.builder("b").check(Given.check("b", "c", Given.times(0, 0, 0, 0))));
+
   @Test
   void awaitFirstRound_returnsItsStatus() throws InterruptedException {
     answer.set(() -> single(0, "warning"));
@@ -109,6 +115,53 @@ class RunningWatchTest extends WatchedSource {
 
     assertThat(round.transitions().get(0).isRemoval()).isTrue();
     assertThat(round.transitions().get(0).became("a", Rating.UNKNOWN)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"typo, has no component 'typo'; it has a", "a/typo, has no check 'typo'; it has c"})
+  void became_unknownId_isReportedOnceAndTheListenerContinues(String id, String message) {
+    try (Watch watch = panopticon().start()) {
+      watch.onTransition(tellIfCritical(id, "a"));
+      clock.awaitRound();
+      round(10, "critical");
+      round(20, "healthy");
+    }
+    assertThat(told).containsExactly("a critical");
+    assertThat(problems).singleElement().asString().endsWith(message);
+  }
+
+  @Test
+  void became_idThatAReloadRemovedOrAdded_isNotReported() {
+    AtomicReference<Cluster> rules = new AtomicReference<>(CLUSTER);
+    try (Watch watch = panopticon(rules::get).start()) {
+      clock.awaitRound();
+      rules.set(WITHOUT_A);
+      round(10, "healthy");
+      round(20, "healthy");
+      watch.onTransition(tellIfCritical("a", "a/c", "b", "b/c", "typo"));
+    }
+    assertThat(problems).singleElement().asString().endsWith("'typo'; it has b");
+  }
+
+  @Test
+  void became_idThatOnlyTheSavedStateHas_isNotReported() {
+    TrackerState saved =
+        TrackerState.empty().step(CLUSTER, single(-10, "critical")).orElseThrow().state();
+    try (Watch watch = panopticon(() -> WITHOUT_A).from(saved).start()) {
+      clock.awaitRound();
+      watch.onTransition(tellIfCritical("a", "a/c", "typo"));
+    }
+    assertThat(problems).singleElement().asString().endsWith("'typo'; it has b");
+  }
+
+  private Consumer<Transition> tellIfCritical(String... ids) {
+    return transition -> {
+      for (String id : ids) {
+        if (transition.became(id, Rating.CRITICAL)) {
+          tell(transition);
+        }
+      }
+    };
   }
 
   @Test

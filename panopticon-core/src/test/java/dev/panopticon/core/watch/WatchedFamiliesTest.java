@@ -81,6 +81,23 @@ class WatchedFamiliesTest extends WatchedSource {
   }
 
   @Test
+  void became_memberThatIsGoneOrNotYetFound_isNotReported() {
+    answer(0, Given.answer("healthy"), "critical");
+    try (Watch watch = panopticon(() -> RULES).start()) {
+      clock.awaitRound();
+      answer(10, Answer.of(List.of()), "critical");
+      clock.round();
+      watch.onTransition(
+          transition ->
+              List.of("a", "a/c", "later", "family/typo")
+                  .forEach(id -> transition.became(id, Rating.CRITICAL)));
+      answer(20, Given.answer("healthy"), "critical");
+      clock.round();
+    }
+    assertThat(problems).singleElement().asString().contains("has no check 'typo'");
+  }
+
+  @Test
   void from_discoveryFailsAfterARestart_remembersTheMembers() {
     TrackerState saved =
         TrackerState.empty().step(CLUSTER, Given.single(0, "critical")).orElseThrow().state();
