@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Reads samples from a text in the exposition format of Prometheus, or in OpenMetrics 1.0.
+ * Reads samples in the text exposition format of Prometheus, or in OpenMetrics 1.0.
  *
  * <p>A scrape is read as Prometheus reads it, including the mistakes that it tolerates: a missing
  * comma or space in the classic format, for example. Names may be quoted, as in Prometheus 3. A
- * saved file may also have lines that end in CR LF and times with a sign, and in OpenMetrics
- * whatever the classic format allows.
+ * saved file may also have lines that end in CR LF and timestamps with a sign. Saved OpenMetrics
+ * may use any syntax that the classic format allows.
  */
 public final class ExpositionReader {
   /** The value of {@link #epochMillis()} for a sample without a timestamp. */
@@ -31,10 +31,12 @@ public final class ExpositionReader {
   private final boolean isSaved;
   private final boolean isOpenMetrics;
 
-  /** Whether there is one space where the format wants one, and nowhere else. */
+  /**
+   * Whether spacing is strict: exactly one space where the format requires it, and none elsewhere.
+   */
   private final boolean isSpaced;
 
-  /** Names and values in turn. */
+  /** Alternating names and values. */
   private final List<String> labels = new ArrayList<>();
 
   /** The metric and the type of the last {@code # TYPE} line. */
@@ -53,7 +55,7 @@ public final class ExpositionReader {
   /** Where this line ends without its line feed, and in a saved file without its CR. */
   private int end;
 
-  /** The line on which a label value begins that goes on for more than that line, or 0. */
+  /** The first line of a label value that spans several lines, or 0. */
   private int longValue;
 
   private ExpositionReader(String text, boolean isSaved, boolean isOpenMetrics) {
@@ -79,7 +81,7 @@ public final class ExpositionReader {
     return reader;
   }
 
-  /** Returns whether the last line of a text is {@code # EOF}. */
+  /** Returns whether the last line of the input is {@code # EOF}. */
   static boolean isOpenMetrics(String text) {
     int end = text.length();
     while (end > 0 && text.charAt(end - 1) <= ' ') {
@@ -96,10 +98,10 @@ public final class ExpositionReader {
   }
 
   /**
-   * Goes to the next sample.
+   * Advances to the next sample.
    *
    * @return whether there is one
-   * @throws ExpositionException if a line before it, or its own, is wrong
+   * @throws ExpositionException if its line or an earlier line is invalid
    */
   public boolean next() {
     while (nextLine()) {
@@ -132,8 +134,8 @@ public final class ExpositionReader {
   }
 
   /**
-   * Returns the labels of this sample, names and values in turn, the metric name among them; values
-   * may be empty. The list changes with the next sample.
+   * Returns the labels of this sample, including the metric name, as alternating names and values.
+   * Values may be empty. The list changes with the next sample.
    *
    * @throws ExpositionException if a name occurs twice
    */
@@ -211,7 +213,16 @@ public final class ExpositionReader {
     }
   }
 
+  /** A saved file whose lines end in CR would be read as one comment, and lose all its samples. */
+  private void checkLineEnds() {
+    boolean isOnlyLine = line == 1 && lineFeed >= text.length() - 1;
+    if (isSaved && isOnlyLine && text.substring(at, end).strip().indexOf('\r') >= 0) {
+      throw problem("the lines end in CR: save the file with LF or CR LF line endings");
+    }
+  }
+
   private void readComment() {
+    checkLineEnds();
     at++;
     boolean mayBeMeta = isBlank(peek());
     skipBlanks();

@@ -171,6 +171,15 @@ class SampleTextTest {
   }
 
   @Test
+  void parse_linesEndInCr_isNotReadAsOneComment() {
+    for (String end : List.of("", "\r", "\n")) {
+      assertThatThrownBy(() -> SampleText.parse("# TYPE a gauge\ra 1" + end))
+          .hasMessageContaining("the lines end in CR");
+    }
+    assertThat(SampleText.parse("# HELP a one\rtwo\na 1\n")).hasSize(1);
+  }
+
+  @Test
   void parse_histogram_readsEverySeries() {
     String text =
         """
