@@ -2,6 +2,7 @@ package dev.panopticon.core.check;
 
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.text.Names;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -47,11 +48,7 @@ final class DecidingLabels {
   /** Returns labels as PromQL writes them: {@code device="sda", mountpoint="/var"}. */
   static String text(Map<String, String> labels) {
     return labels.entrySet().stream()
-        .map(label -> label.getKey() + "=" + quoted(label.getValue()))
+        .map(label -> label.getKey() + "=" + Names.quoted(label.getValue()))
         .collect(Collectors.joining(", "));
-  }
-
-  private static String quoted(String value) {
-    return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
   }
 }

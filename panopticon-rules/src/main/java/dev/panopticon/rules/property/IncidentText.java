@@ -5,13 +5,12 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
-import dev.panopticon.core.text.Text;
+import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -51,14 +50,14 @@ final class IncidentText {
   }
 
   private void put(String map, String key, String value) {
-    String quoted = quoted(key);
+    String quoted = YamlValues.quoted(key);
     maps.computeIfAbsent(map, first -> new ArrayList<>())
         .add((quoted.length() > MAX_PLAIN_KEY ? "? " : "") + quoted + ": " + value);
   }
 
   /** The text format needs a metric name, which the results of most functions lack. */
   private static String result(List<Sample> samples) {
-    return quoted(
+    return YamlValues.quoted(
         samples.stream()
             .map(
                 sample ->
@@ -95,29 +94,10 @@ final class IncidentText {
     return marked.toString().replace("=\"" + mark + "\"", "=\"\"");
   }
 
-  private static String quoted(String text) {
-    if (text.codePoints().allMatch(Text::isVisible) && !text.contains("\n")) {
-      return "'" + text.replace("'", "''") + "'";
-    }
-    StringBuilder escaped = new StringBuilder("\"");
-    text.codePoints()
-        .forEach(
-            c -> {
-              if (c == '\n') {
-                escaped.append("\\n");
-              } else if (!Text.isVisible(c)) {
-                escaped.append(String.format(Locale.ROOT, "\\U%08x", c));
-              } else {
-                escaped.append(c == '"' || c == '\\' ? "\\" : "").appendCodePoint(c);
-              }
-            });
-    return escaped.append('"').toString();
-  }
-
   private String without() {
     return incident.lost().stream()
         .sorted()
-        .map(host -> host.matches("(?i)(?!null$)\\w[\\w.-]*") ? host : quoted(host))
+        .map(host -> host.matches("(?i)(?!null$)\\w[\\w.-]*") ? host : YamlValues.quoted(host))
         .collect(Collectors.joining(", ", "without: [", "]"));
   }
 

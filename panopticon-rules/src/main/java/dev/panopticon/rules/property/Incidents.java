@@ -2,6 +2,7 @@ package dev.panopticon.rules.property;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.property.IncidentGenerator.MovableNumber;
 import dev.panopticon.rules.property.IncidentGenerator.Range;
 import dev.panopticon.rules.property.IncidentGenerator.Steering;
@@ -129,8 +130,8 @@ public final class Incidents {
   public Incidents losing(int min, int max) {
     if (min < 0 || min > max || max > generator.hostCount()) {
       throw new IllegalArgumentException(
-          "the recording has %d hosts, so %d to %d cannot be lost"
-              .formatted(generator.hostCount(), min, max));
+          "the recording has %s, so %d to %d cannot be lost"
+              .formatted(Text.count(generator.hostCount(), "host"), min, max));
     }
     return new Incidents(
         generator,
