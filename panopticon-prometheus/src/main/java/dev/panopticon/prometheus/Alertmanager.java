@@ -94,7 +94,7 @@ import java.util.function.Consumer;
 public final class Alertmanager {
   private static final Duration DEADLINE = Duration.ofSeconds(10);
 
-  /** Longer than the two requests with which a sender starts can take. */
+  /** Exceeds the maximum time of the two requests that a new sender makes first. */
   private static final Duration MAX_DELAY = DEADLINE.multipliedBy(3);
 
   private static final Duration MIN_RESEND = Duration.ofSeconds(1);

@@ -44,7 +44,7 @@ public final class SilenceReconciler {
   /** The silences whose creation failed. Alertmanager may have them all the same. */
   private final Set<Silence> unconfirmed = new HashSet<>();
 
-  /** The wanted silences that somebody has expired in Alertmanager. */
+  /** The wanted silences that a user has expired in Alertmanager. */
   private final Set<Silence> dismissed = new HashSet<>();
 
   private boolean hasListed;
@@ -79,8 +79,8 @@ public final class SilenceReconciler {
   }
 
   /**
-   * A silence in Alertmanager that was created by somebody other than your application. Its strings
-   * contain no control characters.
+   * A silence in Alertmanager that was created outside your application. Its strings contain no
+   * control characters.
    *
    * @param id its id in Alertmanager
    * @param by the name of the author
@@ -106,7 +106,7 @@ public final class SilenceReconciler {
   /**
    * Updates the silences in Alertmanager to match the given ones. It creates the wanted silences
    * that Alertmanager does not have. It expires the silences that you passed in earlier calls but
-   * not in this one. If somebody has expired a wanted silence in Alertmanager, it is not created
+   * not in this one. If a user has expired a wanted silence in Alertmanager, it is not created
    * again.
    *
    * <p>The first call that can read the silences also cleans up after earlier runs of your

@@ -125,8 +125,8 @@ final class VerdictAnswers {
   }
 
   /**
-   * Returns why the ratings of a component's checks may come from other rules. Rules of earlier
-   * releases record no fingerprint, and are trusted.
+   * Returns the reason if the ratings of a component's checks may have been recorded by other
+   * rules. Rules of earlier releases record no fingerprint, and are trusted.
    */
   private Optional<String> whyForeign(String name, Cluster cluster, Component component) {
     List<Sample> recorded = fingerprints.get(List.of(name, component.id()));

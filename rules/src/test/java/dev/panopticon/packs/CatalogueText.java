@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What CATALOGUE.md tells of each pack: what it rates, asks and can be told. */
+/** Writes CATALOGUE.md, which lists the checks, queries and parameters of each pack. */
 final class CatalogueText {
   private static final String HEAD =
       """
       # The catalogue
 
-      All packs, with what they ask and what they can be told; which of them to take, [the README](README.md#which-pack) says.
+      This page lists all packs with their queries and parameters. [The README](README.md#which-pack) helps you choose among them.
 
       """;
 

@@ -21,7 +21,7 @@ import java.util.zip.CRC32;
 /**
  * A checksum of the settings that decide the ratings of checks.
  *
- * <p>Exported recording rules store it, so that a reader of their ratings can tell whether they
+ * <p>Exported recording rules store it, so that a reader of their ratings can detect whether they
  * were made from the same checks. Titles, runbooks and other texts do not count. Conditions count
  * by their text and the values of their parameters.
  */

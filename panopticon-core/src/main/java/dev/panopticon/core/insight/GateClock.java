@@ -3,7 +3,7 @@ package dev.panopticon.core.insight;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Measures and spends the time that a gate waits. It never tells the time of day. */
+/** Lets a gate sleep and measure elapsed time. It does not provide the time of day. */
 interface GateClock {
   /** The clock of this machine. */
   GateClock SYSTEM =

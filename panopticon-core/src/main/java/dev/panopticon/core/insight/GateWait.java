@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The time of one call of a gate: how long it has waited, and when it began for the source. */
+/** Tracks how long one call of a gate has waited, and when the call began on the source's clock. */
 final class GateWait {
-  /** A server tells its time in whole seconds, so an earlier scrape can look this much later. */
+  /** A server reports its time in whole seconds, so a scrape can appear up to this much newer. */
   private static final Duration CLOCK_ERROR = Duration.ofSeconds(1);
 
   private static final Duration MIN_PAUSE = Duration.ofMillis(500);
@@ -29,10 +29,10 @@ final class GateWait {
   }
 
   /**
-   * Returns why the times of this round do not prove that all scrapes are newer than the call.
+   * Returns empty if all targets were scraped after the call began, or else the reason for doubt.
    *
-   * <p>Each round gives an estimate of when the call began by the clock of the source, and the
-   * latest counts. So neither a corrected clock nor one that stands still makes a scrape look new.
+   * <p>Each round estimates when the call began on the source's clock, and the latest of these
+   * times is used. An old scrape therefore does not look new if that clock is corrected or stuck.
    */
   Optional<String> doubt(ScrapeTimes times) {
     Instant estimate = times.at().minus(roundBegan).plus(CLOCK_ERROR);

@@ -112,7 +112,7 @@ final class MachineNames {
     return names.stream().map(this::spelling).collect(Collectors.toSet());
   }
 
-  /** Returns a remark for each name that may or may not be lost with these. */
+  /** Returns a remark for each ambiguous name that may or may not be one of the named machines. */
   List<String> ambiguities(Set<String> named) {
     Set<String> lost = spellings(named);
     List<String> remarks = new ArrayList<>();

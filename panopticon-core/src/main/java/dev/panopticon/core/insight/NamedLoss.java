@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The loss of nodes that a caller names: finds the nodes, and changes a scenario. */
+/** Resolves the node names that a caller gives, and removes those nodes from a scenario. */
 final class NamedLoss {
   private final Scenario before;
   private final NodeLoss loss;
@@ -97,7 +97,10 @@ final class NamedLoss {
         UndeclaredTotals.lower(before.cluster(), loss, machines, after.snapshot()));
   }
 
-  /** Any sample may be from the unknown node. Only what is critical anyway is still certain. */
+  /**
+   * Makes all checks unknown unless they are critical, because any sample may come from the node
+   * that was not found.
+   */
   private static Scenario withoutCertainty(Scenario scenario, Answer failure) {
     Set<Query> certain = new HashSet<>();
     evaluate(scenario).components().stream()

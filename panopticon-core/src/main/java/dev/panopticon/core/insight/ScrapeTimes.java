@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 record ScrapeTimes(Instant at, Map<String, Instant> targets, Optional<String> failure) {
   private static final int MAX_NAMED = 5;
 
-  /** Asks a source for the times of all series that the queries of a cluster read. */
+  /** Queries a source for the timestamps of all series that the queries of a cluster read. */
   static ScrapeTimes fetch(Cluster cluster, SampleSource source) {
     List<String> identity = Stream.of("job", "instance", cluster.hostLabel()).distinct().toList();
     Set<Query> queries = new LinkedHashSet<>();
@@ -72,9 +72,9 @@ record ScrapeTimes(Instant at, Map<String, Instant> targets, Optional<String> fa
   }
 
   /**
-   * Returns the queries for the times behind a query. A computed result always looks new, so its
-   * selectors are asked instead. Those without a metric name are left out, because {@code
-   * timestamp} fails on series that differ only in their name.
+   * Returns the queries that fetch the scrape times for a query. A computed result always carries
+   * the query time, so its selectors are queried instead. Selectors without a metric name are left
+   * out, because {@code timestamp} fails on series that differ only in their name.
    */
   private static List<Query> queries(String text, List<String> identity) {
     try {

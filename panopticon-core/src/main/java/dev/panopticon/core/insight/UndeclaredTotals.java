@@ -23,7 +23,10 @@ final class UndeclaredTotals {
 
   private UndeclaredTotals() {}
 
-  /** Returns the snapshot {@code after} the loss, with each such total lower by the lost nodes. */
+  /**
+   * Returns the snapshot {@code after} the loss, with the number of lost nodes subtracted from each
+   * such total.
+   */
   static Snapshot lower(Cluster cluster, NodeLoss loss, Set<String> lost, Snapshot after) {
     Map<Query, Answer> answers = new LinkedHashMap<>(after.answers());
     for (Component component : cluster.components()) {

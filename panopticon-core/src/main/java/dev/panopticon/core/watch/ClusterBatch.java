@@ -27,7 +27,7 @@ final class ClusterBatch {
   private volatile Future<?> timeout = CompletableFuture.completedFuture("none");
   private boolean isEnded;
 
-  /** Completes when the last round that was asked for has finished. */
+  /** Completes when the last requested round has finished. */
   private CompletableFuture<?> lastRound = CompletableFuture.completedFuture("none");
 
   ClusterBatch(
@@ -85,7 +85,7 @@ final class ClusterBatch {
     return CompletableFuture.anyOf(quiet, worker.ended());
   }
 
-  /** Runs a round for the clusters that have had none. The future completes when it is over. */
+  /** Runs the first round of newly added clusters. The future completes when it is over. */
   CompletableFuture<?> pollNewcomers() {
     return enqueue(/* isRegular= */ false);
   }

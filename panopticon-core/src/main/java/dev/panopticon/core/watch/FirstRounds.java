@@ -15,8 +15,8 @@ import java.util.concurrent.Future;
 final class FirstRounds {
   private static final int AT_ONCE = 4;
 
-  /** After this time, a round no longer keeps the next one waiting. */
-  private static final Duration PATIENCE = Duration.ofMillis(500);
+  /** If a first round takes longer than this, the next one starts without waiting for it. */
+  private static final Duration MAX_WAIT = Duration.ofMillis(500);
 
   private final SharedThreads threads;
   private final Set<ClusterBatch> waiting = new LinkedHashSet<>();
@@ -47,7 +47,7 @@ final class FirstRounds {
 
   private void start(ClusterBatch batch) {
     CompletableFuture<Object> done = new CompletableFuture<>();
-    Future<?> patience = threads.schedule(() -> done.complete(batch), PATIENCE.toNanos());
+    Future<?> patience = threads.schedule(() -> done.complete(batch), MAX_WAIT.toNanos());
     Future<?> unused = done.thenRun(() -> finished(patience));
     unused = batch.pollNewcomers().thenRun(() -> done.complete(batch));
   }

@@ -17,7 +17,7 @@ import java.util.function.Function;
  *
  * @param cluster the rules that the answer is for
  * @param at the instant of the answer
- * @param isAnswered false if the source could tell nothing
+ * @param isAnswered false if all queries failed, or the status that was read is unknown
  * @param track passes the answer to a tracker
  */
 record Reading(

@@ -77,8 +77,8 @@ final class SharedThreads {
   /**
    * Runs a task, which must not throw.
    *
-   * @param isPoll whether the task calls a source. It then waits for the tasks that finish the
-   *     rounds in progress
+   * @param isPoll whether the task calls a source. Such a task has a lower priority than those that
+   *     finish the rounds in progress
    * @param isKnownToBeSlow whether the task should get a thread of its own from the start
    */
   void execute(Runnable work, boolean isPoll, boolean isKnownToBeSlow) {
@@ -150,7 +150,8 @@ final class SharedThreads {
   }
 
   /**
-   * Looks at the queues again. Many polls that each take a short time can keep them waiting too.
+   * Adds threads if tasks are overdue. That can also happen without a slow task, if there are many
+   * quick polls.
    */
   private void check() {
     synchronized (lock) {

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * Decides from when a task of a pool counts as slow, and how many slow sources are called at once.
- * Thread-safe.
+ * Decides after how long a task of a pool counts as slow, and how many slow sources are called at
+ * once. Thread-safe.
  *
  * <p>More threads help if some sources hang while others answer quickly. If all of them are slow,
  * the machine or the server is overloaded, and more threads would only make queries time out. So
- * the limit rises with the duration of the fastest recent answer, and slow sources get more threads
- * only while other calls are fast.
+ * the threshold for "slow" rises with the duration of the fastest recent answer, and slow sources
+ * get more threads only while other calls are fast.
  */
 final class SlowCalls {
   static final int MIN_THREADS = 12;
@@ -31,8 +31,8 @@ final class SlowCalls {
   /**
    * Records a call of a source, and returns whether it was slow.
    *
-   * @param isAnswered whether the source answered. The time of a failure is no measure of the load:
-   *     it may be a deadline, or a refused connection
+   * @param isAnswered whether the source answered. The duration of a failed call says nothing about
+   *     the load, because it may have timed out or been refused at once
    */
   synchronized boolean record(long nanos, boolean isAnswered, boolean wasKnownToBeSlow) {
     boolean isSlow = isSlow(nanos);

@@ -57,7 +57,7 @@ public final class StatusTracker {
    * fail, as long as all other instances are healthy and there are enough of them.
    *
    * <p>If a check still becomes unhealthy, and only these nodes have failed, its change of rating
-   * is marked as silenced: nobody should be alerted. See {@link Maintenance} for the details.
+   * is marked as silenced: it should not raise an alert. See {@link Maintenance} for the details.
    *
    * @param maintenance the maintenance windows of the nodes. The tracker does not remember them, so
    *     pass them with every snapshot

@@ -50,7 +50,7 @@ public final class WatchPool implements AutoCloseable {
   private final BitSet usedSlots = new BitSet();
   private boolean isClosed;
 
-  /** What the clusters of a batch have in common. */
+  /** Clusters with equal keys are polled in the same batch. */
   private record BatchKey(Object source, Duration interval) {}
 
   private WatchPool() {}

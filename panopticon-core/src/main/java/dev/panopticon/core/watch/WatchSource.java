@@ -15,16 +15,16 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** What a watch polls: samples, or statuses that were rated elsewhere. */
+/** The source that a watch polls. It returns samples, or statuses that were rated elsewhere. */
 sealed interface WatchSource {
   /** Returns one reading for each request, in the same order. May block and throw. */
   List<Reading> read(List<Request> requests);
 
-  /** Returns an object that is the same for all watches that are best read in one call. */
+  /** Returns an object that is the same for all watches that should be read in one call. */
   Object batchKey();
 
   /**
-   * What one cluster needs from the source in a round.
+   * The request of one cluster in a round.
    *
    * @param rules the current rules
    * @param previous the cluster of the last round, with the components that were discovered

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Prepares the rounds of one cluster, and rates and publishes their results. Whoever polls the
- * source calls it from one thread at a time.
+ * Prepares the rounds of one cluster, and rates and publishes their results. It must be called from
+ * one thread at a time.
  */
 final class WatchedCluster {
   /** This many older snapshots in a row mean that the source's clock was set back. */
@@ -106,7 +106,7 @@ final class WatchedCluster {
 
   /**
    * Ends a round in which the source gave no answer. All queries count as failed, and the members
-   * of families stay.
+   * of families are kept.
    */
   void fail(String cause) {
     Instant at = afterLast();

@@ -100,7 +100,7 @@ final class ClosableClients {
         .toList();
   }
 
-  /** Tells all threads to end, without waiting for them. */
+  /** Signals all threads to end, without waiting for them. */
   void close() {
     clients.forEach(ClosableClients::shutDown);
     selectors.forEach(Thread::interrupt);

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
  * @param metrics the names of these series
  */
 record Presence(List<String> metrics) {
-  /** The Pushgateway repeats the last push for ever, and gives its time as this value. */
+  /** The Pushgateway repeats the last push forever, and gives its time as this value. */
   static final String PUSH_TIME = "push_time_seconds";
 
   /** An OTLP receiver writes this series with every push. */

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * the memory of the host application. Thread-safe.
  */
 public final class MemoryBudget {
-  /** What is read from many short texts takes up to six times their bytes. */
+  /** Parsed data with many short strings needs up to six times the size of its response. */
   private static final int PART_OF_THE_MEMORY = 8;
 
   private final long bytes;

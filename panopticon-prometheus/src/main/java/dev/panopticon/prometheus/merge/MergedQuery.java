@@ -54,7 +54,7 @@ public final class MergedQuery {
     QueryTemplate.group(queries)
         .forEach(
             (template, members) -> {
-              // Neighbours share values, so fewer combinations are selected that nobody asked for.
+              // Adjacent queries then share values, so fewer unwanted combinations are selected.
               members.sort(MergedQuery::compare);
               int count = (members.size() + MAX_MEMBERS - 1) / MAX_MEMBERS;
               merged.addAll(inParts(template.variables(), members, count));

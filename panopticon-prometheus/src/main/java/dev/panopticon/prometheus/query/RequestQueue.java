@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A tenant that is one of several may only start a request while it has fewer in flight than
  * there are free places. So a slow tenant takes at most half of the places, the next one half of
  * the rest, and so on. The same applies to the fetches of a single tenant, once two of them have
- * overlapped. A place that becomes free goes to whoever has the fewest.
+ * overlapped. A free place goes to the one with the fewest requests in flight.
  *
  * <p>Many tenants that hang would still take all places. So there is one exception to the limit: a
  * tenant that has nothing in flight need not wait for requests that are older than a second. And

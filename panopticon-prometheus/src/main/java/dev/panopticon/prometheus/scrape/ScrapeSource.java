@@ -68,7 +68,7 @@ public final class ScrapeSource implements SampleSource, AutoCloseable {
   private final int maxInFlight;
   private final Clock clock;
 
-  /** Shared by all copies. It also stands for them as the owner of the HTTP clients. */
+  /** Shared by all copies. This object is also registered as the owner of their HTTP clients. */
   private final AtomicBoolean isClosed;
 
   private ScrapeSource(

@@ -57,7 +57,7 @@ record AlertSeverity(String label, String word) {
     return Level.of(word).orElse(Level.WARNING);
   }
 
-  /** Returns what the user must know if the level is only a default. */
+  /** Returns a remark for the user if the level is only a default. */
   Optional<String> remark() {
     if (label.isEmpty()) {
       return Optional.of(

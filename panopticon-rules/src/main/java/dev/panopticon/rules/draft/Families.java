@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  *   <li>otherwise the jobs of Spring services, if there are many
  * </ol>
  *
- * <p>A few workloads or jobs are better off with the other packs, which know their sizes.
+ * <p>If there are only a few workloads or jobs, the other packs are used, because they know the
+ * expected number of instances.
  */
 final class Families {
   private static final int MANY = 20;
@@ -75,7 +76,7 @@ final class Families {
     this.packs = packs;
   }
 
-  /** Asks a server for the members that each shipped family would have. */
+  /** Queries a server for the members that each shipped family would have. */
   static Families find(ServerQueries server, Collection<Pack> packs) throws DraftException {
     Families families = new Families(server, packs);
     List<Source> sources =
@@ -144,7 +145,7 @@ final class Families {
                     !job.pushes() && job.where().isEmpty() && names(SPRING).contains(job.label()));
   }
 
-  /** Jobs that a component of their own rates, such as Keycloak, are left to it. */
+  /** Skips jobs that another component already rates, such as Keycloak. */
   private void addSpring(List<DraftComponent> rest) throws DraftException {
     List<Job> jobs = rest.stream().filter(this::isSpring).flatMap(c -> c.jobs().stream()).toList();
     rest.removeIf(this::isSpring);
@@ -290,7 +291,7 @@ final class Families {
     chosen.forEach(
         (source, family) ->
             lines.add(
-                "%s: %d found by %s; new ones are added by themselves"
+                "%s: %d found by %s; new ones are added automatically"
                     .formatted(family.id(), names(source).size(), source.pack())));
     return lines;
   }

@@ -47,7 +47,7 @@ final class Inventory {
   }
 
   /**
-   * Asks a server.
+   * Queries a server for its targets.
    *
    * @param needsTargets whether there is nothing to rate without targets
    * @throws DraftException if it does not answer, has no targets, or those of several clusters
@@ -221,12 +221,12 @@ final class Inventory {
     return unrated;
   }
 
-  /** Returns what will cause false alarms in the jobs that are rated. */
+  /** Returns the likely causes of false alarms in the jobs that are rated. */
   List<String> warnings() {
     return warnings;
   }
 
-  /** Records something that is not rated, so that the user is told. */
+  /** Records something that is not rated, so that it is reported to the user. */
   void leaveOut(String what, String why) {
     unrated.put(what, why);
   }

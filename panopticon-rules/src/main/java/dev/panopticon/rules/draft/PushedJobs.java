@@ -102,7 +102,7 @@ final class PushedJobs {
   }
 
   /**
-   * A group that was deleted from the gateway is no fault: the gateway keeps all others for ever.
+   * A group that was deleted from the gateway is no fault: the gateway keeps all others forever.
    */
   private void addGatewayGroups() throws DraftException {
     List<Target> groups = new ArrayList<>();

@@ -16,7 +16,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the instances that push, but that no component can count, so that the user is told. */
+/**
+ * Finds the instances that push samples but that no component can count, in order to report them.
+ */
 final class StrayInstances {
   static final String NO_JOB =
       "not rated without the label job: add it, for example from service.name, and run init again";

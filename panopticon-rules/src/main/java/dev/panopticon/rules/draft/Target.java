@@ -33,7 +33,7 @@ record Target(Job job, Labels labels, String host, State state) {
     return labels.value("instance");
   }
 
-  /** Returns what tells it from all other targets. */
+  /** Returns the values that distinguish this target from all others. */
   List<String> identity() {
     return List.of(job.label(), labels.value("exported_job"), instance(), host);
   }

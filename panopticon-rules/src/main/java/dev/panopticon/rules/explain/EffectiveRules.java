@@ -57,7 +57,7 @@ public record EffectiveRules(String cluster, List<Setting> settings) {
   }
 
   /**
-   * Returns the rules of a cluster file with the members of families that a source has.
+   * Returns the rules of a cluster file, including the members of families found in a source.
    *
    * <p><b>Internal:</b> public only for the other packages of Panopticon. Use {@code
    * RuleFiles.explain}.

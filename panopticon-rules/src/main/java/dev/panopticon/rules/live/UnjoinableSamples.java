@@ -138,7 +138,9 @@ record UnjoinableSamples(Snapshot snapshot, String hostLabel, Findings findings)
     return chosen.values().stream().flatMap(List::stream).toList();
   }
 
-  /** The samples of each replica are apart, because exported rules read one of them at most. */
+  /**
+   * Keeps the samples of each replica separate, because exported rules read at most one replica.
+   */
   private Map<List<String>, List<Sample>> by(List<Sample> samples, List<String> labels) {
     List<String> key = new ArrayList<>(labels);
     key.addAll(snapshot.replicas().labels());

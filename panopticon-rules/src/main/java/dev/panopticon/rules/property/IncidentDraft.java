@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The changes that make an incident of a recording. jqwik shrinks them towards the recording.
+ * The changes that turn a recording into an incident. jqwik shrinks them towards the recording.
  *
  * @param minLost the number of lost hosts below which it does not shrink
  * @param keepsAMove whether it does not shrink to an incident without a changed value

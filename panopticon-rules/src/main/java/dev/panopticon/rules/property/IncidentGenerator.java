@@ -42,7 +42,7 @@ final class IncidentGenerator {
   record Range(double min, double max) {}
 
   /**
-   * What a property asks for. Whatever is empty is chosen freely.
+   * The constraints that a property sets. Anything that is left empty is chosen at random.
    *
    * @param numbers the numbers to change
    * @param lost the number of lost hosts

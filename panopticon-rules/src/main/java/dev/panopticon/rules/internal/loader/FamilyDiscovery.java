@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The discovery of a cluster that was loaded from rule files. {@link Lookups} asks the source,
+ * The discovery of a cluster that was loaded from rule files. {@link Lookups} queries the source,
  * {@link FamilyFindings} judges the answers, and {@link Expansion} builds the components if the
  * findings have changed.
  */

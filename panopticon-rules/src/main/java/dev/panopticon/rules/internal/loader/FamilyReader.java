@@ -130,7 +130,7 @@ final class FamilyReader {
       problems.add(
           Code.QUERY,
           text.orElseThrow().place(),
-          "this query is asked once for the whole family, so it cannot use ${name}");
+          "this query runs once for the whole family, so it cannot use ${name}");
       return Optional.empty();
     }
     WhereReader where = new WhereReader(fields, context);

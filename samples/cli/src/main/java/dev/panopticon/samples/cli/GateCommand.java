@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
     exitCodeList = {
       "0:yes, the cluster would be healthy or have a warning",
       "2:no, the cluster would be critical",
-      "3:no, a name or a rating is unknown, or there are no new scrapes",
+      "3:no, a node or a rating is unknown, or there are no new scrapes",
       "64:the command line or the samples are wrong",
       "65:the rule files are wrong",
       "70:an internal error",

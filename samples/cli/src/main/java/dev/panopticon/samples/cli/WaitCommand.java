@@ -55,7 +55,7 @@ final class WaitCommand implements Callable<Integer> {
       names = "--timeout",
       paramLabel = "TIME",
       converter = DurationConverter.class,
-      description = "How long to wait at most. Default: 10m.")
+      description = "The maximum time to wait. Default: 10m.")
   private Duration timeout = Duration.ofMinutes(10);
 
   WaitCommand(Shell shell) {

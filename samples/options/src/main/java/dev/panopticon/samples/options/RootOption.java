@@ -11,7 +11,7 @@ public final class RootOption {
   @Option(
       names = "--root",
       paramLabel = "DIR",
-      description = "A wider folder from which rules may be included.")
+      description = "Allows includes from anywhere below this folder.")
   private @Nullable Path root;
 
   /**

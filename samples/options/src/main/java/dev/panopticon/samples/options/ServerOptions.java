@@ -43,7 +43,9 @@ public final class ServerOptions {
               + " prometheus_replica.")
   private List<String> replicaLabels = new ArrayList<>();
 
-  @Option(names = "--no-query-merging", description = "Sends each query alone, as it is written.")
+  @Option(
+      names = "--no-query-merging",
+      description = "Sends each query separately, as it is written.")
   private boolean sendsQueriesAsWritten;
 
   /**

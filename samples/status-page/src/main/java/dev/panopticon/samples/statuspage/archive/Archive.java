@@ -79,7 +79,7 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
     }
   }
 
-  /** What fails here, as on a full disk, is tried again with each round. */
+  /** If loading fails, for example on a full disk, it is retried in each round. */
   private void load() {
     try {
       remembered = TrackerStateRepository.read(database);

@@ -5,7 +5,7 @@ import dev.panopticon.core.watch.WatchPool;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What the watched clusters of a page share: one pool of threads, and their sources. */
+/** Holds the pool of threads and the sources that the watched clusters of a page share. */
 public final class LiveClusters implements AutoCloseable {
   private final WatchPool pool = WatchPool.create();
   private final Map<SampleSource, PolledSource> merging = new HashMap<>();
