@@ -78,6 +78,9 @@
     <!-- How many tries and rounds the tests make: see TestSize. -->
     <tests.size>QUICK</tests.size>
 
+    <!-- The JVMs of tests are short-lived, and the optimizing compiler would cost more than it saves. -->
+    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m</tests.jvm>
+
     <!-- A module is published unless this is true, as it is below samples. -->
     <maven.deploy.skip>false</maven.deploy.skip>
   </properties>
@@ -261,6 +264,7 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <forkCount>2</forkCount>
+            <argLine>${tests.jvm}</argLine>
             <systemPropertyVariables>
               <tests.size>${tests.size}</tests.size>
             </systemPropertyVariables>
@@ -415,8 +419,7 @@
         <configuration>
           <useModulePath>false</useModulePath>
           <forkCount>2</forkCount>
-          <!-- These JVMs live for seconds, and the optimizing compiler would cost more than it saves. -->
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+          <argLine>${tests.jvm}</argLine>
           <systemPropertyVariables>
             <tests.size>${tests.size}</tests.size>
             <!-- Without -Pfuzz a fuzz test only replays its seeds. -->
@@ -577,6 +580,7 @@
       <id>long</id>
       <properties>
         <tests.size>LONG</tests.size>
+        <tests.jvm>-XX:+UseSerialGC</tests.jvm>
       </properties>
     </profile>
     <!-- mvn -Pchecks verify -Dreleased.record    checks that nothing recorded is missing, and records what is new -->

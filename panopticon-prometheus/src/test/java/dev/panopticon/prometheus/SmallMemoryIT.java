@@ -77,7 +77,6 @@ class SmallMemoryIT {
       Process process =
           Jvm.process(
                   "-Xmx128m",
-                  "-XX:+UseSerialGC",
                   "-cp",
                   String.join(
                       File.pathSeparator,

@@ -24,10 +24,14 @@ import org.yaml.snakeyaml.Yaml;
  * The selectors with which the jobs of packs are found, held against the samples of their tests.
  */
 class FoundByTest {
+  private static final List<RulePack> PACKS =
+      RulePack.all().stream()
+          .filter(pack -> !pack.file().endsWith("-trends.yaml") && job(pack) != null)
+          .filter(pack -> Files.exists(tests(pack)))
+          .toList();
+
   static Stream<RulePack> packs() {
-    return RulePack.all().stream()
-        .filter(pack -> !pack.file().endsWith("-trends.yaml") && job(pack) != null)
-        .filter(pack -> Files.exists(tests(pack)));
+    return PACKS.stream();
   }
 
   private static Path tests(RulePack pack) {

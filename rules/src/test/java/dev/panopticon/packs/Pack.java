@@ -17,6 +17,7 @@ import org.yaml.snakeyaml.Yaml;
 /** A shipped component file, as YAML reads it. */
 record Pack(String file, Map<?, ?> keys) {
   private static final Path FOLDER = Path.of("");
+  private static final List<Pack> FILES = readAll();
 
   /** Returns every shipped component file, by name. */
   static List<Pack> all() {
@@ -25,14 +26,17 @@ record Pack(String file, Map<?, ?> keys) {
 
   /** Returns every shipped file, by name. */
   static Stream<Pack> files() {
+    return FILES.stream();
+  }
+
+  private static List<Pack> readAll() {
     try (Stream<Path> files = Files.list(FOLDER)) {
       return files
           .map(Path::toString)
           .filter(name -> name.endsWith(".yaml"))
           .sorted()
           .map(name -> new Pack(name, read(name)))
-          .toList()
-          .stream();
+          .toList();
     } catch (IOException bad) {
       throw new UncheckedIOException(bad);
     }

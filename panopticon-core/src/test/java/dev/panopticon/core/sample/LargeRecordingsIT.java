@@ -57,7 +57,6 @@ class LargeRecordingsIT {
     Process process =
         Jvm.process(
                 "-Xmx32m",
-                "-XX:+UseSerialGC",
                 "-cp",
                 String.join(
                     File.pathSeparator,

@@ -21,10 +21,12 @@ record Pack(
     List<String> checksByInstance,
     Map<String, String> impacts) {
   private static final String TRENDS = "-trends";
+  private static final String EXTENSION = ".yaml";
 
   /** Returns the file name without its extension. */
   String name() {
-    return about.file().replaceFirst("\\.yaml$", "");
+    String file = about.file();
+    return file.endsWith(EXTENSION) ? file.substring(0, file.length() - EXTENSION.length()) : file;
   }
 
   List<Parameter> parameters() {
@@ -48,7 +50,10 @@ record Pack(
 
   /** Returns the pack to which this one adds: the longest name with which its own name starts. */
   Optional<Pack> base(Collection<Pack> all) {
-    List<Pack> bases = all.stream().filter(pack -> isAddition() && !pack.isAddition()).toList();
+    if (!isAddition()) {
+      return Optional.empty();
+    }
+    List<Pack> bases = all.stream().filter(pack -> !pack.isAddition()).toList();
     return bases.stream()
         .filter(pack -> name().startsWith(pack.name() + "-"))
         .max(Comparator.comparingInt(pack -> pack.name().length()))

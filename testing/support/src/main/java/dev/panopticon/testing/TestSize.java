@@ -1,12 +1,15 @@
 package dev.panopticon.testing;
 
+import java.util.SplittableRandom;
+
 /**
- * How many tries a property has, and how many rounds a long loop has.
+ * How many tries a property has, how many rounds a long loop has, and how much of a large table is
+ * run.
  *
  * <p>The profiles {@code system} and {@code long} set the system property {@code tests.size}.
  */
 public enum TestSize {
-  /** A tenth of all counts. This is the default. */
+  /** A tenth of all counts, and a sample of large tables. This is the default. */
   QUICK,
   /** Full counts, except in soak tests. */
   FULL,
@@ -21,9 +24,24 @@ public enum TestSize {
     return valueOf(System.getProperty("tests.size", QUICK.name()));
   }
 
+  /** Returns whether this run is reduced. */
+  public static boolean isQuick() {
+    return current() == QUICK;
+  }
+
+  /**
+   * Returns whether this run includes a row of a large table. A quick run includes about one row in
+   * {@code oneIn}. The choice depends only on the row's name and on {@code -Dseed}, so it stays the
+   * same when other rows are added.
+   */
+  public static boolean includes(String name, int oneIn) {
+    long seed = name.hashCode() + (Long.getLong("seed", 1) << 32);
+    return !isQuick() || new SplittableRandom(seed).nextInt(oneIn) == 0;
+  }
+
   /** Returns the count to use in this run, given the full count. */
   public static int of(int fullCount) {
-    return current() == QUICK ? reduced(fullCount) : fullCount;
+    return isQuick() ? reduced(fullCount) : fullCount;
   }
 
   /** Returns the number of rounds of a soak test, which is full only in a long run. */

@@ -26,6 +26,7 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,8 @@ class DocsIT {
 
   /** A block of YAML whose first line names its file. */
   private static final Pattern FILE = Pattern.compile("# (\\S+\\.yaml)\n");
+
+  private static List<String> sources;
 
   /** Where readers work: the folders of the repository, and the files that they wrote. */
   @TempDir Path folder;
@@ -102,14 +105,13 @@ class DocsIT {
   }
 
   private String run(String... words) throws Exception {
-    return java(
-        Stream.concat(
-            Stream.of("-jar", ROOT.resolve("samples/cli/target/panopticon.jar").toString()),
-            Arrays.stream(words)));
+    List<String> command = RunnableJarIT.java();
+    command.addAll(List.of(words));
+    return outputOf(command);
   }
 
-  private String java(Stream<String> words) throws Exception {
-    ProcessBuilder builder = Jvm.process(words.toArray(String[]::new));
+  private String outputOf(List<String> command) throws Exception {
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     Path out = folder.resolve("out");
     builder.directory(folder.toFile()).redirectOutput(out.toFile());
     Process process = builder.start();
@@ -173,11 +175,10 @@ class DocsIT {
   @MethodSource("pages")
   void javaCode_isAProgramOrThatOfTheSamples(String page) throws Exception {
     write(page);
-    List<String> sources = sources();
     for (String code : blocks(page(page), "java")) {
       String body = withoutImports(code);
-      List<String> origins =
-          sources.stream().filter(source -> source.contains(withoutIndents(body))).toList();
+      String flat = withoutIndents(body);
+      List<String> origins = sources.stream().filter(source -> source.contains(flat)).toList();
       if (!origins.isEmpty() || !body.contains("public class ")) {
         assertThat(origins).as("the samples and tests that contain%n%s", body).isNotEmpty();
         assertThat(origins.stream().map(origin -> imports(origin, body)))
@@ -206,9 +207,10 @@ class DocsIT {
         .toList();
   }
 
-  /** Code of samples, and of tests that are written as users would write them. */
-  private static List<String> sources() throws IOException {
-    List<String> sources = new ArrayList<>();
+  /** Reads the code of samples, and of tests that are written as users would write them. */
+  @BeforeAll
+  static void readSources() throws IOException {
+    sources = new ArrayList<>();
     for (String folder :
         List.of("samples/quickstart/src", "samples/spring-boot/src", "rules/src/test")) {
       try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
@@ -217,7 +219,6 @@ class DocsIT {
         }
       }
     }
-    return sources;
   }
 
   private static String withoutIndents(String code) {
@@ -236,7 +237,7 @@ class DocsIT {
             .orElseThrow()
             .run(out, out, "-cp", classPath, "-d", folder.toString(), file.toString());
     assertThat(exit).as(told.toString()).isZero();
-    return java(Stream.of("-cp", classPath + java.io.File.pathSeparator + folder, name));
+    return outputOf(Jvm.command("-cp", classPath + java.io.File.pathSeparator + folder, name));
   }
 
   /** Returns what a page says that a program prints. */

@@ -99,9 +99,7 @@ class EndedIT {
             .replace("TYPO", RESOURCES + "typo.yaml")
             .replace("TESTS", RESOURCES + "tests");
     List<String> java =
-        Stream.concat(
-                Stream.of("env", "--default-signal=INT"),
-                RunnableJarIT.java("-XX:TieredStopAtLevel=1").stream())
+        Stream.concat(Stream.of("env", "--default-signal=INT"), RunnableJarIT.java().stream())
             .toList();
     return RunnableJarIT.start(java, Arrays.asList(words.split(" ")), Map.of());
   }

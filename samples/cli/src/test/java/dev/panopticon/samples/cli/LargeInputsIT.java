@@ -50,12 +50,8 @@ class LargeInputsIT {
   void command_inputLargerThanTheMemory_isRefused(String arguments, int exitCode, String cause)
       throws Exception {
     List<String> command =
-        Jvm.command(
-            "-Xmx64m",
-            "-XX:+UseSerialGC",
-            "-cp",
-            System.getProperty("java.class.path"),
-            Main.class.getName());
+        Jvm.command("-Xmx64m", "-cp", System.getProperty("java.class.path"), Main.class.getName());
+
     command.addAll(List.of(arguments.split(" ")));
 
     Process process =

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.panopticon.testing.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,8 +47,7 @@ class LocaleIT {
   })
   void command_inTheLocaleC_seesNoOtherNames(String command, int exitCode, String told)
       throws Exception {
-    List<String> java =
-        Jvm.command("-cp", System.getProperty("java.class.path"), Main.class.getName());
+    List<String> java = RunnableJarIT.java();
     ProcessBuilder process =
         new ProcessBuilder(Stream.concat(java.stream(), Stream.of(command.split(" "))).toList())
             .directory(folder.toFile())

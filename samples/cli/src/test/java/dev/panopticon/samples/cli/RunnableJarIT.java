@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RunnableJarIT {
   private static final Path ROOT = Path.of("../..");
   private static final Path JAR = Path.of("target/panopticon.jar");
+  private static final Path ARCHIVE = Path.of("target/panopticon.jsa").toAbsolutePath();
   private static final String RULES = "rules/swarm-cluster.yaml";
   private static final Map<String, Integer> EXIT_CODES =
       Map.of("healthy", 0, "warning", 1, "critical", 2, "unknown", 3);
@@ -179,19 +180,16 @@ class RunnableJarIT {
     Path launcher = Path.of("target/panopticon").toAbsolutePath();
     Path link = Files.createSymbolicLink(folder.resolve("linked"), launcher);
     List<String> args = List.of("explain", RULES, "--only", "consul/raft-peers");
-    CommandRun expected = ran(java(), args, Map.of());
+    CommandRun expected = ran(Jvm.command("-jar", JAR.toAbsolutePath().toString()), args, Map.of());
     assertThat(ran(List.of(launcher.toString()), args, Map.of())).isEqualTo(expected);
     assertThat(ran(List.of(link.toString()), args, Map.of())).isEqualTo(expected);
   }
 
   @Test
   void archive_ofTheBuild_holdsTheClassesOfACommand() throws Exception {
-    Path archive = Path.of("target/panopticon.jsa").toAbsolutePath();
     Path loaded = folder.resolve("loaded.txt");
-    List<String> options =
-        List.of(
-            "-XX:+UseSerialGC", "-XX:SharedArchiveFile=" + archive, "-Xlog:class+load:" + loaded);
-    ran(java(options.toArray(String[]::new)), List.of("check", RULES), Map.of());
+
+    ran(java("-Xlog:class+load:" + loaded), List.of("check", RULES), Map.of());
     assertThat(Files.readString(loaded))
         .contains("dev.panopticon.rules.RuleFiles source: shared objects file (top)");
   }
@@ -207,7 +205,7 @@ class RunnableJarIT {
   }
 
   private CommandRun run(Map<String, String> env, String... args) throws Exception {
-    return ran(java("-XX:TieredStopAtLevel=1"), List.of(args), env);
+    return ran(java(), List.of(args), env);
   }
 
   private static CommandRun ran(List<String> command, List<String> args, Map<String, String> env)
@@ -221,8 +219,13 @@ class RunnableJarIT {
     return new CommandRun(process.waitFor(), CommandRun.lineFeeds(out), CommandRun.lineFeeds(err));
   }
 
+  /** Returns the command that starts the jar, with the class-data archive to save time. */
   static List<String> java(String... options) {
-    List<String> command = Jvm.command(options);
+    List<String> command = Jvm.command();
+    if (Files.exists(ARCHIVE)) {
+      command.addAll(List.of("-XX:SharedArchiveFile=" + ARCHIVE, "-Xlog:disable"));
+    }
+    command.addAll(List.of(options));
     command.addAll(List.of("-jar", JAR.toAbsolutePath().toString()));
     return command;
   }

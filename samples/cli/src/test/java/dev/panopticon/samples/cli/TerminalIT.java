@@ -181,7 +181,7 @@ class TerminalIT {
 
   private static Process watchInAPipe(String rules, Path samples) throws Exception {
     List<String> command = new ArrayList<>(List.of("env", "--default-signal=INT"));
-    command.addAll(RunnableJarIT.java("-XX:TieredStopAtLevel=1"));
+    command.addAll(RunnableJarIT.java());
     return RunnableJarIT.start(
         command,
         List.of("watch", rules, "-v", "--samples", samples.toString(), "--interval", "20ms"),
@@ -195,7 +195,7 @@ class TerminalIT {
   }
 
   private static PseudoTerminal panopticon(String... args) throws Exception {
-    List<String> command = new ArrayList<>(RunnableJarIT.java("-XX:TieredStopAtLevel=1"));
+    List<String> command = new ArrayList<>(RunnableJarIT.java());
     command.addAll(Arrays.asList(args));
     return PseudoTerminal.start(ROOT, command);
   }

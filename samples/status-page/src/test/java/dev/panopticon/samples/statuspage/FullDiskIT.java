@@ -27,8 +27,7 @@ class FullDiskIT {
       page.post("/api/v1/acknowledgements", "{\"cause\":\"consul\",\"by\":\"ann\"}");
     }
     List<String> command = new ArrayList<>(List.of(shell, "-c", "ulimit -f 0; exec \"$@\"", "sh"));
-    command.addAll(
-        List.of(Jvm.command().get(0), "-XX:-UsePerfData", "-jar", "target/status-page.jar"));
+    command.addAll(Jvm.command("-XX:-UsePerfData", "-jar", "target/status-page.jar"));
     command.addAll(List.of(RunningPage.RULES.toString(), "--samples", "../lab/leader-lost"));
     command.addAll(List.of("--port", "0", "--interval", "500ms", "--data", data.toString()));
     Process process =

@@ -3,6 +3,8 @@ package dev.panopticon.samples.statuspage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.testing.Jvm;
+import dev.panopticon.testing.Polling;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,6 +23,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +36,7 @@ class KilledPageIT {
   private static final long SEED = Long.getLong("seed", 1);
   private static final int KILLED = 128 + 9;
   private static final int MOST_WINDOWS = 30;
+  private static final int MIN_CHANGES_PER_PAGE = 12;
   private static final int LONGEST_LIFE_MILLIS = 1_000;
 
   @TempDir Path data;
@@ -46,7 +50,7 @@ class KilledPageIT {
       statement.execute("set retention_time 0"); // reuse space in the file at once, not after 45 s
     }
 
-    assertThat(new Series(ROOT, data).run(10)).isGreaterThan(10);
+    assertThat(new Series(ROOT, data).run(TestSize.isQuick() ? 3 : 10)).isGreaterThan(MOST_WINDOWS);
   }
 
   /**
@@ -71,7 +75,7 @@ class KilledPageIT {
     /** The window that may have ended, although no page confirmed it. */
     private int ending;
 
-    private int confirmed;
+    private final AtomicInteger confirmed = new AtomicInteger();
 
     Series(Path root, Path data) {
       this.root = root.toAbsolutePath();
@@ -87,6 +91,8 @@ class KilledPageIT {
           URI address = address(page);
           compare(address, kill);
           CompletableFuture<Void> changes = CompletableFuture.runAsync(() -> change(address));
+          int enough = (kill + 1) * MIN_CHANGES_PER_PAGE;
+          Polling.await().until(() -> confirmed.get() >= enough || changes.isDone());
           TimeUnit.MILLISECONDS.sleep(random.nextInt(LONGEST_LIFE_MILLIS));
           assertThat(page.isAlive()).isTrue();
           assertThat(page.destroyForcibly().waitFor()).isEqualTo(KILLED);
@@ -101,13 +107,12 @@ class KilledPageIT {
       } finally {
         last.destroyForcibly().waitFor();
       }
-      return confirmed;
+      return confirmed.get();
     }
 
     private Process start() throws IOException {
       return new ProcessBuilder(
               Jvm.command(
-                  "-XX:TieredStopAtLevel=1",
                   "-jar",
                   "samples/status-page/target/status-page.jar",
                   "rules/swarm-cluster.yaml",
@@ -152,7 +157,7 @@ class KilledPageIT {
           if (windows.size() < MOST_WINDOWS) {
             String window =
                 "{\"component\":\"consul\",\"by\":\"ann\",\"to\":\"%s\",\"comment\":\"%d\"}"
-                    .formatted(Instant.now().plusSeconds(86_400), confirmed);
+                    .formatted(Instant.now().plusSeconds(86_400), confirmed.get());
             HttpResponse<String> added = send(page, token, "POST", "", window);
             assertThat(added.statusCode()).as(added.body()).isEqualTo(201);
             JsonNode document = JsonMapper.shared().readTree(added.body());
@@ -162,7 +167,7 @@ class KilledPageIT {
             assertThat(send(page, token, "DELETE", "/" + ending, "").statusCode()).isEqualTo(204);
             windows.remove(ending);
           }
-          confirmed++;
+          confirmed.incrementAndGet();
         }
       } catch (IOException killed) {
         // what is confirmed until then counts

@@ -53,7 +53,7 @@ final class ZooKeeper implements TestedSystem {
   private final Map<Member, Integer> metricsPorts = new LinkedHashMap<>();
 
   private ZooKeeper(String classPath) {
-    java = Jvm.command("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx128m", "-cp", classPath);
+    java = Jvm.command("-Xmx128m", "-cp", classPath);
   }
 
   /** Starts an ensemble with the servers z1, z2 and so on. */

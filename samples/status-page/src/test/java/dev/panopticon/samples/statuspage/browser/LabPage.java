@@ -63,8 +63,7 @@ final class LabPage implements AutoCloseable {
 
   /** Returns the command that starts the jar. */
   static List<String> command(int port, Path temp, Object... arguments) {
-    List<Object> command =
-        new ArrayList<>(Jvm.command("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-jar"));
+    List<Object> command = new ArrayList<>(Jvm.command("-jar"));
     command.add(JAR);
     command.addAll(List.of(arguments));
     command.addAll(List.of("--port", port, "--data", temp.resolve("data-of-the-page")));
