@@ -38,7 +38,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The page as it runs, over scrapes of the lab that can be changed, read over HTTP. */
-final class RunningPage implements AutoCloseable {
+public final class RunningPage implements AutoCloseable {
   static final Path RULES = Path.of("../../rules/swarm-cluster.yaml");
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
@@ -142,13 +142,19 @@ final class RunningPage implements AutoCloseable {
         lab);
   }
 
-  /** Starts it by its command line, on a free port. */
-  static RunningPage command(Path data, Object... arguments) throws Exception {
+  /** Starts it by its command line, on a free port, and with a short interval by default. */
+  static RunningPage command(Path data, Object... arguments) {
     List<Object> all = new ArrayList<>(List.of(arguments));
-    all.addAll(List.of("--port", 0, "--data", data));
     if (!all.contains("--interval")) {
       all.addAll(List.of("--interval", "500ms"));
     }
+    return exactCommand(data, all.toArray());
+  }
+
+  /** Starts it with exactly these arguments, on a free port. */
+  public static RunningPage exactCommand(Path data, Object... arguments) {
+    List<Object> all = new ArrayList<>(List.of(arguments));
+    all.addAll(List.of("--port", 0, "--data", data));
     String[] args = all.stream().map(String::valueOf).toArray(String[]::new);
     CompletableFuture<String> started = new CompletableFuture<>();
     CompletableFuture<Integer> ended = new CompletableFuture<>();
@@ -166,9 +172,9 @@ final class RunningPage implements AutoCloseable {
               started.complete("it did not start");
             });
     thread.start();
-    assertThat(started.get()).startsWith("http");
+    assertThat(started.join()).startsWith("http");
     return new RunningPage(
-        URI.create(started.get().split(" ", 2)[0]),
+        URI.create(started.join().split(" ", 2)[0]),
         () -> {
           thread.interrupt();
           assertThat(ended.join()).isZero();
@@ -215,6 +221,11 @@ final class RunningPage implements AutoCloseable {
         List.of(plan),
         new StatusPage.Settings(data, Duration.ZERO, Optional.empty(), Optional.empty()),
         door);
+  }
+
+  /** Returns the scheme, host and port, without a final slash. */
+  public URI origin() {
+    return URI.create("http://127.0.0.1:" + address.getPort());
   }
 
   URI address() {

@@ -14,8 +14,12 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Debian's Chromium without a window. All tests share one, and each visit has its own profile. */
+/**
+ * Debian's headless Chromium, which opens a page much faster than the full browser. All tests share
+ * one, and each visit has its own profile.
+ */
 final class Chromium implements AutoCloseable {
+  private static final String PROGRAM = "chromium-headless-shell";
   private static final double PATIENCE_MILLIS = 60_000;
 
   private final Playwright playwright;
@@ -25,7 +29,7 @@ final class Chromium implements AutoCloseable {
   static final class Shared implements BeforeAllCallback, ParameterResolver {
     @Override
     public void beforeAll(ExtensionContext context) {
-      Programs.require("chromium");
+      Programs.require(PROGRAM);
     }
 
     @Override
@@ -51,7 +55,7 @@ final class Chromium implements AutoCloseable {
             .chromium()
             .launch(
                 new BrowserType.LaunchOptions()
-                    .setExecutablePath(Programs.require("chromium"))
+                    .setExecutablePath(Programs.require(PROGRAM))
                     // Emulating a graphics card costs more processor time than drawing without one.
                     .setArgs(List.of("--disable-gpu")));
     PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);

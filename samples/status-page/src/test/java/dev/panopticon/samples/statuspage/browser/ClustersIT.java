@@ -10,7 +10,7 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Media;
 import com.sun.net.httpserver.HttpServer;
-import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.samples.statuspage.RunningPage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ class ClustersIT {
   private static final String NODE_GONE = "Warehouse is down: node3 is gone";
 
   private static HttpServer wiki;
-  private static ServerProcess served;
+  private static RunningPage served;
 
   @BeforeAll
   static void serve(@TempDir Path temp) throws IOException {
@@ -45,7 +45,7 @@ class ClustersIT {
               "<img src='%1$s/badge.svg?cluster=warehouse'><iframe src='%1$s/?cluster=warehouse&frame'>";
           exchange.getResponseHeaders().set("Content-Type", "text/html");
           exchange.sendResponseHeaders(200, 0);
-          exchange.getResponseBody().write(html.formatted(served.uri()).getBytes(UTF_8));
+          exchange.getResponseBody().write(html.formatted(served.origin()).getBytes(UTF_8));
           exchange.close();
         });
     wiki.start();
@@ -73,7 +73,7 @@ class ClustersIT {
 
   @Test
   void list_byKeyboard_leadsToTheWorstClusterAndStaysThere(Chromium chromium) throws Exception {
-    try (Visit visit = chromium.visit(served.uri())) {
+    try (Visit visit = chromium.visit(served.origin())) {
       assertThat(visit.open("/").at("h1")).hasText("Intranet works");
       visit.link("all clusters").press("Enter");
       assertThat(visit.at(".clusters .name"))
@@ -91,7 +91,7 @@ class ClustersIT {
       visit.press("a").page().getByLabel("Your name").fill("on-call");
       assertThat(visit.press("Enter").at(".care")).containsText("Acknowledged by on-call");
       visit.link("Map").first().press("Enter");
-      assertThat(visit.page()).hasURL(served.uri() + "/map?cluster=warehouse");
+      assertThat(visit.page()).hasURL(served.origin() + "/map?cluster=warehouse");
       assertThat(visit.open("/clusters").at(".bad"))
           .containsText(new String[] {"Not acknowledged", "Acknowledged by on-call"});
       visit.assertQuiet();
@@ -100,7 +100,7 @@ class ClustersIT {
 
   @Test
   void list_withoutServer_ratesNoClusterAsHealthy(Chromium chromium) {
-    try (Visit visit = chromium.visit(served.uri())) {
+    try (Visit visit = chromium.visit(served.origin())) {
       visit.open("/clusters").page().route("**/api/v1/clusters", Route::abort);
       assertThat(visit.at("h1")).containsText("No news of any cluster");
       assertThat(visit.at(".clusters .glyph.unknown")).hasCount(3);
@@ -109,8 +109,8 @@ class ClustersIT {
 
   @Test
   void page_ofAnUnknownCluster_saysSo(Chromium chromium) {
-    try (Visit visit = chromium.visit(served.uri())) {
-      visit.page().navigate(served.uri() + "/?cluster=warehous");
+    try (Visit visit = chromium.visit(served.origin())) {
+      visit.page().navigate(served.origin() + "/?cluster=warehous");
       assertThat(visit.at("h1")).hasText("Page not available");
       assertThat(visit.at(".why")).containsText("did you mean 'warehouse'?");
     }
@@ -118,7 +118,7 @@ class ClustersIT {
 
   @Test
   void frameAndBadge_inAWiki_showTheVerdictWithoutButtons(Chromium chromium) throws Exception {
-    try (Visit visit = chromium.visit(served.uri())) {
+    try (Visit visit = chromium.visit(served.origin())) {
       visit.open("/?cluster=warehouse&frame").inspect("frame");
       visit.assertQuiet();
 
@@ -132,7 +132,7 @@ class ClustersIT {
               .page()
               .context()
               .waitForPage(() -> frame.locator(".rows [data-key=consul] a").press("Enter"));
-      assertThat(tab).hasURL(served.uri() + "/components/consul?cluster=warehouse");
+      assertThat(tab).hasURL(served.origin() + "/components/consul?cluster=warehouse");
     }
   }
 
@@ -140,7 +140,8 @@ class ClustersIT {
   void print_inAnotherTimeZone_isLightAndInLocalTime(Chromium chromium) throws Exception {
     ZoneId zone = ZoneId.of("Australia/Darwin");
     try (Visit visit =
-        chromium.visit(served.uri(), new Browser.NewContextOptions().setTimezoneId(zone.getId()))) {
+        chromium.visit(
+            served.origin(), new Browser.NewContextOptions().setTimezoneId(zone.getId()))) {
       Page page = visit.open("/?cluster=warehouse").page();
       visit.awaitRating("critical");
       Object since =

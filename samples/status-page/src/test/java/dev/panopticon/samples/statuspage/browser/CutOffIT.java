@@ -5,7 +5,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.samples.statuspage.RunningPage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ class CutOffIT {
   private static final int MORE_THAN_CONNECTIONS = 8;
   private static final int OVER_THE_PATIENCE_MILLIS = 26_000;
 
-  private static ServerProcess served;
+  private static RunningPage served;
 
   @BeforeAll
   static void start(@TempDir Path temp) throws IOException {
@@ -40,11 +40,11 @@ class CutOffIT {
 
   @Test
   void pages_moreThanConnections_followAsSoonAsTheyAreSeen(Chromium chromium) throws Exception {
-    try (Visit visit = chromium.visit(served.uri())) {
+    try (Visit visit = chromium.visit(served.origin())) {
       List<Page> pages = new ArrayList<>();
       for (int each = 0; each < MORE_THAN_CONNECTIONS; each++) {
         Page page = each == 0 ? visit.page() : visit.page().context().newPage();
-        page.navigate(served.uri().toString());
+        page.navigate(served.origin().toString());
         awaitFreshness(page, "live");
         see(page, false);
         pages.add(page);
@@ -61,7 +61,7 @@ class CutOffIT {
 
   @Test
   void overview_withoutHistory_showsTheVerdict(Chromium chromium) throws Exception {
-    try (Visit visit = chromium.visit(served.uri())) {
+    try (Visit visit = chromium.visit(served.origin())) {
       Page page = visit.page();
       page.route("**/api/v1/history?*", Route::abort);
       visit.open("/").awaitRating("critical");
@@ -80,8 +80,8 @@ class CutOffIT {
   @Test
   void page_withoutServer_showsWhatItKnewAsThePast(Chromium chromium, @TempDir Path temp)
       throws Exception {
-    try (ServerProcess own = serve(temp, "60s");
-        Visit visit = chromium.visit(own.uri())) {
+    try (RunningPage own = serve(temp, "60s");
+        Visit visit = chromium.visit(own.origin())) {
       Page page = visit.open("/components/consul").page();
       stop(own);
       awaitFreshness(page, "lost");
@@ -103,8 +103,8 @@ class CutOffIT {
   @Test
   void details_olderThanTheStatus_lookLikeIt(Chromium chromium, @TempDir Path temp)
       throws Exception {
-    try (ServerProcess own = serve(temp, "1s");
-        Visit visit = chromium.visit(own.uri())) {
+    try (RunningPage own = serve(temp, "1s");
+        Visit visit = chromium.visit(own.origin())) {
       Page page = visit.open("/components/consul").page();
       assertThat(page.locator("body")).hasAttribute("data-shown", "current");
       page.route("**/api/v1/components/*", route -> {});
@@ -120,7 +120,7 @@ class CutOffIT {
 
   @Test
   void form_withoutAnswer_isSentOnceAndSaysThatItIsOpen(Chromium chromium) throws Exception {
-    try (Visit visit = chromium.visit(served.uri())) {
+    try (Visit visit = chromium.visit(served.origin())) {
       Page page = visit.open("/incidents").page();
       page.route("**/api/v1/acknowledgements", route -> {});
       Locator form = page.locator("form[data-action=acknowledge]");
@@ -140,7 +140,7 @@ class CutOffIT {
 
   @Test
   void page_ofAConnectionThatStandsStill_isLostAndAsksAnew(Chromium chromium) throws Exception {
-    try (Visit visit = chromium.visit(served.uri())) {
+    try (Visit visit = chromium.visit(served.origin())) {
       Page page = visit.page();
       page.clock().install();
       visit.open("/").awaitRating("critical");
@@ -158,7 +158,7 @@ class CutOffIT {
 
   @Test
   void whatIf_ofACriticalCluster_namesNoSinglePoints(Chromium chromium) throws Exception {
-    try (Visit visit = chromium.visit(served.uri())) {
+    try (Visit visit = chromium.visit(served.origin())) {
       visit.open("/what-if").awaitRating("critical");
       assertThat(visit.page().locator("#points p"))
           .hasText("The cluster is already critical without the loss of a node.");
@@ -174,7 +174,7 @@ class CutOffIT {
         {"nodes": [], "hypothetical": {"rating": "unknown"},
          "changes": [{"what": "consul", "before": "critical", "after": "unknown"}]}
         """;
-    try (Visit visit = chromium.visit(served.uri())) {
+    try (Visit visit = chromium.visit(served.origin())) {
       visit
           .page()
           .route(
@@ -184,12 +184,12 @@ class CutOffIT {
     }
   }
 
-  private static ServerProcess serve(Path temp, String interval) throws IOException {
+  private static RunningPage serve(Path temp, String interval) throws IOException {
     return LabPage.serve(
         temp, LabPage.RULES, "--samples", LabPage.samples("leader-lost"), "--interval", interval);
   }
 
-  private static void stop(ServerProcess served) {
+  private static void stop(RunningPage served) {
     served.close();
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.samples.statuspage.RunningPage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +37,7 @@ class GraphIT {
   private static final String SHORT =
       HISTORY.replace("\"2026-03-01T06:00:00Z\"", "\"2026-03-01T11:57:00Z\"");
 
-  private static ServerProcess served;
+  private static RunningPage served;
 
   @BeforeAll
   static void start(@TempDir Path temp) throws IOException {
@@ -53,7 +53,7 @@ class GraphIT {
 
   @Test
   void line_ofTimeThatNobodySaw_isBroken(Chromium chromium) throws Exception {
-    try (Visit visit = chromium.visit(served.uri())) {
+    try (Visit visit = chromium.visit(served.origin())) {
       Page page = open(visit, HISTORY);
       String path = page.locator(".lines path.line").getAttribute("d");
       assertThat(path.replaceAll("[^MLh]+", "")).isEqualTo("MLLLMhMh");
@@ -64,7 +64,7 @@ class GraphIT {
 
   @Test
   void ticks_ofAFewMinutes_areNotTheSame(Chromium chromium) throws Exception {
-    try (Visit visit = chromium.visit(served.uri())) {
+    try (Visit visit = chromium.visit(served.origin())) {
       Page page = open(visit, SHORT);
       List<String> ticks = page.locator(".lines .axis text").allTextContents();
       assertThat(ticks).hasSize(5).doesNotHaveDuplicates();
@@ -73,7 +73,7 @@ class GraphIT {
 
   @Test
   void chart_ofARatio_hasAScaleBothLimitsAndPeriods(Chromium chromium) throws Exception {
-    try (Visit visit = chromium.visit(served.uri())) {
+    try (Visit visit = chromium.visit(served.origin())) {
       Page page = visit.page();
       page.route(
           Pattern.compile(".*/api/v1/history\\?hours=48.*"),

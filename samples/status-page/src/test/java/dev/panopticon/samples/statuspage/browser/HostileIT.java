@@ -3,7 +3,7 @@ package dev.panopticon.samples.statuspage.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.samples.statuspage.RunningPage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,8 +61,8 @@ class HostileIT {
   void pages_ofHostileTexts_showThemAndNothingElse(Chromium chromium) throws Exception {
     Path rules = Files.writeString(temp.resolve("hostile.yaml"), RULES);
     Path samples = Files.writeString(temp.resolve("hostile.prom"), SAMPLES);
-    try (ServerProcess served = LabPage.serve(temp, rules, "--samples", samples);
-        Visit visit = chromium.visit(served.uri())) {
+    try (RunningPage served = LabPage.serve(temp, rules, "--samples", samples);
+        Visit visit = chromium.visit(served.origin())) {
       visit.open("/").awaitRating("critical");
       visit.press("a").page().getByLabel("Your name").fill("<img src=x>" + "W".repeat(60));
       assertThat(visit.press("Enter").at(".care")).containsText("<img src=x>");

@@ -3,7 +3,7 @@ package dev.panopticon.samples.statuspage.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.samples.statuspage.RunningPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HundredsIT {
   @TempDir Path temp;
 
-  private ServerProcess serve() throws IOException {
+  private RunningPage serve() throws IOException {
     StringBuilder rules =
         new StringBuilder("panopticon: 1\ncluster: shop\nvoters: 1\ncomponents:\n");
     StringBuilder samples = new StringBuilder();
@@ -43,8 +43,8 @@ class HundredsIT {
 
   @Test
   void screens_showFaultsFirst_andFoldTheRestByGroup(Chromium chromium) throws Exception {
-    try (ServerProcess served = serve();
-        Visit visit = chromium.visit(served.uri())) {
+    try (RunningPage served = serve();
+        Visit visit = chromium.visit(served.origin())) {
       assertThat(visit.open("/").at("#names summary"))
           .hasText(
               new String[] {

@@ -4,7 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.samples.statuspage.RunningPage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,9 +21,9 @@ class KeyboardIT {
 
   @Test
   void whatIf_byKeyboard_showsTheVerdictWithoutANode(Chromium chromium) throws Exception {
-    try (ServerProcess served =
+    try (RunningPage served =
             LabPage.serve(temp, LabPage.RULES, "--samples", LabPage.samples("healthy"));
-        Visit visit = chromium.visit(served.uri())) {
+        Visit visit = chromium.visit(served.origin())) {
       suppose(visit);
       visit.assertQuiet();
     }
@@ -31,9 +31,9 @@ class KeyboardIT {
 
   @Test
   void overview_byKeyboard_leadsDownToTheNumbers(Chromium chromium) throws Exception {
-    try (ServerProcess served =
+    try (RunningPage served =
             LabPage.serve(temp, LabPage.RULES, "--samples", LabPage.samples("leader-lost"));
-        Visit visit = chromium.visit(served.uri())) {
+        Visit visit = chromium.visit(served.origin())) {
       lookDown(visit);
       visit.assertQuiet();
     }

@@ -4,6 +4,7 @@ import dev.panopticon.samples.lab.LabFolder;
 import dev.panopticon.samples.lab.PrometheusConfig;
 import dev.panopticon.samples.lab.RunningLab;
 import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.samples.statuspage.RunningPage;
 import dev.panopticon.testing.Jvm;
 import dev.panopticon.testing.Programs;
 import java.io.IOException;
@@ -42,7 +43,9 @@ final class LabPage implements AutoCloseable {
   }
 
   private ServerProcess start() throws IOException {
-    return serveAt(port, temp, RULES, "--prometheus", prometheus.uri(), "--interval", "1s");
+    List<String> command =
+        command(port, temp, RULES, "--prometheus", prometheus.uri(), "--interval", "1s");
+    return ServerProcess.start(command, port, "/health", temp.resolve("status-page.log"));
   }
 
   /** Returns the recorded samples of a state of the lab. */
@@ -50,15 +53,9 @@ final class LabPage implements AutoCloseable {
     return LAB.resolve(state);
   }
 
-  /** Starts only the jar, with its database below a folder. */
-  static ServerProcess serve(Path temp, Object... arguments) throws IOException {
-    return serveAt(ServerProcess.freePort(), temp, arguments);
-  }
-
-  private static ServerProcess serveAt(int port, Path temp, Object... arguments)
-      throws IOException {
-    return ServerProcess.start(
-        command(port, temp, arguments), port, "/health", temp.resolve("status-page.log"));
+  /** Starts only the page, in this JVM, with its database below a folder. */
+  static RunningPage serve(Path temp, Object... arguments) {
+    return RunningPage.exactCommand(temp.resolve("data-of-the-page"), arguments);
   }
 
   /** Returns the command that starts the jar. */

@@ -3,7 +3,7 @@ package dev.panopticon.samples.statuspage.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.samples.statuspage.RunningPage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,8 +20,8 @@ class ManyIT {
 
   @Test
   void screens_ofTwoFaults_showTroubleFirst(Chromium chromium) throws Exception {
-    try (ServerProcess served = Platform.serve(temp, "orders-db");
-        Visit visit = chromium.visit(served.uri())) {
+    try (RunningPage served = Platform.serve(temp, "orders-db");
+        Visit visit = chromium.visit(served.origin())) {
       assertThat(visit.open("/wall").at(".fault h2"))
           .hasText(new String[] {"Orders DB has no primary", "2 nodes are gone"});
       assertThat(visit.at("h1")).hasText("Platform: Checkout is down.");
@@ -48,9 +48,9 @@ class ManyIT {
 
   @Test
   void wall_ofEightFaults_listsAllButTheWorst(Chromium chromium) throws Exception {
-    try (ServerProcess served =
+    try (RunningPage served =
             Platform.serve(temp, "orders-db", "vault", "etcd", "ceph", "consul", "minio", "dns");
-        Visit visit = chromium.visit(served.uri())) {
+        Visit visit = chromium.visit(served.origin())) {
       assertThat(visit.open("/wall").at(".fault h2")).hasText("Orders DB has no primary");
       assertThat(visit.at(".fault-list li")).hasCount(5);
       assertThat(visit.at(".fault-list li").last()).hasText("and 3 more");

@@ -1,6 +1,6 @@
 package dev.panopticon.samples.statuspage.browser;
 
-import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.samples.statuspage.RunningPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ final class Platform {
   private Platform() {}
 
   /** Writes rules and samples in which some components are broken, and starts the page on them. */
-  static ServerProcess serve(Path temp, String... broken) throws IOException {
+  static RunningPage serve(Path temp, String... broken) throws IOException {
     StringBuilder rules =
         new StringBuilder("panopticon: 1\ncluster: platform\ntitle: Platform\ncomponents:\n");
     StringBuilder samples = new StringBuilder();

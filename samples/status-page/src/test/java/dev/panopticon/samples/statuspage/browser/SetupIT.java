@@ -4,7 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.samples.statuspage.RunningPage;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,9 +34,8 @@ class SetupIT {
   void overview_ofRefusedRules_showsTheLineAndKeepsTheOldRules(Chromium chromium) throws Exception {
     Path rules = Files.writeString(temp.resolve("small.yaml"), RULES);
     Path samples = Files.writeString(temp.resolve("small.prom"), "up{instance=\"a\"} 1\n");
-    try (ServerProcess served =
-            LabPage.serve(temp, rules, "--samples", samples, "--interval", "1s");
-        Visit visit = chromium.visit(served.uri())) {
+    try (RunningPage served = LabPage.serve(temp, rules, "--samples", samples, "--interval", "1s");
+        Visit visit = chromium.visit(served.origin())) {
       visit.open("/").awaitRating("healthy");
       Files.writeString(rules, RULES.replace("healthy: value == 1", "healthy: value == one"));
       assertThat(visit.at(".source .hit")).containsText("value == one");
@@ -58,7 +57,7 @@ class SetupIT {
           exchange.close();
         });
     alertmanager.start();
-    try (ServerProcess served =
+    try (RunningPage served =
             LabPage.serve(
                 temp,
                 LabPage.RULES,
@@ -66,7 +65,7 @@ class SetupIT {
                 LabPage.samples("leader-lost"),
                 "--interval=2s",
                 "--alertmanager=http://127.0.0.1:" + alertmanager.getAddress().getPort());
-        Visit visit = chromium.visit(served.uri())) {
+        Visit visit = chromium.visit(served.origin())) {
       for (String path : List.of("/", "/clusters", "/wall")) {
         assertThat(visit.open(path).at("main > :first-child"))
             .containsText("have not been delivered");
@@ -83,8 +82,8 @@ class SetupIT {
   void overview_withoutData_isUnknownAndComparesTheJobs(Chromium chromium) throws Exception {
     Path samples =
         Files.writeString(temp.resolve("other.prom"), "up{job=\"blackbox\",instance=\"a\"} 1\n");
-    try (ServerProcess served = LabPage.serve(temp, LabPage.RULES, "--samples", samples);
-        Visit visit = chromium.visit(served.uri())) {
+    try (RunningPage served = LabPage.serve(temp, LabPage.RULES, "--samples", samples);
+        Visit visit = chromium.visit(served.origin())) {
       assertThat(visit.open("/").at("h1")).containsText("Can’t tell whether");
       assertThat(visit.at(".jobs")).containsText(new String[] {"5 jobs are missing", "blackbox"});
       assertThat(visit.at("main .critical")).hasCount(0);

@@ -4,7 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.samples.statuspage.RunningPage;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,18 +26,19 @@ class StaleIT {
 
   @Test
   void page_ofOldSamples_looksStale(Chromium chromium) throws Exception {
-    try (ServerProcess served =
+    try (RunningPage served =
             LabPage.serve(temp, LabPage.RULES, "--samples", LabPage.samples("healthy"));
-        Visit visit = chromium.visit(served.uri())) {
+        Visit visit = chromium.visit(served.origin())) {
       visit.open("/").awaitRating("healthy");
-      String event = "retry: 500\nevent: status\ndata: " + statusOfLongAgo(served.uri()) + "\n\n";
+      String event =
+          "retry: 500\nevent: status\ndata: " + statusOfLongAgo(served.origin()) + "\n\n";
       Page page = visit.page();
       page.route(
           "**/api/v1/events?*",
           route ->
               route.fulfill(
                   new Route.FulfillOptions().setContentType("text/event-stream").setBody(event)));
-      page.navigate(served.uri().toString());
+      page.navigate(served.origin().toString());
 
       page.locator("body[data-freshness=stale]").waitFor();
       assertThat(visit.at("h1")).containsText("days: no new samples arrive");

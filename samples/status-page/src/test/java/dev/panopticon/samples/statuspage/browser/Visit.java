@@ -8,6 +8,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -121,8 +122,19 @@ final class Visit implements AutoCloseable {
             """);
   }
 
-  /** Audits the screen in each size, dark and light, and takes one picture of each size. */
+  /**
+   * Audits the screen in each size, dark and light, and takes one picture of each size. A quick run
+   * checks the width in each size, but audits only a dark phone and a light screen.
+   */
   void inspect(String name) throws IOException {
+    if (TestSize.isQuick()) {
+      page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
+      resize(Size.PHONE).audit(name + "-phone-dark");
+      page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.LIGHT));
+      resize(Size.WALL).checkWidth(name + "-wall");
+      resize(Size.SCREEN).audit(name + "-screen-light");
+      return;
+    }
     for (Size size : Size.values()) {
       resize(size);
       String look = name + "-" + size.width;
@@ -141,10 +153,14 @@ final class Visit implements AutoCloseable {
 
   /** Notes a complaint if the screen is wider than the window, or axe finds a violation. */
   void audit(String name) throws IOException {
+    checkWidth(name);
+    runAxe(name, Map.of());
+  }
+
+  private void checkWidth(String name) {
     if (overflow().get(0) > 0) {
       complaints.add(name + " is wider than the window");
     }
-    runAxe(name, Map.of());
   }
 
   private void runAxe(String name, Map<String, ?> options) throws IOException {
@@ -170,13 +186,22 @@ final class Visit implements AutoCloseable {
 
   /** Writes a picture into the folder that people look at. */
   void picture(String name) {
-    page.screenshot(new Page.ScreenshotOptions().setPath(PICTURES.resolve(name + ".png")));
+    picture(name, false);
   }
 
   /** Writes a picture of the whole page, including what is below the window. */
   void wholePicture(String name) {
-    page.screenshot(
-        new Page.ScreenshotOptions().setFullPage(true).setPath(PICTURES.resolve(name + ".png")));
+    picture(name, true);
+  }
+
+  /** No test reads the pictures, so a quick run takes none. */
+  private void picture(String name, boolean isWhole) {
+    if (!TestSize.isQuick()) {
+      page.screenshot(
+          new Page.ScreenshotOptions()
+              .setFullPage(isWhole)
+              .setPath(PICTURES.resolve(name + ".png")));
+    }
   }
 
   /** Fails if the console or an audit had anything to say, or another host was asked. */
