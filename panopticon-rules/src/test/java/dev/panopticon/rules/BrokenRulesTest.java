@@ -104,7 +104,7 @@ class BrokenRulesTest {
     }
 
     assertThat(check())
-        .as(told())
+        .as(BrokenRulesTest::told)
         .extracting(Problem::code)
         .allMatch(code -> code == Code.ALERT_AS_QUERY); // some repaired queries only compare
   }

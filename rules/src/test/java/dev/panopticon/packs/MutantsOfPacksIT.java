@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.rules.trial.Mutant;
 import dev.panopticon.rules.trial.RuleTests;
+import dev.panopticon.testing.TestSize;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The tests of the shipped rules must notice mistakes that are planted in them. */
@@ -18,13 +23,33 @@ class MutantsOfPacksIT {
   private static final double NOTICED = 0.98;
 
   @Test
-  void mutants_ofTheShippedRules_areNoticed() {
-    List<Mutant> mutants = RuleTests.load(Path.of("tests")).mutants();
+  void mutants_ofTheShippedRules_areNoticed() throws IOException {
+    List<Mutant> mutants = RuleTests.load(testFiles()).mutants();
     List<Mutant> survivors = mutants.stream().filter(Mutant::isSurvivor).toList();
 
     assertThat(mutants).isNotEmpty();
     assertThat(1 - (double) survivors.size() / mutants.size())
         .as(() -> survivors.stream().map(Mutant::toString).collect(Collectors.joining("\n")))
         .isGreaterThanOrEqualTo(NOTICED);
+  }
+
+  /**
+   * Chooses by the rules under test, because several test files may cover the same rules together.
+   */
+  private static List<Path> testFiles() throws IOException {
+    List<Path> chosen = new ArrayList<>();
+    try (Stream<Path> files = Files.list(Path.of("tests"))) {
+      for (Path file : files.filter(one -> one.toString().endsWith(".yaml")).sorted().toList()) {
+        String rules =
+            Files.readAllLines(file).stream()
+                .filter(line -> line.startsWith("rules: "))
+                .findFirst()
+                .orElseThrow();
+        if (TestSize.includes(rules, 8)) {
+          chosen.add(file);
+        }
+      }
+    }
+    return chosen;
   }
 }

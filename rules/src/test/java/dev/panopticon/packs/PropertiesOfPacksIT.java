@@ -8,6 +8,7 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.property.RuleProperties;
 import dev.panopticon.rules.property.Snapshots;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What every rule file must satisfy, of every shipped one, for clusters of several sizes. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -32,8 +32,12 @@ class PropertiesOfPacksIT {
 
   @TempDir Path folder = Path.of("");
 
+  static List<Integer> sizes() {
+    return TestSize.isQuick() ? List.of(5) : List.of(1, 5);
+  }
+
   @ParameterizedTest
-  @ValueSource(ints = {1, 5})
+  @MethodSource("sizes")
   void shippedRules_satisfyAllProperties(int nodes) {
     Cluster cluster = RuleFiles.load(RULES, Map.of("nodes", nodes, "lost_peers_tolerated", 1));
 
@@ -49,7 +53,7 @@ class PropertiesOfPacksIT {
   }
 
   static Stream<Pack> packsWithoutFamilies() {
-    return packsAlone().filter(pack -> !isFamily(pack));
+    return packsAlone().filter(pack -> !isFamily(pack) && TestSize.includes(pack.file(), 5));
   }
 
   private static boolean isFamily(Pack pack) {
@@ -63,7 +67,7 @@ class PropertiesOfPacksIT {
     RandomGenerator<Snapshot> snapshots = Snapshots.of(cluster).generator(1_000);
     Random random = new Random(1);
 
-    assertThat(Stream.generate(() -> snapshots.next(random).value()).limit(200))
+    assertThat(Stream.generate(() -> snapshots.next(random).value()).limit(TestSize.of(200)))
         .noneMatch(snapshot -> cluster.evaluate(snapshot).rating().isHealthy());
   }
 
@@ -91,8 +95,13 @@ class PropertiesOfPacksIT {
         .hasSize(50);
   }
 
+  static Stream<String> electing() {
+    return Stream.of("consul-servers", "etcd", "zookeeper", "nomad", "vault", "mongodb")
+        .limit(TestSize.isQuick() ? 2 : Long.MAX_VALUE);
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"consul-servers", "etcd", "zookeeper", "nomad", "vault", "mongodb"})
+  @MethodSource("electing")
   void lostMajority_ofServersThatElect_isCritical(String name) {
     Pack pack =
         Pack.all().stream()
@@ -115,7 +124,8 @@ class PropertiesOfPacksIT {
   @ParameterizedTest
   @MethodSource("packsAlone")
   void pack_ofAnySize_isWithoutProblems(Pack pack) throws IOException {
-    for (int size = 1; size <= 7; size++) {
+    int largest = TestSize.includes(pack.file(), 5) ? 7 : 1;
+    for (int size = 1; size <= largest; size++) {
       assertThat(pack.alone(folder, size).components()).hasSize(1);
     }
   }

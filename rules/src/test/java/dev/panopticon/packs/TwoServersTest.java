@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.rules.trial.RuleTests;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ class TwoServersTest {
   Stream<DynamicTest> rules() throws IOException {
     Path packs = folder.toRealPath().relativize(Path.of("").toRealPath());
     try (Stream<Path> files = Files.list(TESTS)) {
-      for (Path file : files.filter(file -> file.toString().endsWith(".yaml")).toList()) {
+      for (Path file : files.filter(TwoServersTest::isRun).toList()) {
         String tests = Files.readString(file).replace("rules: ../", "rules: " + packs + "/");
         copyRecordings(tests);
         Files.writeString(
@@ -39,6 +40,11 @@ class TwoServersTest {
       }
     }
     return RuleTests.load(folder).stream().map(test -> dynamicTest(test.name(), test::verify));
+  }
+
+  private static boolean isRun(Path file) {
+    String name = file.getFileName().toString();
+    return name.endsWith(".yaml") && TestSize.includes(name, 5);
   }
 
   private static void copyRecordings(String tests) throws IOException {

@@ -1,6 +1,8 @@
 package dev.panopticon.testing;
 
+import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Assumptions;
 
 /**
  * How many tries a property has, how many rounds a long loop has, and how much of a large table is
@@ -37,6 +39,14 @@ public enum TestSize {
   public static boolean includes(String name, int oneIn) {
     long seed = name.hashCode() + (Long.getLong("seed", 1) << 32);
     return !isQuick() || new SplittableRandom(seed).nextInt(oneIn) == 0;
+  }
+
+  /**
+   * In a quick run, skips a row of a slow parameterized test unless it is one of the given rows.
+   */
+  public static void skipUnlessFullOr(String row, String... quickRows) {
+    Assumptions.assumeTrue(
+        !isQuick() || List.of(quickRows).contains(row), "only runs at the full size");
   }
 
   /** Returns the count to use in this run, given the full count. */

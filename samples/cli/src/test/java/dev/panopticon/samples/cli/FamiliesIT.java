@@ -288,6 +288,7 @@ class FamiliesIT {
   void init_writesAFamily_andRatesEachServiceOnce(
       String stack, String pack, String cause, int components, @TempDir Path folder)
       throws IOException {
+    TestSize.skipUnlessFullOr(stack, "service-graph/failing", "many-deployments");
     String[] words = {"init", "--cluster=shop", "--where=stack=" + stack, "--deadline=1m"};
 
     CommandRun init = run(folder, words);

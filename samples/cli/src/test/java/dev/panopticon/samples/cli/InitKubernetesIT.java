@@ -15,6 +15,7 @@ import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.samples.lab.Await;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -147,6 +148,7 @@ class InitKubernetesIT {
   })
   void init_controlPlane_isHealthyUntilANodeStops(
       String cluster, String absent, String down, @TempDir Path folder) throws IOException {
+    TestSize.skipUnlessFullOr(cluster, "own");
     serve(cluster, absent, down);
     awaitScrapeInterval(cluster);
 

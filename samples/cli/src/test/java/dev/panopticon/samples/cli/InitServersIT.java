@@ -11,6 +11,7 @@ import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Generation;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,6 +112,21 @@ class InitServersIT {
           """)
   void init_givesTheRightVerdict_andThenFindsNothingNew(
       String cluster, String verdict, boolean isRunAgain, String phrases) throws IOException {
+    TestSize.skipUnlessFullOr(
+        cluster,
+        "agents",
+        "dead-agents",
+        "silent-job",
+        "shrunk",
+        "helm",
+        "helm-outage",
+        "otlp",
+        "otlp-stopped",
+        "native",
+        "dotted",
+        "micrometer-failing",
+        "rare-pushes",
+        "gateway-stopped");
     CommandRun init = init(cluster);
 
     assertThat(init.err()).isEmpty();

@@ -6,6 +6,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Backfill;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -195,6 +196,7 @@ class InitStacksIT {
           """)
   void init_healthyStack_writesItsDependenciesInACleanFile(
       String stack, String line, String edges, @TempDir Path folder) throws IOException {
+    TestSize.skipUnlessFullOr(stack, "known", "peers", "hosts");
     CommandRun init = init(folder, stack);
 
     assertThat(init.out()).as(init.err()).contains("shop: HEALTHY");
@@ -225,6 +227,7 @@ class InitStacksIT {
     "quiet,      no request metrics found for: cache"
   })
   void init_ratesRequestsOrSaysThatItDoesNot(String stack, String expected, @TempDir Path folder) {
+    TestSize.skipUnlessFullOr(stack, "failing", "unused", "statusless");
     CommandRun init = init(folder, stack);
 
     assertThat(init.out()).as(init.err()).contains(expected);
@@ -239,6 +242,7 @@ class InitStacksIT {
   })
   void init_slowScrapes_holdFailedRequestsLonger(
       String stack, int interval, String holds, @TempDir Path folder) throws IOException {
+    TestSize.skipUnlessFullOr(stack, "uneven");
     CommandRun init = init(folder, stack);
 
     Path file = folder.resolve("cluster.yaml");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.testing.Jvm;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -53,6 +54,7 @@ class RunnableJarIT {
       return folders
           .filter(folder -> Files.exists(folder.resolve("expected.yaml")))
           .map(folder -> folder.getFileName().toString())
+          .filter(fault -> TestSize.includes(fault, 3))
           .sorted()
           .toList();
     }

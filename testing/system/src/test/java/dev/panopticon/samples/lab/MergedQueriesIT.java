@@ -53,11 +53,13 @@ class MergedQueriesIT {
   private static final String PROMETHEUS = "Prometheus CURRENT";
   private static final String LIMITED = "Prometheus STABLE";
   private static final int MAX_SAMPLES = 20_000;
-  private static final int SERVICES = 24;
+  private static final int SERVICES = TestSize.isQuick() ? 12 : 24;
 
   private static final Path RULES = Path.of("..", "..", "rules");
-  private static final Set<Query> OF_PACKS =
-      RuleFiles.load(RULES.resolve("stack-cluster.yaml")).queries();
+  private static final List<Query> OF_PACKS =
+      RuleFiles.load(RULES.resolve("stack-cluster.yaml")).queries().stream()
+          .filter(query -> TestSize.includes(query.text(), 10))
+          .toList();
 
   /** The last one has no series, and the one before it matches another as a pattern. */
   private static final List<String> JOBS = List.of("cart", "mail", "c|d \"ü\\$", "c.rt", "none");
@@ -228,7 +230,7 @@ class MergedQueriesIT {
   void generatedQueries_getTheSameSamples(String server) {
     RandomQueries random = new RandomQueries(Long.getLong("merge.seed", 36));
     List<Set<Query>> groups = new ArrayList<>();
-    int count = TestSize.ofSoakTest(3_000);
+    int count = TestSize.of(TestSize.ofSoakTest(3_000));
     while (groups.size() < count) {
       String template = random.next();
       Set<Query> queries = new LinkedHashSet<>();

@@ -16,6 +16,7 @@ import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Polling;
 import dev.panopticon.testing.RemoteWrite;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -58,10 +59,19 @@ class PackEnginesIT {
 
   private static final Cluster STACK =
       RuleFiles.load(Path.of("..", "..", "rules", "stack-cluster.yaml"));
-  private static final List<Query> OF_HISTOGRAMS =
+  private static final List<Query> OF_ALL_HISTOGRAMS =
       STACK.queries().stream()
           .filter(query -> !StoredForms.of(query.text()).isEmpty())
           .filter(query -> !query.text().contains("min_over_time")) // counts of summaries
+          .toList();
+  private static final List<Query> OF_HISTOGRAMS =
+      OF_ALL_HISTOGRAMS.stream().filter(query -> TestSize.includes(query.text(), 4)).toList();
+  private static final List<Query> OF_COMPONENTS =
+      STACK.components().stream()
+          .filter(component -> TestSize.includes(component.id(), 4))
+          .flatMap(component -> component.checks().stream())
+          .flatMap(check -> check.queries().stream())
+          .distinct()
           .toList();
 
   /** The first has native histograms and dotted names, which the others lack. */
@@ -168,7 +178,7 @@ class PackEnginesIT {
 
   private static void writeYoungSeries(RemoteWrite request) {
     for (PackSeries series :
-        PackSeries.of(STACK.queries()).stream().flatMap(PackEnginesIT::withBounds).toList()) {
+        PackSeries.of(OF_COMPONENTS).stream().flatMap(PackEnginesIT::withBounds).toList()) {
       // These tell whether an instance is there at all.
       boolean isState = series.name().matches("up|.*_(up|unsealed|manager|leader)");
       request.add(
@@ -274,8 +284,9 @@ class PackEnginesIT {
       }
     }
     all.assertAll();
+    assertThat(OF_ALL_HISTOGRAMS).hasSizeGreaterThan(100);
     assertThat(OF_HISTOGRAMS)
-        .hasSizeGreaterThan(100)
+        .isNotEmpty()
         .allSatisfy(
             query -> assertThat(values(classic.answer(query))).as("%s", query).isNotEmpty());
   }
@@ -301,10 +312,10 @@ class PackEnginesIT {
   @ParameterizedTest
   @ValueSource(strings = {"steady", "event"})
   void checks_withYoungSeries_haveTheSameVotesOnVictoriaMetrics(String example) {
-    Snapshot prometheus = fetch(SERVERS.get(0), example, STACK.queries());
+    Snapshot prometheus = fetch(SERVERS.get(0), example, OF_COMPONENTS);
     Map<String, String> expected = votes(prometheus);
     List<Query> ofRanges =
-        STACK.queries().stream().filter(query -> query.text().matches("(?s).*\\[\\d.*")).toList();
+        OF_COMPONENTS.stream().filter(query -> query.text().matches("(?s).*\\[\\d.*")).toList();
 
     for (ServerProcess victoria : List.of(SERVERS.get(1), SERVERS.get(3))) {
       Map<Query, Answer> answers = new LinkedHashMap<>(prometheus.answers());

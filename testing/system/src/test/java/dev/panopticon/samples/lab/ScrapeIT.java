@@ -14,6 +14,7 @@ import dev.panopticon.prometheus.scrape.ScrapeJob;
 import dev.panopticon.prometheus.scrape.ScrapeSource;
 import dev.panopticon.prometheus.scrape.TargetGroup;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.TestSize;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -46,9 +47,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares directly scraped samples with those of a real Prometheus. */
 class ScrapeIT {
-  private static final int TEXTS = Integer.getInteger("scrape.texts", 400);
+  private static final int TEXTS = Integer.getInteger("scrape.texts", TestSize.of(400));
   private static final long SEED = Long.getLong("scrape.seed", 20261128);
-  private static final int PATTERNS = Integer.getInteger("scrape.patterns", 1000);
+  private static final int PATTERNS = Integer.getInteger("scrape.patterns", TestSize.of(1000));
   private static final Path REGULAR_EXPRESSIONS =
       Path.of("../../panopticon-core/src/test/resources")
           .resolve("dev/panopticon/core/sample/regular-expressions.txt");
@@ -245,7 +246,8 @@ class ScrapeIT {
       values.add(row.split(" → ", -1)[1]);
     }
     Random random = new Random(SEED);
-    while (patterns.size() < PATTERNS) {
+    int total = patterns.size() + PATTERNS;
+    while (patterns.size() < total) {
       StringBuilder pattern = new StringBuilder();
       for (int i = random.nextInt(8); i >= 0; i--) {
         pattern.append(PARTS.get(random.nextInt(PARTS.size())));
@@ -267,7 +269,7 @@ class ScrapeIT {
               answered++;
             }
           }
-          assertThat(answered).isGreaterThan(PATTERNS / 4);
+          assertThat(answered).isGreaterThan(total / 4);
         });
   }
 
