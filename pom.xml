@@ -367,6 +367,10 @@
             <!-- Javadoc writes "Use" pages even for hidden types. -->
             <use>false</use>
             <quiet>true</quiet>
+            <additionalJOptions>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+              <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
+            </additionalJOptions>
             <!-- It would link to pages below the project's URL, where there are none. -->
             <detectOfflineLinks>false</detectOfflineLinks>
           </configuration>
@@ -465,12 +469,6 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <!-- InvalidBlockTag does not know @hidden. Javadoc checks the tags itself. -->
-                <arg>-Xplugin:ErrorProne -Xep:InvalidBlockTag:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/(src/test|target/generated-sources)/.*</arg>
-              </compilerArgs>
               <annotationProcessorPaths>
                 <path>
                   <groupId>com.google.errorprone</groupId>
@@ -484,6 +482,20 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
+            <executions>
+              <!-- Tests are not checked. -->
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <!-- InvalidBlockTag does not know @hidden. Javadoc checks the tags itself. -->
+                    <arg>-Xplugin:ErrorProne -Xep:InvalidBlockTag:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/target/generated-sources/.*</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
@@ -659,7 +671,7 @@
     </profile>
     <!--
       mvn -Pchecks,system,release -DskipPublishing verify    writes all artifacts to target/staging and tries them
-      mvn -Pchecks,system,release deploy                     also signs them and uploads them to Maven Central; needs Maven 3.9.2
+      mvn -Pchecks,system,release -T1 deploy                 also signs them and uploads them to Maven Central; needs Maven 3.9.2
     -->
     <profile>
       <id>release</id>

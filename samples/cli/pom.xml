@@ -207,6 +207,8 @@
               <executable>${java.home}/bin/javac</executable>
               <workingDirectory>${project.build.directory}/picocli-sources</workingDirectory>
               <arguments>
+                <argument>-J-XX:TieredStopAtLevel=1</argument>
+                <argument>-J-XX:+UseSerialGC</argument>
                 <argument>--release</argument>
                 <argument>${maven.compiler.release}</argument>
                 <argument>-nowarn</argument>

@@ -76,6 +76,19 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <!-- Drills mostly wait. In this order, the two longest start first. -->
+          <forkCount>4</forkCount>
+          <runOrder>alphabetical</runOrder>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <!--
       A drill expects the right rating within two scrapes, which fails on a very busy machine. These dependencies only make
