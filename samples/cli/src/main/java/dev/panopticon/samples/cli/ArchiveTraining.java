@@ -1,6 +1,7 @@
 package dev.panopticon.samples.cli;
 
 import dev.panopticon.samples.options.ExitCode;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 
@@ -8,6 +9,8 @@ import java.util.List;
  * Runs the most common commands, so that the build can archive the classes that they load: {@code
  * java -XX:ArchiveClassesAtExit=panopticon.jsa -cp panopticon.jar ...ArchiveTraining}, from the
  * root of the repository.
+ *
+ * <p>Every command here makes the build longer. The others share most of their classes with these.
  */
 final class ArchiveTraining {
   private static final String RULES = "rules/swarm-cluster.yaml";
@@ -25,13 +28,18 @@ final class ArchiveTraining {
     run(ExitCode.CRITICAL, "status", RULES, "--samples", SAMPLES);
     run(ExitCode.CRITICAL, "status", RULES, "--samples", SAMPLES, "--format", "json");
     run(ExitCode.CRITICAL, "status", RULES, "--samples", SAMPLES, "--format", "nagios");
-    run(ExitCode.CRITICAL, "watch", RULES, "--samples", SAMPLES, "--count", "1");
     run(ExitCode.CRITICAL, "whatif", RULES, "--samples", SAMPLES, "--without", "node3");
-    run(ExitCode.HEALTHY, "graph", RULES, "--samples", SAMPLES);
-    run(ExitCode.HEALTHY, "diff", RULES, RULES, "--samples", SAMPLES);
     run(ExitCode.HEALTHY, "check", "rules/etcd.yaml");
-    run(ExitCode.HEALTHY, "test", "rules/tests/etcd.yaml");
-    run(ExitCode.HEALTHY, "explain", RULES);
+    queryServer();
+  }
+
+  /** A query over HTTP loads about 1,200 more classes than reading saved samples. */
+  private static void queryServer() {
+    try (TrainingServer server = new TrainingServer()) {
+      run(ExitCode.CRITICAL, "status", RULES, "--prometheus", server.url(), "--deadline", "5m");
+    } catch (IOException noNetwork) {
+      return; // some build sandboxes forbid listening; a smaller archive still works
+    }
   }
 
   private static void run(ExitCode expected, String... args) {
