@@ -50,9 +50,9 @@ final class DecimalComma {
     return entry.getKeyNode() instanceof ScalarNode digits
         && entry.getValueNode() instanceof ScalarNode value
         && before instanceof ScalarNode whole
+        && value.getValue().isEmpty()
         && digits.getValue().matches("[0-9]+%?")
         && whole.getValue().matches("[+-]?[0-9]+")
-        && value.getValue().isEmpty()
         && value.getScalarStyle() == ScalarStyle.PLAIN
         && whole.getEndMark().getIndex() + 1 == digits.getStartMark().getIndex();
   }

@@ -22,8 +22,6 @@ final class SpaceHint {
   private static final Pattern KEY = Pattern.compile("\\p{Zs}*[\\w-]+:" + ODD);
   private static final Pattern COMMENT = Pattern.compile(ODD + " *#\\p{Zs}");
 
-  private static final Pattern AROUND = Pattern.compile("^\\p{Zs}+|\\p{Zs}+$");
-
   private SpaceHint() {}
 
   /** Returns the first such space on a line, to explain why YAML cannot read it. */
@@ -47,14 +45,14 @@ final class SpaceHint {
 
   /** Returns whether an unusual space after the colon has made the value part of the key. */
   static boolean joinsKey(String plain) {
-    return KEY.matcher(plain).lookingAt();
+    return plain.indexOf(':') >= 0 && KEY.matcher(plain).lookingAt();
   }
 
   /** Returns whether an unusual space has made quotes, brackets or a comment part of the value. */
   static boolean joinsSigns(String plain) {
     String text = trimmed(plain);
     boolean isQuoted = !plain.startsWith(text) && text.matches("(?s)[\"'\\[{].*");
-    return isQuoted || COMMENT.matcher(text).find();
+    return isQuoted || (text.indexOf('#') >= 0 && COMMENT.matcher(text).find());
   }
 
   /** Returns such a value without its quotes and its trailing comment. */
@@ -66,6 +64,18 @@ final class SpaceHint {
 
   /** Removes leading and trailing spaces of all kinds. */
   static String trimmed(String plain) {
-    return AROUND.matcher(plain).replaceAll("");
+    int start = 0;
+    int end = plain.length();
+    while (start < end && isSpace(plain.charAt(start))) {
+      start++;
+    }
+    while (start < end && isSpace(plain.charAt(end - 1))) {
+      end--;
+    }
+    return plain.substring(start, end);
+  }
+
+  private static boolean isSpace(char c) {
+    return Character.getType(c) == Character.SPACE_SEPARATOR;
   }
 }
