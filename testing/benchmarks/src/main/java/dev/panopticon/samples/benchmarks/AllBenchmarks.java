@@ -27,7 +27,7 @@ public final class AllBenchmarks {
 
   /** The effort of a run. */
   private enum Effort {
-    /** For real measurements: takes about 15 minutes. */
+    /** For real measurements: takes about 10 minutes. */
     FULL,
     /** For a test that everything runs: takes less than a minute, and the numbers mean nothing. */
     QUICK
@@ -60,19 +60,19 @@ public final class AllBenchmarks {
 
   private String run() throws RunnerException, IOException, InterruptedException {
     RatingRows.add(
-        results, jmh(ExpressionBenchmark.class, 5, 200, 10), jmh(PeerBenchmark.class, 3, 400, 8));
+        results, jmh(ExpressionBenchmark.class, 5, 200, 10), jmh(PeerBenchmark.class, 2, 400, 10));
     ClusterRows.evaluation(results, jmh(EvaluationBenchmark.class, 2, 400, 8));
     ClusterRows.losses(
         results,
         isQuick() ? NodeLossCost.measure(1, 10) : NodeLossCost.measure(10, 200, 2_000, 20_000));
     ClusterRows.votes(results, SnapshotMemory.ofVote(isQuick() ? 1_000 : 20_000));
     // Java compiles parsers anew for six seconds: until then they take three to six times as long.
-    ClusterRows.json(results, jmh(JsonBenchmark.class, 3, 1_000, 8));
+    ClusterRows.json(results, jmh(JsonBenchmark.class, 2, 1_000, 8));
     ClusterRows.memory(results, SnapshotMemory.measure(isQuick() ? 1_000 : 100_000));
-    ClusterRows.loading(results, jmh(LoadingBenchmark.class, 2, 2_000, 10));
+    ClusterRows.loading(results, jmh(LoadingBenchmark.class, 2, 1_000, 10));
     latency();
     if (ColdStart.isBuilt()) {
-      ProcessRows.coldStart(results, new ColdStart(isQuick() ? 1 : 31).measure());
+      ProcessRows.coldStart(results, new ColdStart(isQuick() ? 1 : 15).measure());
     } else {
       results.note("Cold start is not measured: samples/cli/target/panopticon.jar is not built.");
     }
@@ -81,8 +81,8 @@ public final class AllBenchmarks {
 
   /** Starts with many rounds without latency, as a warm-up for the others. */
   private void latency() throws IOException {
-    Latency local = new SnapshotLatency(isQuick() ? 2 : 2_000).answeredAfter(Duration.ZERO);
-    SnapshotLatency few = new SnapshotLatency(isQuick() ? 2 : 20);
+    Latency local = new SnapshotLatency(isQuick() ? 2 : 1_000).answeredAfter(Duration.ZERO);
+    SnapshotLatency few = new SnapshotLatency(isQuick() ? 2 : 10);
     Latency delayed = few.answeredAfter(Duration.ofMillis(50));
     ProcessRows.latency(results, delayed, local, few.neverAnswered());
   }
@@ -91,8 +91,11 @@ public final class AllBenchmarks {
     return effort == Effort.QUICK;
   }
 
-  /** Many forks and short iterations: what else the machine does then meets all contenders. */
-  private JmhResults jmh(Class<?> benchmark, int forks, int millis, int iterations)
+  /**
+   * Runs several forks with short iterations, so that other work on the machine affects all
+   * contenders alike. Each fork measures half as many iterations as it has warm-ups.
+   */
+  private JmhResults jmh(Class<?> benchmark, int forks, int millis, int warmUps)
       throws RunnerException {
     ChainedOptionsBuilder options =
         new OptionsBuilder()
@@ -101,9 +104,9 @@ public final class AllBenchmarks {
             .shouldFailOnError(true)
             .verbosity(isQuick() ? VerboseMode.SILENT : VerboseMode.NORMAL)
             .forks(isQuick() ? 0 : forks)
-            .warmupIterations(isQuick() ? 0 : iterations)
+            .warmupIterations(isQuick() ? 0 : warmUps)
             .warmupTime(TimeValue.milliseconds(millis))
-            .measurementIterations(isQuick() ? 1 : iterations)
+            .measurementIterations(isQuick() ? 1 : warmUps / 2)
             .measurementTime(TimeValue.milliseconds(isQuick() ? 1 : millis));
     if (isQuick()) {
       smallest(benchmark).forEach(size -> options.param(size.get(0), size.get(1)));

@@ -42,10 +42,15 @@ final class ClusterRows {
   static void losses(Results results, List<NodeLossCost> measured) {
     results.section("Losing nodes of a cluster with 20 checks");
     for (NodeLossCost cost : measured) {
+      double nanosPerSample = cost.evaluation() * 1e6 / cost.nodes() / NodeCluster.CHECKS;
       results.row(
           cost.nodes() + " nodes",
-          "%s ms for a status with all votes, %s ms without one node, %s ms for fault tolerance"
-              .formatted(number(cost.evaluation()), number(cost.loss()), number(cost.tolerance())));
+          "%s ms for a status with all votes (%s ns for a sample), %s ms without one node, %s ms for fault tolerance"
+              .formatted(
+                  number(cost.evaluation()),
+                  number(nanosPerSample),
+                  number(cost.loss()),
+                  number(cost.tolerance())));
     }
     for (int place = 2; place < measured.size(); place++) {
       NodeLossCost small = measured.get(place - 1);

@@ -19,6 +19,7 @@ final class ColdStart {
       Path.of(System.getProperty("java.home"), "bin/java").toString();
   private static final List<String> STATUS =
       List.of("status", "rules/swarm-cluster.yaml", "--samples", "samples/lab/leader-lost");
+  private static final int CRITICAL = 2;
 
   private final int rounds;
 
@@ -45,9 +46,9 @@ final class ColdStart {
       double[][] millis = new double[3][rounds];
       for (int round = 0; round < rounds; round++) {
         millis[0][round] =
-            run(List.of(JAVA, "-cp", folder.toString()), List.of(EmptyMain.class.getName()));
-        millis[1][round] = run(List.of(JAVA, "-jar", JAR.toString()), STATUS);
-        millis[2][round] = run(List.of(LAUNCHER.toString()), STATUS);
+            run(List.of(JAVA, "-cp", folder.toString()), List.of(EmptyMain.class.getName()), 0);
+        millis[1][round] = run(List.of(JAVA, "-jar", JAR.toString()), STATUS, CRITICAL);
+        millis[2][round] = run(List.of(LAUNCHER.toString()), STATUS, CRITICAL);
       }
       for (double[] each : millis) {
         Arrays.sort(each);
@@ -77,7 +78,7 @@ final class ColdStart {
     }
   }
 
-  private static double run(List<String> program, List<String> arguments)
+  private static double run(List<String> program, List<String> arguments, int expectedCode)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(program);
     command.addAll(arguments);
@@ -85,7 +86,11 @@ final class ColdStart {
     process.environment().put("JAVA_HOME", System.getProperty("java.home"));
     process.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
     long begin = System.nanoTime();
-    process.start().waitFor();
-    return (System.nanoTime() - begin) / 1e6;
+    int code = process.start().waitFor();
+    double millis = (System.nanoTime() - begin) / 1e6;
+    if (code != expectedCode) {
+      throw new IllegalStateException("%s ended with %d".formatted(command, code));
+    }
+    return millis;
   }
 }
