@@ -1,5 +1,6 @@
 package dev.panopticon.core.watch;
 
+import dev.panopticon.testing.TestSize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -270,8 +271,8 @@ class TimelineTest {
         Given.cluster(
             Component.builder("a")
                 .check(Check.builder("c", question, Voters.wholeCluster(), counting).build()));
-    Stream<Snapshot> snapshots =
-        IntStream.range(0, 100_000)
+    int length = TestSize.of(100_000);
+Stream<Snapshot> snapshots = IntStream.range(0, length)
             .mapToObj(
                 i -> {
                   assertThat(rated).hasValue(i);
@@ -280,7 +281,7 @@ class TimelineTest {
 
     Timeline timeline = Timeline.of(cluster, snapshots, MINUTE);
 
-    assertThat(timeline.snapshots()).isEqualTo(100_000);
+    assertThat(timeline.snapshots()).isEqualTo(length);
     assertThat(timeline.transitions()).isEmpty();
   }
 
