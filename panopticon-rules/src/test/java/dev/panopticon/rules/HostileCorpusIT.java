@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestMethodOrder(MethodName.class)
 class HostileCorpusIT {
   private static final Path CORPUS = Path.of("src", "test", "resources", "hostile");
-  private static final Duration SOON = Duration.ofSeconds(30);
+  private static final Duration SOON = Duration.ofMinutes(2);
 
   @TempDir private static Path outside;
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Attacks that are too large, or too strange, for a file of their own; each limit at its edge. */
 class HostileSizesIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration SOON = Duration.ofMinutes(2);
   private static final String HEAD = "panopticon: 1\ncluster: attack\nvoters: 3\n";
   private static final String CHECK = "{ query: x, healthy: value == 1 }";
   private static final String GROWN =

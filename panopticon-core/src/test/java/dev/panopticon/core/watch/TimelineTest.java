@@ -1,6 +1,5 @@
 package dev.panopticon.core.watch;
 
-import dev.panopticon.testing.TestSize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +16,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Timeline.Incident;
+import dev.panopticon.testing.TestSize;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -272,7 +272,8 @@ class TimelineTest {
             Component.builder("a")
                 .check(Check.builder("c", question, Voters.wholeCluster(), counting).build()));
     int length = TestSize.of(100_000);
-Stream<Snapshot> snapshots = IntStream.range(0, length)
+    Stream<Snapshot> snapshots =
+        IntStream.range(0, length)
             .mapToObj(
                 i -> {
                   assertThat(rated).hasValue(i);

@@ -302,7 +302,7 @@ class FamiliesIT {
         .as(status.explain())
         .map(RootCause::id)
         .isEqualTo(cause.isEmpty() ? List.of() : List.of(cause));
-    assertThat(run(folder).out())
+    assertThat(run(folder, "status", "--deadline=1m").out())
         .containsPattern(cause.isEmpty() ? "HEALTHY" : cause + " +critical +root cause");
     assertThat(run(folder, words).out()).startsWith("cluster.yaml is up to date");
   }
@@ -319,7 +319,9 @@ class FamiliesIT {
             components:
               checkout: { jobs: checkout, voters: 1, runbook: Read its log. }
             """);
-    String[] words = {"check", file.toString(), "--prometheus=" + prometheus.uri()};
+    String[] words = {
+      "check", file.toString(), "--prometheus=" + prometheus.uri(), "--deadline=1m"
+    };
 
     CommandRun check = run(folder, words);
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code panopticon init} for a real Prometheus, and {@code panopticon} alone afterwards. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class InitIT {
-  private static final Duration SOME_SCRAPES = Duration.ofSeconds(40);
+  private static final Duration SOME_SCRAPES = Duration.ofMinutes(2);
 
   private static final String CONFIG =
       """

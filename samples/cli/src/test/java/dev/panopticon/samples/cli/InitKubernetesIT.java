@@ -117,7 +117,8 @@ class InitKubernetesIT {
 
   private void awaitSamples(String query) {
     Query scraped = Query.of(query);
-    PrometheusSource source = PrometheusSource.at(prometheus.uri());
+    PrometheusSource source =
+        PrometheusSource.at(prometheus.uri()).withDeadline(Duration.ofMinutes(1));
     assertThat(
             Await.until(
                 Duration.ofMinutes(1),
@@ -170,11 +171,12 @@ class InitKubernetesIT {
             Map.of(),
             "check",
             folder.resolve("cluster.yaml").toString(),
-            "--prometheus=" + prometheus.uri());
+            "--prometheus=" + prometheus.uri(),
+            "--deadline=1m");
     assertThat(check.exitCode()).as(check.out() + check.err()).isLessThan(2);
 
     serve(cluster, absent, down + "|10.0.0.3");
-    assertThat(CommandRun.inFolder(folder, Map.of()).out())
+    assertThat(CommandRun.inFolder(folder, Map.of(), "status", "--deadline=1m").out())
         .contains(": WARNING at ", "\nk3 is gone")
         .containsOnlyOnce("First:");
   }
@@ -213,7 +215,10 @@ class InitKubernetesIT {
     serve("slow", NOTHING, NOTHING);
     SampleSource withoutPast =
         queries -> {
-          Snapshot snapshot = PrometheusSource.at(prometheus.uri()).fetch(queries);
+          Snapshot snapshot =
+              PrometheusSource.at(prometheus.uri())
+                  .withDeadline(Duration.ofMinutes(1))
+                  .fetch(queries);
           Map<Query, Answer> answers = new HashMap<>(snapshot.answers());
           answers.replaceAll((q, a) -> q.text().contains("[1d:") ? Answer.failed("too slow") : a);
           return snapshot.with(answers);

@@ -15,6 +15,7 @@ import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -139,7 +140,8 @@ class InitServersIT {
           run(
               "check",
               folder.resolve("cluster.yaml").toString(),
-              "--prometheus=" + prometheus.uri());
+              "--prometheus=" + prometheus.uri(),
+              "--deadline=1m");
       assertThat(check.exitCode()).as(check.out() + check.err()).isLessThan(2);
     }
     if (isRunAgain) {
@@ -153,14 +155,15 @@ class InitServersIT {
         "rare-pushes",
         "cart: { extends: 'classpath:http-service.yaml', with: { http_job: cart, http_instances: 1 } }");
 
-    assertThat(run("status", "-v").out()).contains("a1 stopped pushing", "the limit of 3 minutes");
+    assertThat(run("status", "-v", "--deadline=1m").out())
+        .contains("a1 stopped pushing", "the limit of 3 minutes");
   }
 
   @Test
   void status_onlyJobStoppedPushingHoursAgo_isCritical() throws IOException {
     writeCluster("only-job-long-stopped", "mailer: { jobs: mailer, voters: 1 }");
 
-    assertThat(run("status").out()).contains("shop: CRITICAL");
+    assertThat(run("status", "--deadline=1m").out()).contains("shop: CRITICAL");
   }
 
   @Test
@@ -194,7 +197,8 @@ class InitServersIT {
 
   @Test
   void draft_serverNeedsExactMetricNames_findsTheSame() throws DraftException {
-    PrometheusSource source = PrometheusSource.at(prometheus.uri());
+    PrometheusSource source =
+        PrometheusSource.at(prometheus.uri()).withDeadline(Duration.ofMinutes(1));
     SampleSource strict =
         queries -> {
           Snapshot snapshot = source.fetch(queries);
@@ -253,7 +257,8 @@ class InitServersIT {
   private String check(String keys, String query) throws IOException {
     String component = "shop: { by: whole-cluster, checks: { c: { %s, healthy: value < 1 } } }";
     Path file = writeCluster("buckets", component.formatted(keys.formatted(query)));
-    CommandRun check = run("check", file.toString(), "--prometheus=" + prometheus.uri());
+    CommandRun check =
+        run("check", file.toString(), "--prometheus=" + prometheus.uri(), "--deadline=1m");
     assertThat(check.exitCode()).as(check.out() + check.err()).isLessThan(2);
     return check.out();
   }

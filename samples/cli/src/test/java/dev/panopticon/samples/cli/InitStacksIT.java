@@ -208,7 +208,12 @@ class InitStacksIT {
     if (edges.contains("traefik")) { // these stacks have the most packs
       CommandRun live =
           CommandRun.inFolder(
-              folder, Map.of(), "check", file.toString(), "--prometheus=" + prometheus.uri());
+              folder,
+              Map.of(),
+              "check",
+              file.toString(),
+              "--prometheus=" + prometheus.uri(),
+              "--deadline=1m");
       assertThat(live.exitCode()).as(live.out() + live.err()).isLessThan(2);
     }
     assertThat(init(folder, stack).out()).startsWith("cluster.yaml is up to date");

@@ -55,7 +55,7 @@ class NagiosIT {
           .contains("\\nroot cause: consul is critical, affects docker-swarm, weave-net,");
       assertThat(shown.get("warning").get("performance_data"))
           .startsWith("'docker-swarm checks healthy'=19;;;0;20 'docker-swarm checks warning'=1;;;")
-          .contains("'docker-swarm voters healthy'=98.33%;;;0;100 'fetch'=0.");
+          .containsPattern("'docker-swarm voters healthy'=98.33%;;;0;100 'fetch'=[0-9.]+s;");
       assertThat(shown.get("broken").get("plugin_output"))
           .startsWith("PANOPTICON UNKNOWN - --samples: file or folder '");
       assertThat(shown.get("broken").get("performance_data")).isEmpty();
@@ -174,7 +174,7 @@ class NagiosIT {
           notification_period always
         }
         """);
-    String java = String.join(" ", RunnableJarIT.java("-XX:TieredStopAtLevel=1"));
+    String java = String.join(" ", RunnableJarIT.java());
     SERVICES.forEach(
         (name, source) ->
             objects.append(

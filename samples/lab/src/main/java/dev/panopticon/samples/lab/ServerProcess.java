@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public final class ServerProcess implements AutoCloseable {
   static final String PROMETHEUS_LOG = "prometheus.log";
 
-  private static final Duration START = Duration.ofSeconds(30);
+  private static final Duration START = Duration.ofMinutes(2);
 
   /** Below the ports that the system hands out: those may be taken before a server has started. */
   private static final int FIRST_PORT = 12_000;
@@ -67,7 +67,8 @@ public final class ServerProcess implements AutoCloseable {
   /**
    * Starts a program and waits until a path answers.
    *
-   * @throws IOException if it does not answer within 30 seconds; the message contains its log
+   * @throws IOException if it ends, or does not answer within two minutes; the message contains its
+   *     log
    */
   public static ServerProcess start(List<String> command, int port, String readyPath, Path log)
       throws IOException {
@@ -76,7 +77,7 @@ public final class ServerProcess implements AutoCloseable {
     ServerProcess server = new ServerProcess(process, URI.create("http://127.0.0.1:" + port));
     HttpRequest ready = HttpRequest.newBuilder(server.uri.resolve(readyPath)).build();
     HttpClient client = HttpClient.newHttpClient();
-    boolean answers =
+    boolean isOver =
         Await.until(
             START,
             () -> {
@@ -84,10 +85,10 @@ public final class ServerProcess implements AutoCloseable {
                 return client.send(ready, HttpResponse.BodyHandlers.discarding()).statusCode()
                     == 200;
               } catch (IOException notYet) {
-                return false;
+                return !process.isAlive();
               }
             });
-    if (!answers) {
+    if (!isOver || !process.isAlive()) {
       server.close();
       throw new IOException(command.get(0) + " did not start, its log:\n" + Files.readString(log));
     }

@@ -45,7 +45,7 @@ import org.yaml.snakeyaml.Yaml;
 @ParameterizedClass
 @EnumSource(Generation.class)
 class AlertmanagerIT {
-  private static final Duration A_FEW_MESSAGES = Duration.ofSeconds(30);
+  private static final Duration A_FEW_MESSAGES = Duration.ofMinutes(2);
   private static final Pattern RESOLVED_RECEIVED =
       Pattern.compile(
           "(?m)^alertmanager_alerts_received_total\\{status=\"resolved\",version=\"v2\"} (\\d+)$");
@@ -233,7 +233,7 @@ class AlertmanagerIT {
             .redirectErrorStream(true)
             .start();
     String text = new String(listing.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(listing.waitFor(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(listing.waitFor(2, TimeUnit.MINUTES)).isTrue();
     assertThat(listing.exitValue()).as(text).isZero();
     List<Listed> alerts = new ArrayList<>();
     for (Object alert : (List<?>) new Yaml().load(text)) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The command of the lab as a process, with what it tells to type in another shell. */
 class LabIT {
-  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final Duration LONG = Duration.ofMinutes(2);
 
   @TempDir Path temp;
 

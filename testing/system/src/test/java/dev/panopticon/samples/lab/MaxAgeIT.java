@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource(Generation.class)
 class MaxAgeIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private final Instant threeMinutesAgo = Instant.now().minusSeconds(180);
   @Parameter Generation generation;

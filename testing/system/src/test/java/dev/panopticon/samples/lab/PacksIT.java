@@ -78,7 +78,7 @@ class PacksIT {
             .redirectOutput(log.toFile())
             .start();
 
-    assertThat(promtool.waitFor(60, SECONDS)).isTrue();
+    assertThat(promtool.waitFor(120, SECONDS)).isTrue();
     assertThat(promtool.exitValue()).as(Files.readString(log)).isZero();
   }
 

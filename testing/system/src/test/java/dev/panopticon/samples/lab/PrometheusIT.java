@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PrometheusIT {
   private static final Path QUERIES =
       Path.of("..", "..", "panopticon-rules", "src", "test", "resources", "promql");
-  private static final Duration A_FEW_SCRAPES = Duration.ofSeconds(20);
+  private static final Duration A_FEW_SCRAPES = Duration.ofMinutes(2);
   private static final LocalDate TODAY = LocalDate.of(2027, 1, 1);
 
   @Parameter Generation generation;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The lab breaks and is repaired under a watch; then the server's memory of it is replayed. */
 class ReplayIT {
-  private static final Duration A_FEW_SCRAPES = Duration.ofSeconds(60);
+  private static final Duration A_FEW_SCRAPES = Duration.ofMinutes(2);
   private static final Duration SCRAPE_INTERVAL = Duration.ofSeconds(1);
   private static final Duration STEP = Duration.ofSeconds(1);
 

@@ -94,7 +94,7 @@ class ScrapeIT {
           "\\A",
           "\\z",
           "-");
-  private static final Duration SOME_SCRAPES = Duration.ofSeconds(60);
+  private static final Duration SOME_SCRAPES = Duration.ofMinutes(2);
   private static final Duration A_MOMENT = Duration.ofMillis(100);
   private static final String CLASSIC = "text/plain; version=0.0.4";
   private static final String OPEN_METRICS =

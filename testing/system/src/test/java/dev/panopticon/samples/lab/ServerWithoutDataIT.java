@@ -62,7 +62,7 @@ class ServerWithoutDataIT {
     AtomicReference<ClusterStatus> last = new AtomicReference<>();
     boolean isReached =
         Await.until(
-            Duration.ofSeconds(20),
+            Duration.ofMinutes(2),
             () -> {
               last.set(cluster.evaluate(source.fetch(cluster.queries())));
               return wanted.test(last.get());

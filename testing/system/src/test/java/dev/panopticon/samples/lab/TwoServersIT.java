@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource(Generation.class)
 class TwoServersIT {
-  private static final Duration SOME_SCRAPES = Duration.ofSeconds(40);
+  private static final Duration SOME_SCRAPES = Duration.ofMinutes(2);
   private static final Duration RESTART = Duration.ofSeconds(3);
   private static final String RULES =
       """

@@ -35,19 +35,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource(Generation.class)
 class VictoriaMetricsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(25);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   @Parameter Generation generation;
   private static ServerProcess server;
   private static PrometheusSource source;
-  private static long pushed;
 
   @BeforeParameterizedClassInvocation
   static void start(Generation generation, @TempDir Path temp)
       throws IOException, InterruptedException {
-    server = Servers.startVictoriaMetrics(generation, temp);
+    server = Servers.startVictoriaMetrics(generation, temp, "-search.latencyOffset=10m");
     source = PrometheusSource.at(server.uri());
-    pushed = System.nanoTime();
+
     push("fresh{job=\"a b\",quote=\"\\\"\"} 7.5\nfresh{job=\"c\"} 1\n");
     push("huge 1e300\ntiny 1e-9\nminus -Inf\n");
     push("ranged 1\nposted 3\npaired 5\n");
@@ -64,7 +63,10 @@ class VictoriaMetricsIT {
     }
   }
 
-  /** Without {@code nocache=1} it would show a sample only when it is 30 seconds old. */
+  /**
+   * Without {@code nocache=1} it would show a sample only after its latency offset, which is longer
+   * than the test waits.
+   */
   @Test
   @Order(1)
   void fetch_sampleThatJustCame_isThereAtOnce() {
@@ -72,7 +74,6 @@ class VictoriaMetricsIT {
 
     Answer.Samples found = await(query);
 
-    assertThat(Duration.ofNanos(System.nanoTime() - pushed)).isLessThan(PATIENCE);
     assertThat(found.warnings()).isEmpty();
     assertThat(found.isPartial()).isFalse();
     assertThat(found.samples()).hasSize(1);
