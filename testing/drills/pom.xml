@@ -91,8 +91,8 @@
 
   <profiles>
     <!--
-      A drill expects the right rating within two scrapes, which fails on a very busy machine. These dependencies only make
-      a parallel build finish the other slow modules first.
+      On a very busy machine, scrapes time out and the drills take much longer. These dependencies only make a parallel
+      build finish the other slow modules first.
     -->
     <profile>
       <id>release</id>
@@ -113,19 +113,6 @@
         <dependency>
           <groupId>dev.panopticon</groupId>
           <artifactId>panopticon-benchmarks</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>dev.panopticon</groupId>
-          <artifactId>panopticon-release</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

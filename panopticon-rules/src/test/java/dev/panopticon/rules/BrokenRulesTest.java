@@ -7,6 +7,7 @@ import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.rules.problem.ProblemText;
 import dev.panopticon.rules.problem.Replacement;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ class BrokenRulesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("rowsWithRepairs")
+  @MethodSource("rowsToRepair")
   void check_afterTheRepairThatIsOffered_silent(BrokenRules row) throws IOException {
     breakRules(row);
 
@@ -107,6 +108,10 @@ class BrokenRulesTest {
         .as(BrokenRulesTest::told)
         .extracting(Problem::code)
         .allMatch(code -> code == Code.ALERT_AS_QUERY); // some repaired queries only compare
+  }
+
+  static Stream<BrokenRules> rowsToRepair() throws IOException {
+    return rowsWithRepairs().stream().filter(row -> TestSize.includes(row.title(), 4));
   }
 
   static List<BrokenRules> rowsWithRepairs() throws IOException {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.internal.yaml.YamlValues;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -272,7 +273,8 @@ class AlertFilesTest {
 
   @Test
   void aliases_thatMultiplyValues_areRefused() throws IOException {
-    StringBuilder yaml = new StringBuilder("a0: &a0 " + "groups ".repeat(100) + "\n");
+    StringBuilder yaml =
+        new StringBuilder("a0: &a0 " + "groups ".repeat(TestSize.isQuick() ? 1 : 100) + "\n");
     for (int i = 1; i < 30; i++) {
       yaml.append("a%1$d: &a%1$d [*a%2$d, *a%2$d]\n".formatted(i, i - 1));
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.testing.Polling;
+import dev.panopticon.testing.TestSize;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,9 +62,12 @@ class EventStreamTest {
         }
         Polling.await().until(() -> metric(page, "panopticon_readers") == READERS);
         double together = secondsARound(page);
-        assertThat(together)
-            .as("seconds a round with %d readers who do not read; %.4f alone", READERS, alone)
-            .isLessThan(alone + 0.1);
+        // Each measurement waits for rounds, so they go on. Their speed needs an idle machine.
+        if (TestSize.current() == TestSize.LONG) {
+          assertThat(together)
+              .as("seconds a round with %d readers who do not read; %.4f alone", READERS, alone)
+              .isLessThan(alone + 0.1);
+        }
         page.show("leader-lost", "critical");
       } finally {
         for (Socket reader : readers) {

@@ -14,6 +14,7 @@ import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.samples.statuspage.archive.MaintenanceRepository.Period;
 import dev.panopticon.samples.statuspage.archive.MaintenanceRepository.Window;
 import dev.panopticon.samples.statuspage.summary.Summary;
+import dev.panopticon.testing.TestSize;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
@@ -209,6 +210,7 @@ class ArchiveTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 401, 403, 1199})
   void oneCriticalRound_amongMany_isNotThinnedAway(long spike) {
+    TestSize.skipUnlessFullOr(Long.toString(spike), "403");
     try (Archive archive = open()) {
       for (long second = 0; second < 1200; second++) {
         String steady = second % 2 == 0 ? "healthy" : "warning";
