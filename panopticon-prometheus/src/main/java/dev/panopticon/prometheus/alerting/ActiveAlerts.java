@@ -130,11 +130,13 @@ public final class ActiveAlerts {
       firing.keySet().removeIf(name -> components.contains(name.component()));
     }
     for (Alert alert : adopted) {
+      // An alert about lost nodes names all its checks. If it has none, they have recovered.
+      boolean mayLackChecks = alert.evidence().checks().isEmpty() && alert.name().nodes().isEmpty();
       AlertEvidence evidence =
           round
               .status()
               .component(alert.name().component())
-              .filter(component -> alert.evidence().checks().isEmpty())
+              .filter(component -> mayLackChecks)
               .map(component -> AlertEvidence.assumed(component, alert.severity()))
               .orElse(alert.evidence());
       firing.put(alert.name(), alert.with(evidence));
