@@ -27,6 +27,8 @@ import java.util.function.Predicate;
  *   <li>An acknowledgement that was given while Prometheus was down may end early, if the pager is
  *       notified again.
  *   <li>A fault without a rule, or in maintenance, needs no alert.
+ *   <li>If the page starts without the rule of a fault that has no alert, later alerts of the
+ *       component are not about that fault, and may end.
  *   <li>The pager may get "resolved" for a fault that is acknowledged, or that moves to another
  *       receiver. Alertmanager must still have its alert.
  * </ul>
@@ -54,6 +56,12 @@ final class PagerRule {
 
   /** The components that were acknowledged while Prometheus was down. */
   private final Set<String> acknowledgedInGap = new HashSet<>();
+
+  /** The faults that had neither a rule nor an alert when the page started. */
+  private final Set<Fault> forgotten = new HashSet<>();
+
+  /** The faults that had no alert when the page stopped, until it gets samples again. */
+  private Set<Fault> withoutAlertAtStop = Set.of();
 
   private boolean isInGap;
   private Set<Fault> inAlertmanager = Set.of();
@@ -99,6 +107,9 @@ final class PagerRule {
                 onCall.hasAnnounced(fault.place()) && !onCall.hasAcknowledged(fault.component()));
     seen = shop;
     hidden = shop.only(isRated.negate()).faults();
+    forgotten.retainAll(hidden);
+    hidden.stream().filter(withoutAlertAtStop::contains).forEach(forgotten::add);
+    withoutAlertAtStop = Set.of();
     isInGap = false;
     onCall.see(shop, hidden);
   }
@@ -120,6 +131,10 @@ final class PagerRule {
 
   void delivered() {
     ages.replaceAll((fault, age) -> age + 1);
+  }
+
+  void pageStopped() {
+    withoutAlertAtStop = seen.only(fault -> !hasAlert(alertmanager.firing(), fault)).faults();
   }
 
   void alertmanagerRestarted() {
@@ -174,9 +189,12 @@ final class PagerRule {
     Set<Fault> now = new HashSet<>();
     ages.forEach(
         (fault, age) -> {
-          if (age >= minAge && hasAlert(alerts, fault)) {
+          if (age < minAge || forgotten.contains(fault)) {
+            return;
+          }
+          if (hasAlert(alerts, fault)) {
             now.add(fault);
-          } else if (age >= minAge && before.contains(fault) && isRequired.test(fault)) {
+          } else if (before.contains(fault) && isRequired.test(fault)) {
             throw new Violation("resolved while it lasts", fault);
           }
         });

@@ -59,6 +59,7 @@ class PagerSimulationTest {
           restart before maintenance ends           | lose node3, settle, maintain db, acknowledge db, disk low, settle, page down, settle
           a new fault while a node's alert is held  | lose node2, wait, acknowledge db, return node2, wait, page down, disk low
           removed while it fails behind a node      | lose node3, wait, disk low, wait, rules cut-off, settle, fail db node1, wait, repair db node1
+          the same, while the page is stopped       | lose node1, settle, disk low, wait, page down, rules cut-off, page up, fail db node3, wait, repair db node3
           removed after its recovery                | fail cache node2, settle, acknowledge cache, repair cache node2, wait, rules cut-off
           removed before its alert is taken over    | disk low, wait, page down, disk ok, page up, alertmanager unreachable, wait, rules cut-off
           """)

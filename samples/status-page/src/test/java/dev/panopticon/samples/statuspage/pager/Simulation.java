@@ -120,7 +120,12 @@ final class Simulation {
       case "rules" -> rules = words[1].equals("whole") ? Shop.RULES : Shop.CUT_OFF_RULES;
       case "prometheus" -> isPrometheusUp = words[1].equals("up");
       case "alertmanager" -> changeAlertmanager(words[1]);
-      case "page" -> page.setRunning(words[1].equals("up"));
+      case "page" -> {
+        page.setRunning(words[1].equals("up"));
+        if (!page.isRunning()) {
+          rule.pageStopped();
+        }
+      }
       case "writes" -> page.setWritable(words[1].equals("work"));
       default -> throw new IllegalArgumentException("unknown event " + words[0]);
     }
