@@ -47,12 +47,15 @@ final class RowBuilder {
   /** Whether each sample of the first query is a number of its own. */
   private final boolean isOneEach;
 
+  private final boolean hasJoinLabels;
+
   private Optional<String> missing = Optional.empty();
   private Optional<SamplePairing> pairing = Optional.empty();
 
   private RowBuilder(Question question, List<List<Sample>> group) {
     this.group = group;
     this.absent = question.absent();
+    this.hasJoinLabels = question.joinOn().isPresent();
     this.labels = group.get(0).stream().map(Sample::labels).toList();
     this.isOneEach = question.inputs().get(0).split().isEmpty() && question.fold().isEmpty();
   }
@@ -176,6 +179,9 @@ final class RowBuilder {
   }
 
   private boolean hasTooManyCombinations() {
+    if (hasJoinLabels && columns.stream().skip(1).allMatch(one -> one.numbers().length == 1)) {
+      return false; // There is one row for each sample of the first query, as without a join.
+    }
     long product = 1;
     for (Column column : columns) {
       double[] numbers = column.numbers();

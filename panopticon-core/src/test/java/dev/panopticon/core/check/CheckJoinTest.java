@@ -168,6 +168,23 @@ class CheckJoinTest {
     assertThat(status.reason()).isEqualTo(reason);
   }
 
+  @Test
+  void combinations_joinedAndOnlyTheFirstQueryHasSeveral_areAllRated() {
+    Question joined =
+        new Question(
+            MEMORY.inputs(),
+            MEMORY.value(),
+            Optional.of(List.of("instance")),
+            Optional.empty(),
+            OptionalDouble.empty());
+    CheckStatus status =
+        rate(
+            check(joined, Voters.hosts(1), Bands.healthy(atLeast(0))),
+            samples("free", 150, 1) + samples("total", 1, 1));
+
+    assertThat(status.rating()).isEqualTo(Rating.HEALTHY);
+  }
+
   @ParameterizedTest(name = "{0} free on the other disk: {1}")
   @CsvSource({"0, CRITICAL", "1, UNKNOWN"})
   void combinations_tooManyUnderOneJoinKey_doNotHideAFaultUnderAnother(int free, Rating rating) {
