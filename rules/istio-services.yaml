@@ -3,7 +3,7 @@
 panopticon: 1
 component: istio-services
 title: Istio services
-description: Every workload in an Istio mesh, rated by the calls that it gets. New workloads and calls are found by themselves.
+description: Every workload in an Istio mesh, rated by the calls that it gets. New workloads and calls are found automatically.
 runbook: "First: `kubectl get pods -A | grep ${name}`, then read the log of a pod. Then look at its last release."
 parameters:
   mesh_ignored:

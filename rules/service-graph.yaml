@@ -5,7 +5,7 @@
 panopticon: 1
 component: service-graph
 title: Service graph
-description: Every service in a service graph, rated by the calls that it gets. New services and calls are found by themselves.
+description: Every service in a service graph, rated by the calls that it gets. New services and calls are found automatically.
 runbook: "First: search the traces for `{ resource.service.name = \"${name}\" && status = error }`. Then look at its last release."
 parameters:
   graph_ignored:

@@ -4,7 +4,7 @@
 panopticon: 1
 component: spring-services
 title: Spring services
-description: Every Spring Boot service that Prometheus scrapes. New services and calls are found by themselves.
+description: Every Spring Boot service that Prometheus scrapes. New services and calls are found automatically.
 runbook: >-
   First: `kubectl logs --since=10m deploy/${name}`; without Kubernetes, `journalctl -u ${name} --since -10min`.
   Then look at the last release of the service.
