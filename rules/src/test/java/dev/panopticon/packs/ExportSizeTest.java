@@ -10,13 +10,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ExportSizeTest {
-  /** Keeps the rules from growing unnoticed. prometheus-operator accepts 524,288 bytes. */
+  /** Keeps the rules from growing unnoticed. */
   @Test
-  void export_tenCommonPacks_takesLessThanHalfOfTheOperatorsLimit() {
+  void export_tenCommonPacks_takesLessThan150Kilobytes() {
     Path file = Path.of("src", "test", "resources", "ten-packs.yaml");
 
     RuleExport export = RuleExport.of(List.of(file), Map.of(), ExportOptions.defaults());
 
-    assertThat(export.files().get("site.rules.yml")).hasSizeLessThan(524_288 / 2);
+    assertThat(export.files().get("site.rules.yml")).hasSizeLessThan(150_000);
   }
 }

@@ -11,7 +11,6 @@ import java.util.List;
  * The checks whose rating is the fault of their component. The source is to blame for the others.
  */
 final class AnsweredChecks {
-  private static final List<String> ID = List.of(Series.COMPONENT, Series.CHECK);
 
   private AnsweredChecks() {}
 
@@ -21,7 +20,7 @@ final class AnsweredChecks {
         ratings
             .select()
             .and(
-                on(ID),
+                on(CheckSeries.ID),
                 ruler.fresh(
                     ratings
                         .named(Series.VOTES)
@@ -30,7 +29,7 @@ final class AnsweredChecks {
         components.stream()
             .flatMap(component -> component.checks().stream())
             .anyMatch(HoldTimeRules::areNeeded);
-    return (isAnyHeld ? answered.or(held(ratings, components, ruler)) : answered).by("max", ID);
+    return isAnyHeld ? answered.or(held(ratings, components, ruler)) : answered;
   }
 
   /**
@@ -41,7 +40,7 @@ final class AnsweredChecks {
         ratings
             .select()
             .apply("!=", RatingValue.code(Rating.UNKNOWN))
-            .and(on(ID), ruler.fresh(ratings.named(Series.MEASURED_RATING)));
+            .and(on(CheckSeries.ID), ruler.fresh(ratings.named(Series.MEASURED_RATING)));
     for (Component component : components) {
       List<String> capped =
           component.checks().stream()
@@ -54,7 +53,7 @@ final class AnsweredChecks {
       if (!capped.isEmpty()) {
         held =
             held.unless(
-                on(ID),
+                on(CheckSeries.ID),
                 ruler
                     .series(Series.CHECK_RATING, component)
                     .with(Series.CHECK, capped)

@@ -29,13 +29,16 @@ record CheckLabels(
     List<String> read,
     List<String> quoted) {
   /** A label of its own, as overwriting the {@code host} of a series can make two series equal. */
-  private static final String HOST = "panopticon_host";
+  private static final String HOST = "_host";
 
   /** A copy of the metric's name, which most operators drop. */
-  private static final String METRIC = "panopticon_name";
+  private static final String METRIC = "_name";
+
+  /** The prefix of a label whose own name needs quotes. */
+  private static final String RENAMED = "panopticon_label_";
 
   /** A URL and a bare IPv6 address stay whole; anything else loses its port. */
-  private static final String WITHOUT_PORT = "(.*://.*|([0-9a-fA-F.]*:){2,}[0-9]+|.*?)(:[0-9]+)?";
+  private static final String WITHOUT_PORT = "(.*://.*|([\\da-fA-F.]*:){2,}\\d+|.*?)(:\\d+)?";
 
   static CheckLabels of(LoadedCheck loaded, String hostSource) {
     Question question = loaded.check().question();
@@ -75,7 +78,7 @@ record CheckLabels(
           .chars()
           .mapToObj(
               c -> c != '_' && Names.isPart((char) c) ? Character.toString(c) : "_%x_".formatted(c))
-          .collect(Collectors.joining("", "panopticon_label_", ""));
+          .collect(Collectors.joining("", RENAMED, ""));
     }
     return label.equals(Labels.NAME) ? METRIC : label;
   }
@@ -143,7 +146,7 @@ record CheckLabels(
 
   /** Returns whether a selector can match on an exported label: the series have it already. */
   static boolean isStored(String label) {
-    return !label.startsWith("panopticon_");
+    return !label.equals(HOST) && !label.equals(METRIC) && !label.startsWith(RENAMED);
   }
 
   /**

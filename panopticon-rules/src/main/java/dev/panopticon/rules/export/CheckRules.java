@@ -4,13 +4,20 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Condition;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.rating.Combination;
+import dev.panopticon.core.rating.Rung;
+import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.text.Durations;
 import dev.panopticon.rules.export.ExportOptions.Engine;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.problem.Place;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * The rules that count the votes of one check.
@@ -19,12 +26,16 @@ import java.util.function.Predicate;
  * @param votes the last of them
  */
 record CheckRules(List<RecordingRule> rules, VotesRule votes) {
+  private static final Pattern VALUE = Pattern.compile("\\bvalue\\b");
+
   /**
    * Translates a check.
    *
    * @throws NotExportableException if the check has no translation
    */
-  static CheckRules of(Ruler ruler, Component component, LoadedCheck loaded, String hostLabel) {
+  static CheckRules of(
+      SourceGuards guards, Component component, LoadedCheck loaded, String hostLabel) {
+    Ruler ruler = guards.ruler();
     CheckLabels labels = CheckLabels.of(loaded, hostLabel);
     NumberSeries numbers = NumberSeries.of(ruler, component, loaded.check());
     Check check = loaded.check();
@@ -34,11 +45,11 @@ record CheckRules(List<RecordingRule> rules, VotesRule votes) {
     try {
       Predicate<Input> isRecorded = input -> mayRecord && isCostly(input);
       Rows rows =
-          PairedRows.ifNeeded(check, labels, numbers)
+          PairedRows.ifNeeded(check, labels, numbers.abbreviated())
               .orElseGet(() -> new QueriedRows(check, labels, numbers, isRecorded));
-      return of(ruler, component, loaded, labels, rows);
+      return of(guards, component, loaded, labels, rows);
     } catch (NotExportableException maybeTooLong) {
-      return of(ruler, component, loaded, labels, inSteps(check, labels, numbers.abbreviated()));
+      return of(guards, component, loaded, labels, inSteps(check, labels, numbers.abbreviated()));
     }
   }
 
@@ -57,13 +68,14 @@ record CheckRules(List<RecordingRule> rules, VotesRule votes) {
   }
 
   private static CheckRules of(
-      Ruler ruler, Component component, LoadedCheck loaded, CheckLabels labels, Rows rows) {
+      SourceGuards guards, Component component, LoadedCheck loaded, CheckLabels labels, Rows rows) {
+    Ruler ruler = guards.ruler();
     Check check = loaded.check();
     VotesRule votes = new VotesRule(ruler, check, labels, rows);
     RecordingRule counting =
         ruler.rule(
             ruler.series(Series.VOTES, component).with(Series.CHECK, check.id()),
-            new SourceGuards(ruler, check, labels).apply(votes.expression()));
+            guards.apply(votes.expression(), check, labels));
     List<RecordingRule> rules = new ArrayList<>(rows.rules());
     rules.add(rules.isEmpty() ? counting : counting.withComment("The votes"));
     rules.set(0, rules.get(0).withComment(comment(component, loaded)));
@@ -90,11 +102,20 @@ record CheckRules(List<RecordingRule> rules, VotesRule votes) {
     String file = place.source().name().replaceFirst("^.*[/\\\\:]", "");
     String title = check.about().title();
     List<String> parts = new ArrayList<>();
-    check.question().value().ifPresent(value -> parts.add("value: " + value.text()));
     check.bands().valid().ifPresent(valid -> parts.add(text("valid", valid)));
     check.idle().ifPresent(idle -> parts.add(text("idle", idle)));
     parts.add(text("healthy", check.bands().healthy()));
     check.bands().warning().ifPresent(warning -> parts.add(text("warning", warning)));
+    if (parts.stream().anyMatch(part -> VALUE.matcher(part).find())) {
+      check.question().value().ifPresent(value -> parts.add(0, "value: " + value.text()));
+    }
+    if (!check.voters().by().isEmpty()) {
+      int expected = check.voters().expected();
+      parts.add("combine: " + text(check.combination()) + (expected > 0 ? " of " + expected : ""));
+    }
+    addTime(parts, "for", check.holdTimes().worse());
+    addTime(parts, "recover-for", check.holdTimes().better());
+    addTime(parts, "unknown-grace", check.holdTimes().unknownGrace());
     return "%s/%s%s (%s:%d)\n%s"
         .formatted(
             component.id(),
@@ -103,6 +124,32 @@ record CheckRules(List<RecordingRule> rules, VotesRule votes) {
             file,
             place.line(),
             String.join("; ", parts));
+  }
+
+  private static void addTime(List<String> parts, String key, Duration time) {
+    if (!time.isZero()) {
+      parts.add(key + ": " + Durations.print(time));
+    }
+  }
+
+  private static String text(Combination combination) {
+    if (combination instanceof Combination.Ladder ladder) {
+      return ladder.equals(Combination.quorum())
+          ? "quorum"
+          : "%s, warning at %s".formatted(text(ladder.healthy()), text(ladder.warning()));
+    }
+    return combination instanceof Combination.Exactly exactly
+        ? "exactly " + exactly.count()
+        : "worst";
+  }
+
+  private static String text(Rung rung) {
+    if (rung instanceof Rung.Percent share) {
+      return SampleText.number(share.percent()) + "%";
+    }
+    return rung instanceof Rung.Count count
+        ? Integer.toString(count.votes())
+        : rung.toString().toLowerCase(Locale.ROOT);
   }
 
   private static String text(String key, Condition condition) {

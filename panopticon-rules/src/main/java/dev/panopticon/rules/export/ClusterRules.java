@@ -65,8 +65,8 @@ record ClusterRules(Ruler ruler, Cluster cluster) {
     Promql areAllAnswered =
         call(
                 "count",
-                AnsweredChecks.among(
-                    ruler.series(Series.CHECK_RATING), cluster.components(), ruler))
+                AnsweredChecks.among(ruler.series(Series.CHECK_RATING), cluster.components(), ruler)
+                    .by("max", CheckSeries.ID))
             .apply(">=", checks);
     return unknown.unless(on(), areAllAnswered.when(usableVotes()));
   }

@@ -38,17 +38,35 @@ record ConditionTranslator(NumberTranslator numbers, boolean isForUsableRows) {
 
   /** Returns the result of a comparison for one number. */
   static Truth truth(Limit limit, double number) {
-    if (number == limit.limit()) {
-      return limit.equal();
-    }
-    if (number < limit.limit()) {
-      return limit.less();
-    }
-    return number > limit.limit() ? limit.greater() : Truth.UNDEFINED;
+    return truth(asWritten(limit).orElseThrow(), number, limit.limit());
   }
 
-  /** Returns the test as a comparison, if it is one. */
-  static Optional<Comparison> comparison(Test test) {
+  private static Truth truth(Comparison comparison, double left, double right) {
+    if (left == right) {
+      return comparison.equal();
+    }
+    if (left < right) {
+      return comparison.less();
+    }
+    return left > right ? comparison.greater() : Truth.UNDEFINED;
+  }
+
+  /**
+   * Returns the test as a comparison, if it is one. The number that is nearer to the rows is on the
+   * left, because PromQL keeps the values of that side, and further comparisons can then follow.
+   */
+  Optional<Comparison> comparison(Test test) {
+    return asWritten(test)
+        .map(
+            both ->
+                NumberTranslator.isScalar(both.left())
+                        || (numbers.isOfRows(both.right()) && !numbers.isOfRows(both.left()))
+                    ? new Comparison(
+                        both.right(), both.left(), both.greater(), both.equal(), both.less())
+                    : both);
+  }
+
+  private static Optional<Comparison> asWritten(Test test) {
     if (test instanceof Limit limit) {
       return Optional.of(
           new Comparison(
@@ -79,6 +97,11 @@ record ConditionTranslator(NumberTranslator numbers, boolean isForUsableRows) {
       return where(chain, wanted);
     }
     Optional<Comparison> comparison = comparison(test);
+    if (comparison.isPresent()
+        && comparison.get().left() instanceof Numeric.Constant left
+        && comparison.get().right() instanceof Numeric.Constant right) {
+      return constant(truth(comparison.get(), left.number(), right.number()) == wanted);
+    }
     if (comparison.isPresent()) {
       return withNumbers(comparison.get()).and(compare(test, comparison.get(), wanted));
     }
@@ -102,6 +125,24 @@ record ConditionTranslator(NumberTranslator numbers, boolean isForUsableRows) {
       ends = where(part, wanted).or(later);
     }
     return ends;
+  }
+
+  /** Returns the rows in which a test either holds or fails. */
+  RowSet whereComputable(Test test) {
+    if (test instanceof Not not) {
+      return whereComputable(not.test());
+    }
+    if (test instanceof Chain chain) {
+      RowSet rest = constant(true);
+      for (int i = chain.parts().size() - 1; i >= 0; i--) {
+        Test part = chain.parts().get(i);
+        rest = whereComputable(part).and(where(part, opposite(chain.goOn())).or(rest));
+      }
+      return rest;
+    }
+    return asWritten(test)
+        .map(both -> computable(both.left()).and(computable(both.right())))
+        .orElseGet(() -> constant(true));
   }
 
   private RowSet withNumbers(Comparison comparison) {
@@ -171,12 +212,13 @@ record ConditionTranslator(NumberTranslator numbers, boolean isForUsableRows) {
     if (test instanceof Not not) {
       return isComputable(not.test());
     }
-    return comparison(test)
+    return asWritten(test)
         .map(both -> isComputable(both.left()) && isComputable(both.right()))
         .orElse(true);
   }
 
-  private boolean isComputable(Numeric numeric) {
+  /** Returns whether it is certain that a number is not NaN in any row that counts. */
+  boolean isComputable(Numeric numeric) {
     if (numeric instanceof Numeric.Computed computed) {
       Numeric left = computed.left();
       Numeric right = computed.right();

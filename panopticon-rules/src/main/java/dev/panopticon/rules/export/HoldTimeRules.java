@@ -1,21 +1,31 @@
 package dev.panopticon.rules.export;
 
+import static dev.panopticon.rules.export.CheckSeries.ID;
 import static dev.panopticon.rules.export.Promql.on;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.HoldTimes;
-import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The rules that record the ratings of the checks of a component. For checks with hold times, they
- * record the measured rating, from which {@link HeldRatings} derives the rating in effect.
+ * The rules that record the ratings of a batch of checks. For checks with hold times, they record
+ * the measured rating, from which {@link HeldRatings} derives the rating in effect.
  */
-record HoldTimeRules(Ruler ruler, Component component, ComponentChecks translated) {
-  private static final List<String> BY_CHECK = List.of(Series.CHECK);
+record HoldTimeRules(CheckBatch batch) {
+  private static final String FROM_VOTES =
+      """
+      The ratings of checks, from their votes. The first alternative that has a check decides: healthy (0),
+      critical (3), unknown (2), and otherwise a warning. A check without current votes is unknown.\
+      """;
+  private static final String HELD =
+      """
+      Hold times: a worse rating counts when it has lasted for 'for' (min_over_time), and a better one after
+      'recover-for' (max_over_time). In the first 'for' after a start with an empty store (nothing at 'offset'),
+      a check that is critical only because samples are missing is unknown.\
+      """;
 
   static boolean areNeeded(Check check) {
     HoldTimes times = check.holdTimes();
@@ -36,65 +46,64 @@ record HoldTimeRules(Ruler ruler, Component component, ComponentChecks translate
   /**
    * Returns the rules, which belong in one group. There is one rule for each metric, because
    * promtool reports rules with the same metric and labels as duplicates.
-   *
-   * @param checks all checks of the component, or a single one
    */
-  List<RecordingRule> of(List<Check> checks) {
-    Series ofComponent = ruler.series(Series.CHECK_RATING, component);
-    Series result =
-        checks.size() == component.checks().size()
-            ? ofComponent
-            : ofComponent.with(Series.CHECK, checks.get(0).id());
-    List<Check> held = checks.stream().filter(this::isHeld).toList();
-    List<Check> direct = checks.stream().filter(check -> !isHeld(check)).toList();
+  List<RecordingRule> rules() {
+    List<ExportedCheck> held = batch.checks(HoldTimeRules::isHeld);
+    List<ExportedCheck> direct = batch.checks(one -> !isHeld(one));
+
     List<RecordingRule> rules = new ArrayList<>();
     List<Promql> ratings = new ArrayList<>();
-    String comment = "";
     if (!held.isEmpty()) {
-      HeldRatings inEffect = new HeldRatings(ruler, component, held);
-      rules.addAll(measured(result, inEffect));
+      HeldRatings inEffect = new HeldRatings(batch, held);
+      rules.addAll(measured(inEffect));
       ratings.add(inEffect.expression());
-      comment = inEffect.comment();
     }
     if (!direct.isEmpty()) {
-      ratings.add(translated.ratings(direct));
+      ratings.add(CheckRatings.of(batch, direct));
     }
-    rules.add(rule(result, ratings, direct).withComment(comment));
-    rules.set(0, rules.get(0).withComment("Ratings of the checks of " + component.id()));
+    rules.add(
+        rule(Series.CHECK_RATING, ratings, direct).withComment(held.isEmpty() ? "" : once(HELD)));
+    rules.set(0, rules.get(0).withComment(once(FROM_VOTES)));
     return rules;
   }
 
-  private boolean isHeld(Check check) {
-    return areNeeded(check) && !translated.isLeftOut(check);
+  /** Returns the comments for the top of a file that has many of these rules. */
+  static String legend(Ruler ruler) {
+    return ruler.isInOrder() ? "" : "\n" + FROM_VOTES + "\n" + HELD;
   }
 
-  private List<RecordingRule> measured(Series result, HeldRatings inEffect) {
-    List<Check> held = inEffect.checks();
-    List<Check> withGrace = held.stream().filter(check -> !grace(check).isZero()).toList();
-    List<Check> others = held.stream().filter(check -> grace(check).isZero()).toList();
+  private String once(String comment) {
+    return batch.ruler().isInOrder() ? comment : "";
+  }
+
+  private static boolean isHeld(ExportedCheck one) {
+    return areNeeded(one.check()) && !one.isLeftOut();
+  }
+
+  private List<RecordingRule> measured(HeldRatings inEffect) {
+    List<ExportedCheck> withGrace = inEffect.having(HoldTimeRules::grace);
+    List<ExportedCheck> others = batch.checks(one -> isHeld(one) && grace(one.check()).isZero());
     List<RecordingRule> rules = new ArrayList<>();
     List<Promql> measured = new ArrayList<>();
     if (!others.isEmpty()) {
-      measured.add(translated.ratings(others));
+      measured.add(CheckRatings.of(batch, others));
     }
     if (!withGrace.isEmpty()) {
-      rules.add(ruler.rule(result.named(Series.ANSWERED_RATING), translated.ratings(withGrace)));
-      Series own =
-          ruler
-              .series(Series.ANSWERED_RATING, component)
-              .with(Series.CHECK, withGrace.stream().map(Check::id).toList());
-      measured.add(own.select().by("max", BY_CHECK).and(on(BY_CHECK), ruler.fresh(own)));
+      rules.add(batch.rule(Series.ANSWERED_RATING, CheckRatings.of(batch, withGrace)));
+      CheckSeries own = batch.all(Series.ANSWERED_RATING);
+      measured.add(own.select().by("max", ID).and(on(ID), own.each(batch.ruler()::fresh)));
       measured.add(inEffect.lastAnswers());
     }
-    rules.add(rule(result.named(Series.MEASURED_RATING), measured, held));
+    rules.add(rule(Series.MEASURED_RATING, measured, inEffect.checks()));
     return rules;
   }
 
   /** Records the first of these ratings that a check has, or else that of a failed query. */
-  private RecordingRule rule(Series result, List<Promql> ratings, List<Check> checks) {
+  private RecordingRule rule(String metric, List<Promql> ratings, List<ExportedCheck> checks) {
     List<Promql> all = new ArrayList<>(ratings);
-    checks.forEach(
-        check -> all.add(RatingValue.of(unanswered(check)).withLabel(Series.CHECK, check.id())));
-    return ruler.rule(result, Promql.union(all));
+    if (!checks.isEmpty()) {
+      all.add(CheckBatch.constants(checks, one -> RatingValue.of(unanswered(one.check()))));
+    }
+    return batch.rule(metric, Promql.union(all));
   }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The samples of a named query: for each key those of the first alternative that has any.
@@ -112,20 +113,37 @@ record InputSamples(
 
   /** Returns the samples that lack a label of the key, which has at least one. */
   Promql nameless() {
-    if (recorded.isPresent()
-        || !alternatives.stream().allMatch(query -> query.isSelector() && !query.mayMixMetrics())
-        || !key.stream().allMatch(CheckLabels::isStored)) {
-      return union(key.stream().map(label -> all().having(label, "")).toList());
-    }
-    return union(alternatives.stream().map(this::nameless).toList());
+    return nameless(List.of(this)).orElse(Promql.nothing());
   }
 
-  private Promql nameless(UserQuery selector) {
-    if (key.size() == 1) {
-      return UserQuery.of(selector.text(), key.get(0) + "=\"\"").operand();
+  /** Returns those samples of some queries that lack a label of the key, if there can be any. */
+  static Optional<Promql> nameless(List<InputSamples> inputs) {
+    List<Promql> computed = new ArrayList<>();
+    List<UserQuery> selectors = new ArrayList<>();
+    for (InputSamples input : inputs) {
+      for (String label : input.key) {
+        if (input.isStoredAsItIs()) {
+          // These selectors are cheap, because they normally match nothing.
+          input.alternatives.stream()
+              .filter(query -> !query.requires(label))
+              .forEach(query -> selectors.add(UserQuery.of(query.text(), label + "=\"\"")));
+        } else {
+          computed.add(input.all().having(label, ""));
+        }
+      }
     }
-    String hasAll = String.join(",", key.stream().map(label -> label + "!=\"\"").toList());
-    return selector.operand().apply("unless", UserQuery.of(selector.text(), hasAll).operand());
+    return Stream.concat(
+            SimilarSelectors.merge(selectors).stream().map(UserQuery::operand), computed.stream())
+        .reduce(Promql::or);
+  }
+
+  /**
+   * Returns whether the samples are those of selectors, with the labels that they are stored with.
+   */
+  private boolean isStoredAsItIs() {
+    return recorded.isEmpty()
+        && alternatives.stream().allMatch(query -> query.isSelector() && !query.mayMixMetrics())
+        && key.stream().allMatch(CheckLabels::isStored);
   }
 
   /** Returns a sample while the one without labels is a total; nothing if it never is. */

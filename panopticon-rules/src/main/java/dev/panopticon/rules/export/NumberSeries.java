@@ -18,7 +18,7 @@ import java.util.UUID;
  */
 record NumberSeries(Ruler ruler, String metric, boolean isReadByRule) {
   /** The label with the name. Names that are not those of queries have a colon, so none clash. */
-  static final String NAME = "panopticon_number";
+  static final String NAME = "_n";
 
   private static final String PREFIX = "panopticon_numbers:";
 
@@ -71,7 +71,7 @@ record NumberSeries(Ruler ruler, String metric, boolean isReadByRule) {
   }
 
   RecordingRule rule(Promql named) {
-    return ruler.rule(new Series(metric, List.of()), named);
+    return ruler.rule(new Series(metric), named);
   }
 
   /**
@@ -84,7 +84,7 @@ record NumberSeries(Ruler ruler, String metric, boolean isReadByRule) {
 
   /** Returns the series that the last evaluation wrote, with any values. */
   Promql written(List<String> names) {
-    if (!isReadByRule || VotesRule.sharesRules(ruler)) {
+    if (!isReadByRule || ruler.isInOrder()) {
       return values(names);
     }
     return call("timestamp", select(names)).apply(">=", lastEvaluation());
@@ -104,7 +104,7 @@ record NumberSeries(Ruler ruler, String metric, boolean isReadByRule) {
     if (!isReadByRule) {
       return select(names);
     }
-    return VotesRule.sharesRules(ruler)
+    return ruler.isInOrder()
         ? ofThisInstant(series(names))
         : select(names).apply("and", written(names));
   }
@@ -115,6 +115,6 @@ record NumberSeries(Ruler ruler, String metric, boolean isReadByRule) {
   }
 
   private Series series(List<String> names) {
-    return new Series(metric, List.of()).with(NAME, names);
+    return new Series(metric).with(NAME, names);
   }
 }

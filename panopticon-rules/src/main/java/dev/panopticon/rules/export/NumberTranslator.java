@@ -85,11 +85,29 @@ record NumberTranslator(Rows rows, Question question) {
 
   /** Applies an arithmetic operator, or a comparison that filters. */
   RowVector apply(Numeric left, String operator, Numeric right) {
-    Optional<Promql> onRight = scalar(right);
-    if (onRight.isPresent()) {
-      return translate(left).map(numbers -> numbers.apply(operator, onRight.get()));
-    }
-    return apply(left, operator, translate(right));
+    return scalar(right).isPresent()
+        ? apply(translate(left), operator, right)
+        : apply(left, operator, translate(right));
+  }
+
+  RowVector apply(RowVector left, String operator, Numeric right) {
+    return scalar(right)
+        .map(onRight -> left.map(numbers -> numbers.apply(operator, onRight)))
+        .orElseGet(() -> join(left, operator, translate(right)));
+  }
+
+  /** Returns whether a number is a vector whose series have the labels of rows. */
+  boolean hasRowLabels(Numeric numeric) {
+    return !isScalar(numeric) && translate(numeric).key().isEmpty();
+  }
+
+  /** Returns whether a number is a vector that has a series for rows only. */
+  boolean isOfRows(Numeric numeric) {
+    return !isScalar(numeric) && translate(numeric).isOnlyRows();
+  }
+
+  static boolean isScalar(Numeric numeric) {
+    return scalar(numeric).isPresent();
   }
 
   private RowVector apply(Numeric left, String operator, RowVector right) {
@@ -154,6 +172,7 @@ record NumberTranslator(Rows rows, Question question) {
     RowVector one = translate(left);
     RowVector other = translate(right);
     RowVector first = join(one, wins, other);
+    PromqlPrinter.requireNotEndless(first.series());
     Matching matching = first.key().isEmpty() ? rows.matching() : Matching.ALL_LABELS;
     return first.map(winners -> winners.or(matching, join(other, wins, one).series()));
   }

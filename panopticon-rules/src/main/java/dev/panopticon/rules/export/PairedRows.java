@@ -147,8 +147,8 @@ record PairedRows(Check check, CheckLabels labels, Pairing pairing, NumberSeries
   }
 
   @Override
-  public RowSet ambiguous() {
-    return ofVoters(numbers.several().written(List.of(AMBIGUOUS)));
+  public Optional<Promql> ambiguous() {
+    return Optional.of(rowsOf(numbers.several().written(List.of(AMBIGUOUS))).series());
   }
 
   private Promql ambiguousVoters() {
@@ -168,11 +168,11 @@ record PairedRows(Check check, CheckLabels labels, Pairing pairing, NumberSeries
     if (labels.voter().contains(label)) {
       return own;
     }
-    RowSet ofParts = ofVoters(pairing.partRows());
-    return own.and(ofParts.not()).or(ofParts.and(ofVoters(pairing.series(0).having(label, value))));
+    RowSet ofParts = rowsOf(pairing.partRows());
+    return own.and(ofParts.not()).or(ofParts.and(rowsOf(pairing.series(0).having(label, value))));
   }
 
-  private RowSet ofVoters(Promql series) {
+  private RowSet rowsOf(Promql series) {
     return RowSet.of(this, RowVector.byKey(labels.voter(), series));
   }
 

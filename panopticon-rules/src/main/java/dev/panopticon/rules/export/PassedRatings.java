@@ -1,5 +1,8 @@
 package dev.panopticon.rules.export;
 
+import static dev.panopticon.rules.export.Promql.call;
+import static dev.panopticon.rules.export.Promql.on;
+
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
@@ -14,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -77,9 +81,9 @@ final class PassedRatings {
         Stream.of(Rating.values()).collect(Collectors.toMap(rating -> rating, passes)));
   }
 
-  /** Returns a component's own rating and those that reach it, one for each kind of impact. */
-  List<Promql> rating(Component component, Ruler ruler) {
-    return to(component, ruler, (id, impact) -> true);
+  /** Returns the worst of a component's own rating and those that reach it. */
+  Promql rating(Component component, Ruler ruler) {
+    return worst(reaching(component, (id, impact) -> true), ruler);
   }
 
   /**
@@ -87,14 +91,19 @@ final class PassedRatings {
    * the recorded votes do not say which machine has failed.
    */
   List<Promql> explaining(Component component, Ruler ruler) {
-    return to(
-        component, ruler, (id, impact) -> !machines.contains(id) && !id.equals(component.id()));
+    return passed(
+        reaching(component, (id, impact) -> !machines.contains(id) && !id.equals(component.id())),
+        ids ->
+            ruler.isInOrder()
+                ? call("max", NumberSeries.ofThisInstant(own(ruler, ids)))
+                : ruler.worst(ruler.series(Series.OWN_RATING), Series.COMPONENT, ids));
   }
 
-  /** Returns the ratings for which the alert of a component fires, including its own. */
-  List<Promql> alerting(Component component, Ruler ruler) {
-    return to(
-        component, ruler, (id, impact) -> id.equals(component.id()) || isAlerting(id, impact));
+  /** Returns the rating for which the alert of a component fires. */
+  Promql alerting(Component component, Ruler ruler) {
+    return worst(
+        reaching(component, (id, impact) -> id.equals(component.id()) || isAlerting(id, impact)),
+        ruler);
   }
 
   /** Returns whether a component has a rating for alerts that can differ from its rating. */
@@ -112,7 +121,9 @@ final class PassedRatings {
         || Stream.of(Rating.values()).anyMatch(rating -> impact.passes(rating).isWorseThan(rating));
   }
 
-  private List<Promql> to(Component component, Ruler ruler, BiPredicate<String, Impact> counts) {
+  /** Returns the ids of a component and of what it depends on, by their impact on it. */
+  private Map<Impact, List<String>> reaching(
+      Component component, BiPredicate<String, Impact> counts) {
     Map<Impact, List<String>> ids = new LinkedHashMap<>();
     Map<String, Impact> origins = new LinkedHashMap<>();
     origins.put(component.id(), impact(rating -> rating));
@@ -123,13 +134,30 @@ final class PassedRatings {
             ids.computeIfAbsent(impact, key -> new ArrayList<>()).add(id);
           }
         });
-    return ids.entrySet().stream()
-        .map(
-            same ->
-                passed(
-                    same.getKey(),
-                    ruler.worst(
-                        ruler.series(Series.OWN_RATING), Series.COMPONENT, same.getValue())))
+    return ids;
+  }
+
+  private static Promql worst(Map<Impact, List<String>> origins, Ruler ruler) {
+    if (!ruler.isInOrder() || origins.size() == 1) {
+      Series all = ruler.series(Series.OWN_RATING);
+      return RatingValue.worst(passed(origins, ids -> ruler.worst(all, Series.COMPONENT, ids)));
+    }
+    List<String> all = origins.values().stream().flatMap(List::stream).toList();
+    List<Promql> ratings =
+        new ArrayList<>(passed(origins, ids -> call("max", own(ruler, ids).select())));
+    ratings.add(
+        RatingValue.of(Rating.UNKNOWN).unless(on(), ruler.areFresh(own(ruler, all), all.size())));
+    return RatingValue.worst(ratings);
+  }
+
+  private static Series own(Ruler ruler, List<String> ids) {
+    return ruler.series(Series.OWN_RATING).with(Series.COMPONENT, ids);
+  }
+
+  private static List<Promql> passed(
+      Map<Impact, List<String>> origins, Function<List<String>, Promql> worstOf) {
+    return origins.entrySet().stream()
+        .map(same -> passed(same.getKey(), worstOf.apply(same.getValue())))
         .toList();
   }
 

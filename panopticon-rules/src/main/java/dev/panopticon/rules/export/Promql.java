@@ -4,10 +4,16 @@ import dev.panopticon.core.promql.Precedence;
 import dev.panopticon.core.sample.SampleText;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A PromQL expression, as a tree that prints itself with the parentheses that it needs. */
 sealed interface Promql {
+  /** The label in which {@code count_values} puts a value. */
+  String VALUE = "_v";
+
+  Pattern ZEROS = Pattern.compile("^(-?[0-9]*[1-9])(0{6,})$");
+
   default Precedence precedence() {
     return Precedence.ATOM;
   }
@@ -28,7 +34,12 @@ sealed interface Promql {
     public void print(PromqlPrinter out) {
       out.append(head + "(");
       for (int i = 0; i < arguments.size(); i++) {
-        out.append(i == 0 ? "" : ", ");
+        out.append(
+            i == 0
+                ? ""
+                : arguments.get(i - 1) instanceof Leaf && arguments.get(i) instanceof Leaf
+                    ? ","
+                    : ", ");
         out.nested(arguments.get(i), false);
       }
       out.append(")");
@@ -40,9 +51,7 @@ sealed interface Promql {
       implements Promql {
     @Override
     public void print(PromqlPrinter out) {
-      if (left instanceof Binary
-          && left.precedence() == precedence
-          && precedence != Precedence.COMPARISON) {
+      if (left instanceof Binary && left.precedence() == precedence) {
         left.print(out);
       } else {
         out.nested(left, left.precedence().compareTo(precedence) <= 0);
@@ -50,6 +59,13 @@ sealed interface Promql {
       out.separate(this);
       out.append(operator + " ");
       out.nested(right, right.precedence().compareTo(precedence) <= 0);
+    }
+
+    /** Returns whether it keeps some series of the vector on its left as they are. */
+    boolean isFilter() {
+      return precedence == Precedence.COMPARISON
+          && !operator.contains(" bool")
+          && !operator.contains(" group_right");
     }
   }
 
@@ -81,7 +97,7 @@ sealed interface Promql {
   }
 
   private static String list(Collection<String> labels) {
-    return "(" + String.join(", ", labels) + ")";
+    return "(" + String.join(",", labels) + ")";
   }
 
   static Promql atom(String text) {
@@ -89,7 +105,11 @@ sealed interface Promql {
   }
 
   static Promql number(double value) {
-    return atom(SampleText.number(value));
+    // Long runs of zeros are hard to read.
+    return atom(
+        ZEROS
+            .matcher(SampleText.number(value))
+            .replaceFirst(zeros -> "$1e" + zeros.group(2).length()));
   }
 
   static Promql text(String value) {
@@ -112,6 +132,11 @@ sealed interface Promql {
   /** Returns the number 0 with this label. */
   static Promql zero(String label, String value) {
     return vector(0).withLabel(label, value);
+  }
+
+  /** Returns a vector without samples. */
+  static Promql nothing() {
+    return vector(0).apply(">", 0);
   }
 
   static Promql time() {
@@ -148,11 +173,14 @@ sealed interface Promql {
   }
 
   default Promql or(Promql other) {
-    return apply("or", other);
+    // A union is associative, so one on the right needs no parentheses.
+    return other instanceof Binary union && union.operator().equals("or")
+        ? or(union.left()).or(union.right())
+        : apply("or", other);
   }
 
   default Promql or(Matching matching, Promql other) {
-    return apply("or", matching, other);
+    return matching.equals(Matching.ALL_LABELS) ? or(other) : apply("or", matching, other);
   }
 
   default Promql and(Matching matching, Promql other) {
@@ -178,20 +206,43 @@ sealed interface Promql {
 
   /** Counts the different values among the series that agree in these labels. */
   default Promql distinctBy(Collection<String> labels) {
-    String value = labels.contains("value") ? "panopticon_value" : "value";
-    return call("count_values by" + list(labels), text(value), this)
-        .without("count", List.of(value));
+    return call("count_values by" + list(labels), text(VALUE), this)
+        .without("count", List.of(VALUE));
   }
 
   /** Counts the different values among the series that differ in these labels at most. */
   default Promql distinctWithout(Collection<String> labels) {
-    return call("count_values without" + list(labels), text("panopticon_value"), this)
-        .without("count", List.of("panopticon_value"));
+    return call("count_values without" + list(labels), text(VALUE), this)
+        .without("count", List.of(VALUE));
   }
 
   /** Returns 1 for each series, whatever its value. */
   default Promql ones() {
-    return without("group", List.of());
+    boolean isOnes = this instanceof Call call && call.head().startsWith("group");
+    return isOnes ? this : without("group", List.of());
+  }
+
+  /** Returns the vector that a chain of comparisons filters: {@code x} for {@code x > 0 < 5}. */
+  default Promql unfiltered() {
+    return this instanceof Binary last && last.isFilter() ? last.left().unfiltered() : this;
+  }
+
+  /** Applies the comparisons of another chain that filters the same vector. */
+  default Promql filteredLike(Promql chain) {
+    if (!(chain instanceof Binary last && last.isFilter())) {
+      return this;
+    }
+    Promql earlier = filteredLike(last.left());
+    return earlier.hasFilter(last)
+        ? earlier
+        : new Binary(earlier, last.operator(), last.right(), last.precedence());
+  }
+
+  private boolean hasFilter(Binary filter) {
+    return this instanceof Binary last
+        && last.isFilter()
+        && ((last.operator().equals(filter.operator()) && last.right().equals(filter.right()))
+            || last.left().hasFilter(filter));
   }
 
   /** Drops NaN, the only value that is not at most infinite. */

@@ -9,6 +9,7 @@ final class PromqlPrinter {
   private static final int MAX_CHARACTERS = 1_000_000;
 
   private static final int WIDTH = 180;
+  private static final int SHORT = 70;
 
   private final StringBuilder text = new StringBuilder();
 
@@ -29,6 +30,16 @@ final class PromqlPrinter {
 
   static String wrapped(Promql expression) {
     return new PromqlPrinter(true, Integer.MAX_VALUE).print(expression);
+  }
+
+  /** Refuses an expression that is too long, before anything takes the time to compare it. */
+  static void requireNotEndless(Promql expression) {
+    String unused = oneLine(expression);
+  }
+
+  /** Returns the length on one line, or a little more than the maximum if it is too long. */
+  static int length(Promql expression) {
+    return new PromqlPrinter(false, MAX_CHARACTERS / 2).print(expression).length();
   }
 
   private static boolean fits(Promql expression) {
@@ -62,11 +73,25 @@ final class PromqlPrinter {
     wraps = wrapped;
   }
 
+  /** Returns whether an operator has only queries on both sides, which are read as one. */
+  private static boolean joinsQueries(Promql.Binary binary) {
+    return binary.left() instanceof Promql.Leaf && binary.right() instanceof Promql.Leaf;
+  }
+
+  /** Returns whether the right operand is short, and so is the line so far. */
+  private boolean isShortEnd(Promql.Binary binary) {
+    int line = text.length() - text.lastIndexOf("\n");
+    int operand = new PromqlPrinter(false, WIDTH).print(binary.right()).length();
+    return operand <= SHORT && line + operand <= WIDTH;
+  }
+
   /** Appends the space or line break before an operator. */
   void separate(Promql.Binary binary) {
     boolean breaks =
         wraps
-            && (binary.precedence().isSetOperator()
+            && ((binary.precedence().isSetOperator()
+                    && !joinsQueries(binary)
+                    && !isShortEnd(binary))
                 || (!fits(binary.left()) && !fits(binary.right())));
     append(breaks ? "\n" + " ".repeat(Math.max(0, depth - 1)) : " ");
   }

@@ -10,6 +10,7 @@ import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Question.Fold;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.check.Question.Split;
+import dev.panopticon.core.rating.Combination;
 import dev.panopticon.rules.export.Promql.Matching;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * The rows of a check whose queries are joined on known labels. They are computed where they are
@@ -136,7 +138,7 @@ final class QueriedRows implements Rows {
     OptionalDouble absent = absent(place);
     if (absent.isPresent()) {
       double number = absent.getAsDouble();
-      values = values.or(key(place).isEmpty() ? vector(number) : keys.times(number));
+      values = values.or(key(place).isEmpty() && !isSplit ? vector(number) : keys.times(number));
     }
     return aggregated(place, values).reading(Set.of(place));
   }
@@ -222,11 +224,6 @@ final class QueriedRows implements Rows {
     } else if (!isProved && !mayBeAbsent && (mayBeNan || place > 0 || isSplit)) {
       usable = usable.and(RowSet.of(this, samples(place).vector().map(Promql::withoutNan)));
     }
-    if (mayBeAbsent && isLaterQuery(place) && !labels.join().isEmpty()) {
-      // A sample that lacks a join label could belong to any row that has no sample of its own.
-      Promql doubtful = first.all().unless(on(labels.join()), input.all()).when(input.nameless());
-      usable = usable.and(RowSet.of(this, RowVector.byKey(labels.join(), doubtful)).not());
-    }
     return usable;
   }
 
@@ -269,30 +266,48 @@ final class QueriedRows implements Rows {
   @Override
   public RowSet ratable() {
     RowSet ratable = labels.identified(this);
-    if (isGrouped || columns.size() == 1 || first.hasOneSampleFor(labels.group())) {
+    if (isGrouped
+        || columns.size() == 1
+        || question.joinOn().isPresent()
+        || first.hasOneSampleFor(labels.group())) {
       return ratable;
     }
     Promql tooMany = first.values().distinctBy(labels.group()).apply(">", MAX_DIFFERENT);
     return ratable.and(RowSet.of(this, RowVector.byKey(labels.group(), tooMany)).not());
   }
 
-  /** The library rates every combination of different numbers, which PromQL cannot. */
+  /**
+   * The library rates every combination of different numbers, which PromQL cannot. And a sample
+   * that lacks a join label could belong to any row that would get the number of {@code absent}.
+   */
   @Override
-  public RowSet ambiguous() {
-    RowSet ambiguous = RowSet.none(this);
+  public Optional<Promql> ambiguous() {
+    List<Promql> ambiguous = new ArrayList<>();
     for (int place = isSplit ? 0 : 1; place < columns.size(); place++) {
       InputSamples input = columns.get(place);
-      if (question.fold().isEmpty() && !input.hasOneSampleFor(key(place))) {
-        Promql differing = input.values().distinctBy(key(place)).apply(">", 1);
-        ambiguous = ambiguous.or(RowSet.of(this, RowVector.byKey(key(place), differing)));
+      List<String> key = key(place);
+      if (question.fold().isEmpty() && !input.hasOneSampleFor(key)) {
+        Promql differing = input.values().distinctBy(key).apply(">", 1);
+        ambiguous.add(key.containsAll(voter()) ? differing : all.series().and(on(key), differing));
       }
     }
-    return ambiguous;
+    nameless().ifPresent(ambiguous::add);
+    return ambiguous.stream().reduce(Promql::or);
+  }
+
+  /** Returns the samples that lack a join label, of the queries that may be absent. */
+  private Optional<Promql> nameless() {
+    return InputSamples.nameless(
+        IntStream.range(0, columns.size())
+            .filter(place -> isLaterQuery(place) && absent(place).isPresent())
+            .filter(place -> hasTotal(place).isEmpty())
+            .mapToObj(columns::get)
+            .toList());
   }
 
   @Override
   public boolean areAllReal() {
-    return true;
+    return nameless().isEmpty();
   }
 
   @Override
@@ -301,14 +316,33 @@ final class QueriedRows implements Rows {
   }
 
   @Override
-  public Promql withVoter(Promql series) {
+  public Promql ofVoters(Promql series) {
     if (labels.equals(ofVotes)) {
       return first.ofHeardVoters(series);
     }
-    Promql withHost = ofVotes.addHost(series);
     // The first alternative that has samples is chosen for a host, not for each of its targets.
-    return first.alternatives().size() == 1
-        ? withHost
-        : withHost.and(on(labels.voter()), first.with(ofVotes, ofVotes.voter()).all());
+    return first.alternatives().size() == 1 || mayRateAllTargets()
+        ? series
+        : series.and(on(labels.voter()), first.with(ofVotes, ofVotes.voter()).all());
+  }
+
+  /**
+   * Alternatives that are names of one metric hardly ever occur on the same host. If they do,
+   * rating the further targets can only make the host's vote worse.
+   */
+  private boolean mayRateAllTargets() {
+    return columns.size() > 1
+        && SimilarSelectors.merge(first.alternatives()).size() == 1
+        && !(check.combination() instanceof Combination.Exactly);
+  }
+
+  @Override
+  public Promql withVoter(Promql series) {
+    return labels.equals(ofVotes) ? series : ofVotes.addHost(series);
+  }
+
+  @Override
+  public boolean areVoters() {
+    return isGrouped && labels.group().equals(ofVotes.voter());
   }
 }

@@ -18,6 +18,11 @@ final class Quoted {
     return text.contains(VMALERT_VARIABLE) ? go(text) : YamlValues.quoted(text);
   }
 
+  /** Returns a YAML string that has quotes only if it is not a simple name. */
+  static String name(String text) {
+    return YamlValues.name(text).equals(text) ? text : yaml(text);
+  }
+
   /** Returns a string in double quotes, which PromQL, Go templates and YAML read alike. */
   static String go(String text) {
     return YamlValues.doubleQuoted(text).replace(VMALERT_VARIABLE, "\\x25{");

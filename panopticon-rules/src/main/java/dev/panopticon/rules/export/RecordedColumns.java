@@ -4,6 +4,7 @@ import dev.panopticon.rules.export.Promql.Matching;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Rows whose usable numbers are recorded, by one rule for each query. This keeps the rule of a long
@@ -89,7 +90,7 @@ record RecordedColumns(Rows queried, int size, NumberSeries numbers) implements 
   }
 
   @Override
-  public RowSet ambiguous() {
+  public Optional<Promql> ambiguous() {
     return queried.ambiguous();
   }
 
@@ -104,8 +105,13 @@ record RecordedColumns(Rows queried, int size, NumberSeries numbers) implements 
   }
 
   @Override
+  public Promql ofVoters(Promql series) {
+    return queried.ofVoters(series.and(Promql.on(voter()), queried.all().series()));
+  }
+
+  @Override
   public Promql withVoter(Promql series) {
-    return queried.withVoter(series.and(Promql.on(voter()), queried.all().series()));
+    return queried.withVoter(series);
   }
 
   @Override

@@ -26,13 +26,13 @@ record RecordingRule(Series result, String expression, String comment) {
             && expression.chars().allMatch(c -> c == '\n' || (c >= ' ' && c <= '~'));
     String labels =
         result.labels().stream()
-            .map(label -> label.label() + ": " + Quoted.yaml(label.values().get(0)))
+            .map(label -> label.label() + ": " + Quoted.name(label.values().get(0)))
             .collect(Collectors.joining(", "));
     return Quoted.comment(comment)
         + "- record: %s\n%s  expr: %s"
             .formatted(
                 result.metric(),
-                labels.isEmpty() ? "" : "  labels: { " + labels + " }\n",
-                isPlain ? "|-\n" + expression.indent(4) : Quoted.yaml(expression) + "\n");
+                labels.isEmpty() ? "" : "  labels: {" + labels + "}\n",
+                isPlain ? "|-\n" + expression.indent(3) : Quoted.yaml(expression) + "\n");
   }
 }

@@ -19,14 +19,15 @@ final class RecordingRules {
       """
       Ratings and votes: 0 healthy, 1 warning, 2 unknown, 3 critical.
       'timestamp(x) >= time()' ignores old results, because a rule that fails leaves its last result visible.
-      Hold times: a worse rating counts when it has lasted for 'for' (min_over_time), and a better one after
-      'recover-for' (max_over_time). In the first 'for' after a start with an empty store (nothing at 'offset'),
-      a check that is critical only because samples are missing is unknown.
       """;
+
+  private static final String PASSED =
+      "The rating of a component is the worst of its own and of what its dependencies pass on.";
 
   private final Ruler ruler;
   private final Cluster cluster;
   private final RuleGroups groups;
+  private final UntrustedJobs untrusted;
   private final Map<String, ComponentChecks> checks = new LinkedHashMap<>();
   private final List<Problem> refused = new ArrayList<>();
 
@@ -39,13 +40,17 @@ final class RecordingRules {
     this.ruler = ruler;
     this.cluster = loaded.cluster();
     this.groups =
-        new RuleGroups(ruler, RuleGroups.Kind.RULES, LEGEND + ComponentChecks.howToRead());
-    groups.add(block(ComponentChecks.sharedRules(ruler)));
-    loaded.components().forEach(component -> addChecks(loaded, component));
-    PassedRatings passed = new PassedRatings(cluster);
-    for (Component component : cluster.order()) {
-      groups.add(block(new ComponentRules(ruler, cluster, component, passed).rules()));
+        new RuleGroups(
+            ruler,
+            RuleGroups.Kind.RULES,
+            LEGEND + ComponentChecks.howToRead() + HoldTimeRules.legend(ruler));
+    this.untrusted = UntrustedJobs.of(ruler, cluster);
+    if (ruler.isInOrder()) {
+      addChecksTogether(loaded);
+    } else {
+      loaded.components().forEach(this::addChecksApart);
     }
+    addComponents();
     groups.add(block(new ClusterRules(ruler, cluster).rules()));
   }
 
@@ -68,18 +73,71 @@ final class RecordingRules {
     return Optional.ofNullable(checks.get(component.id())).flatMap(all -> all.badVoters(check));
   }
 
-  private void addChecks(LoadedCluster all, LoadedComponent loaded) {
-    Component component = loaded.component();
-    ComponentChecks translated = new ComponentChecks(ruler, all, loaded, refused::add);
-    checks.put(component.id(), translated);
-    translated.voteRules().forEach(rules -> groups.add(block(rules)));
-    List<Check> rated = component.checks();
-    // A rule for several checks could be longer than VictoriaMetrics accepts.
-    int size = ruler.options().engine() == Engine.VICTORIA ? 1 : rated.size();
-    for (int i = 0; i < rated.size(); i += size) {
-      List<Check> some = rated.subList(i, i + size);
-      groups.add(block(new HoldTimeRules(ruler, component, translated).of(some)));
+  /** Rates all checks with the same few rules, which is much shorter and cheaper. */
+  private void addChecksTogether(LoadedCluster loaded) {
+    groups.add(block(List.of(SharedRules.zeros(ruler), untrusted.rule())));
+    List<ExportedCheck> all = new ArrayList<>();
+    loaded.components().forEach(component -> all.addAll(addVotes(component)));
+    CheckBatch batch = new CheckBatch(ruler, ruler.series(Series.CHECK_RATING), all);
+    groups.add(block(SharedRules.unheard(batch)));
+    addRatings(batch);
+  }
+
+  private void addChecksApart(LoadedComponent loaded) {
+    Series scope = ruler.series(Series.CHECK_RATING, loaded.component());
+    List<ExportedCheck> rated = addVotes(loaded);
+    if (ruler.options().engine() == Engine.VICTORIA && rated.size() > 1) {
+      // A rule for several checks could be longer than VictoriaMetrics accepts.
+      for (ExportedCheck one : rated) {
+        addRatings(new CheckBatch(ruler, scope.with(Series.CHECK, one.id()), List.of(one)));
+      }
+    } else {
+      addRatings(new CheckBatch(ruler, scope, rated));
     }
+  }
+
+  private List<ExportedCheck> addVotes(LoadedComponent loaded) {
+    ComponentChecks translated =
+        new ComponentChecks(untrusted, cluster.hostLabel(), loaded, refused::add);
+    checks.put(loaded.component().id(), translated);
+    translated.voteRules().forEach(rules -> groups.add(block(rules)));
+    return translated.checks();
+  }
+
+  private void addRatings(CheckBatch batch) {
+    if (!batch.checks().isEmpty()) {
+      groups.add(block(new HoldTimeRules(batch).rules()));
+    }
+  }
+
+  private void addComponents() {
+    PassedRatings passed = new PassedRatings(cluster);
+    List<Component> checked =
+        cluster.order().stream().filter(one -> !one.checks().isEmpty()).toList();
+    if (ruler.isInOrder() && !checked.isEmpty()) {
+      addComponents(ruler.series(Series.OWN_RATING), checked, cluster.order(), passed);
+      return;
+    }
+    for (Component one : cluster.order()) {
+      List<Component> only = List.of(one);
+      Series scope = ruler.series(Series.OWN_RATING, one);
+      addComponents(scope, one.checks().isEmpty() ? List.of() : only, only, passed);
+    }
+  }
+
+  /** Adds the rules of some components, of which {@code checked} have checks. */
+  private void addComponents(
+      Series scope, List<Component> checked, List<Component> all, PassedRatings passed) {
+    List<RecordingRule> rules = new ArrayList<>();
+    all.forEach(one -> rules.addAll(new ComponentRules(ruler, one, passed).rules()));
+    rules.set(0, rules.get(0).withComment(PASSED));
+    if (!checked.isEmpty()) {
+      CheckedComponents ofChecks = new CheckedComponents(ruler, scope, checked);
+      rules.add(0, ofChecks.ownRatings());
+      rules.add(ofChecks.rootCauses(passed));
+      rules.add(ofChecks.fingerprints(cluster.hostLabel()));
+    }
+    groups.add(block(rules));
   }
 
   /** Returns rules as YAML, with an empty line before them. */

@@ -5,7 +5,9 @@ import static dev.panopticon.rules.export.Promql.on;
 import dev.panopticon.rules.export.Promql.Matching;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -53,7 +55,34 @@ record RowSet(Rows rows, List<RowVector> included, List<RowVector> excluded) {
   }
 
   RowSet and(RowSet other) {
-    return new RowSet(rows, concat(included, other.included), concat(excluded, other.excluded));
+    List<RowVector> both = new ArrayList<>(included);
+    for (RowVector added : other.included) {
+      if (both.stream().noneMatch(added::filtersSameAs)) {
+        both.add(added);
+      } else {
+        both.replaceAll(one -> one.filtersSameAs(added) ? one.filteredLike(added) : one);
+      }
+    }
+    return new RowSet(rows, both, concat(excluded, other.excluded));
+  }
+
+  /** Returns the set that has only the conditions that both sets have. */
+  RowSet commonWith(RowSet other) {
+    return without(without(other));
+  }
+
+  /** Returns the set that lacks the conditions of another one. */
+  RowSet without(RowSet other) {
+    return new RowSet(rows, minus(included, other.included), minus(excluded, other.excluded));
+  }
+
+  RowSet without(RowVector vector) {
+    return without(of(rows, vector));
+  }
+
+  /** Returns the set that lacks the vector that {@link #series} would start with. */
+  RowSet withoutRows() {
+    return ofRows().map(this::without).orElse(this);
   }
 
   RowSet or(RowSet other) {
@@ -89,14 +118,32 @@ record RowSet(Rows rows, List<RowVector> included, List<RowVector> excluded) {
     return withRowLabels().series();
   }
 
+  /** Returns the rows of this set, with the values of a vector that has the labels of rows. */
+  Promql seriesOf(RowVector numbers) {
+    RowSet both = and(of(rows, numbers)).limitedToRows();
+    return both.startingWith(both.withValuesOf(numbers)).series();
+  }
+
+  /** Returns the included vector that filters these numbers. */
+  RowVector withValuesOf(RowVector numbers) {
+    return included.stream().filter(numbers::filtersSameAs).findFirst().orElseThrow();
+  }
+
+  /** Returns the same set, in a form whose included vectors have no series other than rows. */
+  RowSet limitedToRows() {
+    return ofRows().isPresent() ? this : and(of(rows, rows.all()));
+  }
+
   /** Keeps those series of rows that are in this set. */
   Promql filter(Promql series) {
     Promql kept = series;
     for (RowVector vector : included) {
       kept = kept.and(matching(vector), vector.series());
     }
-    for (RowVector vector : excluded) {
-      kept = kept.unless(matching(vector), vector.series());
+    Map<Matching, Promql> dropped = new LinkedHashMap<>();
+    excluded.forEach(vector -> dropped.merge(matching(vector), vector.series(), Promql::or));
+    for (Map.Entry<Matching, Promql> alike : dropped.entrySet()) {
+      kept = kept.unless(alike.getKey(), alike.getValue());
     }
     return kept;
   }
@@ -108,13 +155,15 @@ record RowSet(Rows rows, List<RowVector> included, List<RowVector> excluded) {
     if (included.isEmpty() || !hasOneKey) {
       return withRowLabels();
     }
-    return startingWith(
-        included.stream().filter(RowVector::isOnlyRows).findFirst().orElse(included.get(0)));
+    return startingWith(ofRows().orElse(included.get(0)));
   }
 
   private RowVector withRowLabels() {
-    return startingWith(
-        included.stream().filter(RowVector::isOnlyRows).findFirst().orElseGet(rows::all));
+    return startingWith(ofRows().orElseGet(rows::all));
+  }
+
+  private Optional<RowVector> ofRows() {
+    return included.stream().filter(RowVector::isOnlyRows).findFirst();
   }
 
   private RowVector startingWith(RowVector first) {
@@ -127,6 +176,10 @@ record RowSet(Rows rows, List<RowVector> included, List<RowVector> excluded) {
   private Matching matching(RowVector vector) {
     Optional<List<String>> key = vector.key();
     return key.isPresent() ? on(key.get()) : rows.matching();
+  }
+
+  private static List<RowVector> minus(List<RowVector> all, List<RowVector> removed) {
+    return all.stream().filter(vector -> !removed.contains(vector)).toList();
   }
 
   private static List<RowVector> concat(List<RowVector> first, List<RowVector> second) {

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.export;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,19 @@ record RowVector(
 
   RowVector map(UnaryOperator<Promql> change) {
     return new RowVector(change.apply(series), key, isOnlyRows, reads);
+  }
+
+  /** Returns whether both vectors are the same numbers, with different comparisons applied. */
+  boolean filtersSameAs(RowVector other) {
+    return key.equals(other.key) && series.unfiltered().equals(other.series.unfiltered());
+  }
+
+  /** Returns the series that both have, without reading the numbers twice. */
+  RowVector filteredLike(RowVector other) {
+    Set<Integer> both = new HashSet<>(reads);
+    both.addAll(other.reads);
+    return new RowVector(
+        series.filteredLike(other.series), key, isOnlyRows || other.isOnlyRows, both);
   }
 
   RowVector reading(Set<Integer> places) {

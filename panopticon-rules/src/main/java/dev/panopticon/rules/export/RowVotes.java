@@ -1,6 +1,5 @@
 package dev.panopticon.rules.export;
 
-import static dev.panopticon.rules.export.ConditionTranslator.comparison;
 import static dev.panopticon.rules.export.ConditionTranslator.sign;
 
 import dev.panopticon.core.check.Bands;
@@ -13,6 +12,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.rules.internal.expression.CompiledTest.Comparison;
 import dev.panopticon.rules.internal.expression.Expression.Numeric;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +21,9 @@ import java.util.Set;
 /**
  * The vote of each row of a check, as a number. The expression is a list of alternatives, joined by
  * {@code or}, of which the first that has the row decides.
+ *
+ * <p>PromQL has no variables, so each use of a query repeats its text and reads its samples again.
+ * Where several forms give the same votes, this class builds them all and takes the shortest.
  */
 final class RowVotes {
   private final Check check;
@@ -29,12 +32,23 @@ final class RowVotes {
   private final NumberTranslator numbers;
   private final ConditionTranslator conditions;
 
+  /** The warning condition, unless the votes are the same without it. */
+  private final Optional<Test> warning;
+
+  private final int otherwise;
+
   RowVotes(Check check, Rows rows) {
     this.check = check;
     this.bands = check.bands();
     this.rows = rows;
     this.numbers = new NumberTranslator(rows, check.question());
     this.conditions = new ConditionTranslator(numbers, /* isForUsableRows= */ true);
+    this.warning =
+        bands
+            .warning()
+            .map(Condition::test)
+            .filter(test -> bands.otherwise() != Rating.WARNING || !conditions.isComputable(test));
+    this.otherwise = RatingValue.code(bands.otherwise());
   }
 
   /** Returns the number of a silent row. The half makes it worse than a vote of the same rating. */
@@ -54,16 +68,15 @@ final class RowVotes {
   }
 
   Promql expression() {
-    List<Promql> alternatives = new ArrayList<>();
-    if (!rows.ambiguous().isNone()) {
-      alternatives.add(rows.ambiguous().series().by("group", rows.voter()).times(ambiguous()));
-    }
-    List<Promql> rated = new ArrayList<>();
-    add(rated, RatingValue.code(Rating.HEALTHY), idle());
-    rated.add(ofThresholds().orElseGet(this::ofConditions));
-    alternatives.add(rows.ratable().filter(first(rated)));
-    add(alternatives, silent(), RowSet.all(rows));
-    return first(alternatives);
+    RowSet idle = idle();
+    Promql rated =
+        idle.isNone()
+            ? rated(rows.ratable())
+            : rows.ratable().filter(first(List.of(voting(0, idle), rated(RowSet.all(rows)))));
+    Promql votes = rows.ofVoters(first(List.of(rated, voting(silent(), RowSet.all(rows)))));
+    return rows.ambiguous()
+        .map(series -> series.by("group", rows.voter()).times(ambiguous()).or(votes))
+        .orElse(votes);
   }
 
   /** Returns a series for each row that is neither healthy nor idle. */
@@ -88,108 +101,118 @@ final class RowVotes {
     return idle;
   }
 
-  private Promql ofConditions() {
-    List<Promql> alternatives = new ArrayList<>();
-    Test healthy = bands.healthy().test();
-    add(alternatives, RatingValue.code(Rating.HEALTHY), conditions.where(healthy, Truth.HOLDS));
-    RowSet rest = fails(healthy);
-    List<Promql> worse = new ArrayList<>();
-    Optional<Test> warning = bands.warning().map(Condition::test);
-    if (warning.isPresent()) {
-      add(worse, RatingValue.code(Rating.WARNING), conditions.where(warning.get(), Truth.HOLDS));
-      add(worse, RatingValue.code(bands.otherwise()), fails(warning.get()));
-    } else {
-      add(worse, RatingValue.code(bands.otherwise()), rest);
-      rest = RowSet.all(rows);
-    }
-    if (!worse.isEmpty()) {
-      alternatives.add(rest.filter(first(worse)));
-    }
-    Promql votes = alternatives.isEmpty() ? RowSet.none(rows).series() : first(alternatives);
-    return usable(ConditionTranslator.requirements(bands), Set.of()).filter(votes);
-  }
-
-  /** Returns the rows in which a test fails, among those that an earlier alternative has left. */
-  private RowSet fails(Test test) {
-    return conditions.isComputable(test) ? RowSet.all(rows) : conditions.where(test, Truth.FAILS);
-  }
-
-  /** Returns a sum of comparisons, if the conditions are thresholds of one number. */
-  private Optional<Promql> ofThresholds() {
-    Optional<Comparison> healthy = threshold(bands.healthy().test());
-    Optional<Comparison> warning = bands.warning().flatMap(band -> threshold(band.test()));
-    if (healthy.isEmpty()
-        || (bands.warning().isPresent()
-            && warning.filter(band -> includes(band, healthy.get())).isEmpty())) {
-      return Optional.empty();
-    }
-    Numeric rated = healthy.get().left();
-    RowVector vector = numbers.translate(rated);
-    if (!vector.isOnlyRows()) {
-      return Optional.empty();
-    }
-    Promql valid = vector.series();
-    boolean mayBeNan = true;
-    List<Test> others = new ArrayList<>();
+  /** Returns the votes of those of these rows that are not silent. */
+  private Promql rated(RowSet ratable) {
+    RowSet valid = ratable;
     for (Test requirement : ConditionTranslator.requirements(bands)) {
-      Optional<Comparison> bound = threshold(requirement).filter(of -> of.left().equals(rated));
-      if (bound.isPresent()) {
-        valid = valid.apply(sign(bound.get(), Truth.HOLDS), limit(bound.get()));
-        mayBeNan &= sign(bound.get(), Truth.HOLDS).equals("!=");
-      } else {
-        others.add(requirement);
-      }
+      valid = valid.and(conditions.where(requirement, Truth.HOLDS));
     }
-    valid = mayBeNan ? valid.withoutNan() : valid;
-    int otherwise = RatingValue.code(bands.otherwise());
-    Promql votes = failing(valid, healthy.get());
-    if (warning.isEmpty()) {
-      votes = votes.times(otherwise);
-    } else if (otherwise > 1) {
-      votes = votes.apply("+", rows.matching(), failing(valid, warning.get()).times(otherwise - 1));
+    Test healthy = bands.healthy().test();
+    List<Promql> forms = new ArrayList<>();
+    ofOneComparison(valid).ifPresent(forms::add);
+    RowSet holds = conditions.where(healthy, Truth.HOLDS);
+    RowSet fails = conditions.where(healthy, Truth.FAILS);
+    forms.addAll(worstFirst(valid, fails, holds));
+    if (warning.map(conditions::isComputable).orElse(true)) {
+      // Each failing row has a vote by then, so the rest is healthy if it can be computed.
+      RowSet computable = conditions.whereComputable(healthy);
+      forms.addAll(worstFirst(valid, fails, computable));
+      forms.addAll(worstFirst(valid, computable.and(holds.not()), computable));
     }
-    return Optional.of(usable(others, vector.reads()).filter(votes));
+    return shortest(forms);
   }
 
-  private static Promql failing(Promql numbers, Comparison threshold) {
-    return numbers.apply(sign(threshold, Truth.FAILS) + " bool", limit(threshold));
-  }
-
-  /** Returns the test if it compares a number with a constant. */
-  private static Optional<Comparison> threshold(Test test) {
-    return comparison(test)
-        .filter(of -> of.right() instanceof Numeric.Constant && !Double.isNaN(limit(of)));
-  }
-
-  private static double limit(Comparison threshold) {
-    return ((Numeric.Constant) threshold.right()).number();
-  }
-
-  /** Returns whether the wide threshold holds wherever the narrow one does. */
-  private static boolean includes(Comparison wide, Comparison narrow) {
-    return wide.left().equals(narrow.left())
-        && wide.less() == narrow.less()
-        && wide.greater() == narrow.greater()
-        && wide.less() != wide.greater()
-        && (wide.less() == Truth.HOLDS ? limit(wide) > limit(narrow) : limit(wide) < limit(narrow));
+  /** Returns a form such as {@code 3 * (x < bool 5)}, if there is only one comparison. */
+  private Optional<Promql> ofOneComparison(RowSet valid) {
+    if (warning.isPresent()) {
+      return Optional.empty();
+    }
+    return comparisonOfRows(bands.healthy().test())
+        .map(
+            comparison -> {
+              RowVector left = numbers.translate(comparison.left());
+              RowSet known =
+                  valid.proved().containsAll(left.reads())
+                      ? valid
+                      : valid.and(RowSet.of(rows, left.map(Promql::withoutNan)));
+              RowSet usable = usable(known, Set.of()).and(RowSet.of(rows, left)).limitedToRows();
+              RowVector values = usable.withValuesOf(left);
+              return usable.without(values).filter(failing(values, comparison).times(otherwise));
+            });
   }
 
   /**
-   * Returns the rows that meet these requirements, and have all their numbers.
+   * Returns forms that list the rows that are not healthy, and then the passing ones. The
+   * conditions that both lists have follow once, at the end.
+   */
+  private List<Promql> worstFirst(RowSet valid, RowSet failing, RowSet passing) {
+    RowSet forFailing = usable(valid, failing.proved());
+    RowSet forPassing = usable(valid, passing.proved());
+    RowSet common = forFailing.commonWith(forPassing);
+
+    List<Promql> forms = new ArrayList<>();
+    for (RowSet shared : List.of(common, common.withoutRows())) {
+      List<Promql> alternatives = new ArrayList<>();
+      if (!failing.isNone()) {
+        alternatives.add(worse(forFailing.without(shared).and(failing)));
+      }
+      alternatives.add(voting(0, forPassing.without(shared).and(passing)));
+      forms.add(shared.filter(first(alternatives)));
+    }
+    return forms;
+  }
+
+  /** Returns the votes of rows that are not healthy. */
+  private Promql worse(RowSet failing) {
+    if (warning.isEmpty()) {
+      return voting(otherwise, failing);
+    }
+    RowSet worst = conditions.where(warning.get(), Truth.FAILS);
+    RowSet warned =
+        conditions.isComputable(warning.get())
+            ? RowSet.all(rows)
+            : conditions.where(warning.get(), Truth.HOLDS);
+    List<Promql> forms = new ArrayList<>();
+    comparisonOfRows(warning.get())
+        .ifPresent(
+            comparison -> {
+              RowVector left = numbers.translate(comparison.left());
+              Promql isWorst = failing(left.map(all -> failing.seriesOf(left)), comparison);
+              forms.add(Promql.number(1).apply("+", isWorst.times(otherwise - 1)));
+            });
+    forms.add(failing.filter(first(List.of(voting(otherwise, worst), voting(1, warned)))));
+    forms.add(
+        first(List.of(voting(otherwise, failing.and(worst)), voting(1, failing.and(warned)))));
+    return shortest(forms);
+  }
+
+  /** Returns the test if it is a comparison that never fails, with a number of rows on the left. */
+  private Optional<Comparison> comparisonOfRows(Test test) {
+    return conditions
+        .comparison(test)
+        .filter(of -> conditions.isComputable(test) && numbers.hasRowLabels(of.left()));
+  }
+
+  /** Returns 1 for the values for which a comparison fails, and 0 for the others. */
+  private Promql failing(RowVector values, Comparison comparison) {
+    return numbers
+        .apply(values, sign(comparison, Truth.FAILS) + " bool", comparison.right())
+        .series();
+  }
+
+  /**
+   * Returns those of the valid rows that have all their numbers.
    *
    * @param read the places that the caller has already found to be numbers
    */
-  private RowSet usable(List<Test> requirements, Set<Integer> read) {
-    RowSet usable = RowSet.all(rows);
-    for (Test requirement : requirements) {
-      usable = usable.and(conditions.where(requirement, Truth.HOLDS));
-    }
+  private RowSet usable(RowSet valid, Set<Integer> read) {
+    RowSet usable = valid;
     Set<Integer> proved = new HashSet<>(read);
     proved.addAll(usable.proved());
     Numeric measure = new Numeric.Column(numbers.queried());
     if (check.question().value().isPresent()
         && !proved.contains(numbers.queried())
-        && !(numbers.resolved(measure) instanceof Numeric.Column)) {
+        && !conditions.isComputable(numbers.resolved(measure))) {
       usable = usable.and(RowSet.of(rows, numbers.translate(measure).map(Promql::withoutNan)));
       proved.addAll(usable.proved());
     }
@@ -199,13 +222,15 @@ final class RowVotes {
     return usable;
   }
 
-  private static void add(List<Promql> alternatives, double vote, RowSet set) {
-    if (!set.isNone()) {
-      alternatives.add(set.series().ones().times(vote));
-    }
+  private static Promql voting(double vote, RowSet set) {
+    return set.series().ones().times(vote);
   }
 
   private Promql first(List<Promql> alternatives) {
     return alternatives.stream().reduce((one, next) -> one.or(rows.matching(), next)).orElseThrow();
+  }
+
+  private static Promql shortest(List<Promql> forms) {
+    return forms.stream().min(Comparator.comparingInt(PromqlPrinter::length)).orElseThrow();
   }
 }

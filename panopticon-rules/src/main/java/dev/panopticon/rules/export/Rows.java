@@ -2,11 +2,15 @@ package dev.panopticon.rules.export;
 
 import dev.panopticon.rules.export.Promql.Matching;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /** The rows of numbers that a check rates, with one number for each query, as PromQL vectors. */
 interface Rows {
-  /** In a check with several queries, more different rows than this make a voter silent. */
+  /**
+   * In a check with several queries and no {@code join-on}, more different rows than this make a
+   * voter silent.
+   */
   int MAX_DIFFERENT = 100;
 
   /**
@@ -53,8 +57,11 @@ interface Rows {
   /** Returns the rows that can be rated at all: they identify a voter, and are not too many. */
   RowSet ratable();
 
-  /** Returns the rows whose samples PromQL cannot join as the library does. */
-  RowSet ambiguous();
+  /**
+   * Returns series with the labels of the voters whose samples PromQL cannot join as the library
+   * does, if that can happen. They may also have the labels of no voter.
+   */
+  Optional<Promql> ambiguous();
 
   /** Returns whether the library rates each row, even those that are {@link #ambiguous}. */
   boolean areAllReal();
@@ -62,9 +69,19 @@ interface Rows {
   /** Returns the labels of rows that tell voters apart, before {@link #withVoter}. */
   List<String> voter();
 
-  /** Gives series of rows the labels of their voter, and drops those that do not vote. */
+  /** Drops the series of rows that do not vote. */
+  default Promql ofVoters(Promql series) {
+    return series;
+  }
+
+  /** Gives series of rows the labels of their voter. */
   default Promql withVoter(Promql series) {
     return series;
+  }
+
+  /** Returns whether each row is a voter. */
+  default boolean areVoters() {
+    return false;
   }
 
   /** Keeps a result while the queries of the check are answered. */

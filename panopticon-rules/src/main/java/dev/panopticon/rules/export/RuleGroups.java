@@ -137,12 +137,17 @@ final class RuleGroups {
             + (groups.size() == 1 ? "" : " " + (index + 1));
     return "- name: %s\n  interval: %s\n  rules:\n"
             .formatted(Quoted.yaml(name), Durations.printSeconds(ruler.options().interval()))
-            .indent(2)
+            .indent(margin())
         + indented(groups.get(index));
   }
 
-  private static String indented(List<String> rules) {
-    return String.join("", rules).indent(4).replaceAll("(?m)^ {4}\n", "\n");
+  private String indented(List<String> rules) {
+    return String.join("", rules).indent(margin() + 2).replaceAll("(?m)^ {2,4}\n", "\n");
+  }
+
+  /** Returns the indentation of the list of groups. */
+  private int margin() {
+    return ruler.options().writesPrometheusRules() ? 2 : 0;
   }
 
   private List<String> last() {

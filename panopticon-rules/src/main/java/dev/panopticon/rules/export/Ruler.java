@@ -23,11 +23,21 @@ record Ruler(String cluster, ExportOptions options) {
   private static final int VICTORIA_MAX_BYTES = 16_384;
 
   Series series(String metric) {
-    return new Series(metric, List.of()).with("cluster", cluster);
+    return new Series(metric).with("cluster", cluster);
   }
 
   Series series(String metric, Component component) {
     return series(metric).with(Series.COMPONENT, component.id());
+  }
+
+  /** Returns whether each rule sees the results of the earlier rules of the same evaluation. */
+  boolean isInOrder() {
+    return options.delay().isZero();
+  }
+
+  /** Returns a selector of scraped series, with further matchers and those of the export. */
+  Promql scraped(String selector, String matchers) {
+    return UserQuery.of(UserQuery.of(selector, matchers).text(), options.match()).operand();
   }
 
   /** Returns a query that also reads native histograms, if the engine has them. */

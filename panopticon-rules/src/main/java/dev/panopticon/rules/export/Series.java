@@ -3,6 +3,8 @@ package dev.panopticon.rules.export;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.text.Durations;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,8 +14,9 @@ import java.util.stream.Stream;
  *
  * @param metric the name of the metric
  * @param labels the values that each label may have; one each in the result of a rule
+ * @param excluded the values that labels may not have; none in the result of a rule
  */
-record Series(String metric, List<LabelMatcher> labels) {
+record Series(String metric, List<LabelMatcher> labels, List<LabelMatcher> excluded) {
   static final String VOTES = "panopticon:check_votes";
   static final String ANSWERED_RATING = "panopticon:check_answered_rating";
   static final String MEASURED_RATING = "panopticon:check_measured_rating";
@@ -24,24 +27,43 @@ record Series(String metric, List<LabelMatcher> labels) {
   static final String ROOT_CAUSE = "panopticon:root_cause";
   static final String CLUSTER_RATING = "panopticon:cluster_rating";
   static final String FINGERPRINT = "panopticon:component_fingerprint";
+  static final String NO_VOTES = "panopticon:no_votes";
+  static final String UNTRUSTED_JOBS = "panopticon:untrusted";
 
   static final String COMPONENT = "component";
   static final String CHECK = "check";
   static final String MATCH = "match";
+
+  Series(String metric) {
+    this(metric, List.of(), List.of());
+  }
+
+  /** Returns the one with the shortest selector. */
+  static Series shortest(Series... equivalent) {
+    return Collections.min(
+        List.of(equivalent), Comparator.comparingInt(one -> one.selector().length()));
+  }
 
   Series with(String label, String value) {
     return with(label, List.of(value));
   }
 
   Series with(String label, List<String> values) {
-    return new Series(
-        metric,
-        Stream.concat(labels.stream(), Stream.of(new LabelMatcher(label, values))).toList());
+    return new Series(metric, plus(labels, label, values), excluded);
+  }
+
+  Series except(String label, List<String> values) {
+    return values.isEmpty() ? this : new Series(metric, labels, plus(excluded, label, values));
+  }
+
+  private static List<LabelMatcher> plus(
+      List<LabelMatcher> all, String label, List<String> values) {
+    return Stream.concat(all.stream(), Stream.of(new LabelMatcher(label, values))).toList();
   }
 
   /** Returns another metric with the same labels. */
   Series named(String other) {
-    return new Series(other, labels);
+    return new Series(other, labels, excluded);
   }
 
   Promql select() {
@@ -57,8 +79,10 @@ record Series(String metric, List<LabelMatcher> labels) {
   }
 
   String selector() {
-    return labels.stream()
-        .map(LabelMatcher::toString)
+    return Stream.concat(
+            labels.stream().map(LabelMatcher::toString),
+            excluded.stream()
+                .map(not -> not.toString().replaceFirst("=", "!").replace("!\"", "!=\"")))
         .collect(Collectors.joining(",", metric + "{", "}"));
   }
 }

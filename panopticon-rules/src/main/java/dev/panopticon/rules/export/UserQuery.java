@@ -56,6 +56,14 @@ record UserQuery(String text, PromqlExpression parsed) {
     return parsed instanceof Selector;
   }
 
+  /** Returns whether it is a selector with a matcher such as {@code label="value"}. */
+  boolean requires(String label) {
+    return parsed instanceof Selector selector
+        && selector.matchers().stream()
+            .filter(matcher -> matcher.label().equals(label) && matcher.operator().equals("="))
+            .anyMatch(matcher -> !matcher.unquotedValue().isEmpty());
+  }
+
   List<Selector> selectors() {
     return parsed.all().stream()
         .filter(Selector.class::isInstance)

@@ -29,19 +29,11 @@ record VotesRule(Ruler ruler, Check check, CheckLabels labels, Rows rows) {
   /** All kinds of votes. */
   static final List<String> KINDS = List.of("0", "1", "2", "3", SILENT, UNHEARD, SEVERAL);
 
-  /** The metric that has the value 0 for each kind of vote. */
-  static final String ZEROS = "panopticon:no_votes";
-
   private static final String VOTER = "panopticon_voter";
   private static final String NAMED = "panopticon_named";
 
   static String kind(Rating rating) {
     return Integer.toString(RatingValue.code(rating));
-  }
-
-  /** Returns whether each rule sees the results of earlier rules of the same evaluation. */
-  static boolean sharesRules(Ruler ruler) {
-    return ruler.options().delay().isZero();
   }
 
   /** Returns the kinds of votes that the check can have. */
@@ -50,20 +42,21 @@ record VotesRule(Ruler ruler, Check check, CheckLabels labels, Rows rows) {
         new TreeSet<>(
             List.of(kind(Rating.HEALTHY), kind(check.bands().otherwise()), SILENT, UNHEARD));
     check.bands().warning().ifPresent(warning -> kinds.add(kind(Rating.WARNING)));
-    if (!rows.ambiguous().isNone()) {
+    if (rows.ambiguous().isPresent()) {
       kinds.add(SEVERAL);
     }
     return kinds;
   }
 
-  /** Returns whether a rule of the component counts the unheard voters, and not this one. */
+  /** Returns whether a rule of the cluster counts the unheard voters, and not this one. */
   boolean leavesUnheard() {
-    return sharesRules(ruler) && check.voters().names().isEmpty() && check.voters().expected() > 0;
+    return ruler.isInOrder() && check.voters().names().isEmpty() && check.voters().expected() > 0;
   }
 
   Promql expression() {
     RowVotes votes = new RowVotes(check, rows);
-    Promql ofVoters = rows.withVoter(votes.expression()).by("max", labels.voter());
+    Promql ofRows = rows.withVoter(votes.expression());
+    Promql ofVoters = rows.areVoters() ? ofRows : ofRows.by("max", labels.voter());
     Promql counts = renamed(call("count_values", text(VOTE), ofVoters), votes.silent(), SILENT);
     Set<String> zeros = kinds();
     if (zeros.contains(SEVERAL)) {
@@ -73,8 +66,8 @@ record VotesRule(Ruler ruler, Check check, CheckLabels labels, Rows rows) {
       zeros.remove(UNHEARD);
       counts = leavesUnheard() ? counts : counts.or(unheard().withLabel(VOTE, UNHEARD));
     }
-    if (sharesRules(ruler)) {
-      counts = counts.or(on(VOTE), ruler.series(ZEROS).with(VOTE, List.copyOf(zeros)).select());
+    if (ruler.isInOrder()) {
+      counts = counts.or(on(VOTE), zeros(zeros));
     } else {
       for (String kind : zeros) {
         counts = counts.or(Promql.zero(VOTE, kind));
@@ -83,13 +76,20 @@ record VotesRule(Ruler ruler, Check check, CheckLabels labels, Rows rows) {
     return rows.whileAnswered(counts);
   }
 
+  /** Selects the shared zeros of some kinds of votes. */
+  private Promql zeros(Set<String> kinds) {
+    Series all = ruler.series(Series.NO_VOTES);
+    List<String> others = KINDS.stream().filter(kind -> !kinds.contains(kind)).toList();
+    return Series.shortest(all.with(VOTE, List.copyOf(kinds)), all.except(VOTE, others)).select();
+  }
+
   private static Promql renamed(Promql counts, double number, String kind) {
     // The dot of a number needs no escape, because no other number differs from it only there.
     return counts.replaceLabel(VOTE, kind, VOTE, SampleText.number(number));
   }
 
   private Promql unheard() {
-    Promql heard = rows.withVoter(rows.all().series()).by("group", labels.voter());
+    Promql heard = rows.withVoter(rows.ofVoters(rows.all().series())).by("group", labels.voter());
     Promql count =
         call("count", check.voters().names().isEmpty() ? heard : named(heard)).or(vector(0));
     return call("clamp_min", number(check.voters().expected()).apply("-", count), number(0));

@@ -4,6 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.promql.TotalQuery;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -44,10 +45,18 @@ record UnjoinableSamples(Snapshot snapshot, String hostLabel, Findings findings)
   private Optional<String> problem(Check check) {
     Question question = check.question();
     boolean isSplit = question.inputs().get(0).split().isPresent();
-    if (question.fold().isPresent() || (question.inputs().size() == 1 && !isSplit)) {
+    List<String> join = question.joinOn().orElse(check.voters().by());
+    List<Input> later = question.inputs().subList(1, question.inputs().size());
+    boolean isJoined = question.joinOn().isPresent() || question.fold().isPresent();
+    if (question.absent().isPresent()) {
+      Optional<String> lacking = lackingLabel(later, join);
+      if (lacking.isPresent()) {
+        return lacking;
+      }
+    }
+    if (question.fold().isPresent() || (later.isEmpty() && !isSplit)) {
       return Optional.empty();
     }
-    List<String> join = question.joinOn().orElse(check.voters().by());
     List<String> group = Stream.concat(check.voters().by().stream(), join.stream()).toList();
     List<Sample> first = samples(question.inputs().get(0), check.voters().by());
     if (isSplit) {
@@ -61,21 +70,46 @@ record UnjoinableSamples(Snapshot snapshot, String hostLabel, Findings findings)
           : Optional.empty();
     }
     List<Map<List<String>, List<Sample>>> others =
-        question.inputs().stream().skip(1).map(input -> by(samples(input, join), join)).toList();
+        later.stream().map(input -> by(samples(input, join), join)).toList();
+    if (isJoined) {
+      return others.stream()
+              .flatMap(keys -> keys.values().stream())
+              .anyMatch(UnjoinableSamples::differ)
+          ? Optional.of(
+              "a query other than the first has different samples for the same 'join-on' labels;"
+                  + " add a label, or set 'fold'")
+          : Optional.empty();
+    }
     for (Map.Entry<List<String>, List<Sample>> ofKey : by(first, join).entrySet()) {
-      List<List<Sample>> later =
+      List<List<Sample>> ofVoter =
           others.stream()
               .map(samples -> samples.getOrDefault(ofKey.getKey(), List.of()))
               .filter(samples -> !samples.isEmpty())
               .toList();
-      if (question.joinOn().isPresent() && later.stream().anyMatch(UnjoinableSamples::differ)) {
-        return Optional.of(
-            "a query other than the first has different samples for the same 'join-on' labels;"
-                + " add a label, or set 'fold'");
-      }
-      if (question.joinOn().isEmpty() && !arePaired(ofKey.getValue(), later, join)) {
+      if (!arePaired(ofKey.getValue(), ofVoter, join)) {
         return Optional.of(
             "the samples of its queries do not have the same labels; set 'join-on' or 'fold'");
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** With {@code absent}, a sample that lacks a join label puts the missing samples in doubt. */
+  private Optional<String> lackingLabel(List<Input> later, List<String> join) {
+    for (Input input : later) {
+      if (input.alternatives().stream().anyMatch(query -> TotalQuery.isTotal(query.text()))) {
+        continue;
+      }
+      for (Query query : input.alternatives()) {
+        List<Sample> samples =
+            snapshot.answer(query) instanceof Answer.Samples answer ? answer.samples() : List.of();
+        for (String label : join) {
+          if (samples.stream().anyMatch(one -> value(one, label).isEmpty())) {
+            return Optional.of(
+                "a sample of '%s' lacks the label '%s'; exclude it in the query, or remove 'absent'"
+                    .formatted(input.name(), label));
+          }
+        }
       }
     }
     return Optional.empty();

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  *     {@code ClusterTrouble}, the name takes the place of the component
  */
 record AlertTimeline(List<Set<String>> steps) {
-  private static final Pattern GROUP = Pattern.compile("(?m)^  - name: (.*)");
+  private static final Pattern GROUP = Pattern.compile("(?m)^ *- name: (.*)");
   private static final Pattern ALERT =
       Pattern.compile(
           "alertname=\"(\\w+)\".*?cluster=\"(.*?)\", component=\"(.*?)\".*?severity=\"(\\w+)\"");

@@ -4,16 +4,22 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.CheckStatus.Evidence;
 import dev.panopticon.core.check.Question;
+import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Votes;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Sample;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,17 +71,21 @@ final class Differences {
                 kinds.getOrDefault("3", 0),
                 kinds.getOrDefault("silent", 0) + kinds.getOrDefault("unheard", 0)));
     boolean isHeld = HoldTimeRules.areNeeded(check.check());
-    if (kinds.containsKey("several")) {
+    boolean isAmbiguous = kinds.containsKey("several");
+    if (isAmbiguous) {
       ambiguous.add(path);
-      expect("voters of " + where, expected.expected(), votes.expected() + kinds.get("several"));
+      // A sample that cannot be joined may belong to no voter, and then counts as one more.
       expect(
-          "other votes of " + where,
+          "all voters of " + where,
           true,
-          Stream.of(Rating.values()).allMatch(each -> votes.count(each) <= expected.count(each)));
+          votes.expected() + kinds.getOrDefault("several", 0) >= expected.expected());
       expect(
           "unknown at best: " + where,
           false,
           !isHeld && HoldTimeRules.unanswered(check.check()).isWorseThan(rating));
+    } else if (!expected.equals(votes) && hasTargetsWithOtherNames(check.check(), status)) {
+      expect("voters of " + where, expected.expected(), votes.expected());
+      expect("no better: " + where, false, check.rating().isWorseThan(rating));
     } else {
       expect(where + " " + check.voters(), expected, votes);
       // Exported rules cannot tell a dead exporter from a dead system.
@@ -84,7 +94,27 @@ final class Differences {
         expect(where, check.rating(), rating);
       }
     }
-    return rating == check.rating() && !kinds.containsKey("several");
+    return rating == check.rating() && !isAmbiguous;
+  }
+
+  /**
+   * Returns whether a target of a host has only a later alternative of the first query. The library
+   * ignores it if another target has an earlier one, whereas exported rules may rate it.
+   */
+  private static boolean hasTargetsWithOtherNames(Check check, ClusterStatus status) {
+    Set<String> earlier = new HashSet<>();
+    for (Query query : check.question().inputs().get(0).alternatives()) {
+      Set<String> hosts = earlier.stream().map(Voters::host).collect(Collectors.toSet());
+      if (status.scenario().snapshot().answer(query) instanceof Answer.Samples answer) {
+        for (Sample sample : answer.samples()) {
+          String target = sample.labels().value(status.cluster().hostLabel());
+          if (earlier.add(target) && hosts.contains(Voters.host(target))) {
+            return check.question().names().size() > 1;
+          }
+        }
+      }
+    }
+    return false;
   }
 
   /**

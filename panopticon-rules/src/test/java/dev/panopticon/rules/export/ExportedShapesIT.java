@@ -59,6 +59,11 @@ class ExportedShapesIT {
         | up{@,env="p"} 1; a{@,env="p",d="x"} 1; a{@,env="p",d="y"} 2; b{@,env="p"} 5
       a label of the only first sample | healthy | | queries: { a: a$, b: b$ }; healthy: a < b && labels.d == "" \
         | a{@} 1; b{@,d="x"} 2; b{@,d="y"} 3
+      a partner lacks a join label | critical | several | queries: { a: a$, b: b$ }; join-on: [d]; absent: 9; healthy: a < b \
+        | a{@,d="x"} 1; b{@} 0
+      partners without a host differ | critical | several | queries: { a: a$, b: b$ }; join-on: [d]; combine: best; healthy: a < b \
+        | a{@,d="x"} 1; a{d="x"} 1; b{d="x",e="1"} 0; b{d="x",e="2"} 5
+      a split query has no samples | critical | | query: a$; by: whole-cluster; split-by: { s: [x, y] }; absent: 1; healthy: x <= y | c{@} 1
       no data | critical | | queries: { a: a$, b: b$ }; healthy: a < b | c{@} 1
       no data, and none expected | healthy | | query: a$; voters: 0; healthy: value > 0 | c{@} 1
       """;

@@ -86,7 +86,6 @@ class ExportedVotesIT {
           sum(b)                 | b{x="1"} 1; b{x="2"} 1 | 0
           sum(b)                 | b{x="1"} NaN           | silent
           sum(b)                 | c 1                    | 3
-          sum by (instance) (b)  | b{x="1"} 2             | silent
           b                      | b 2                    | silent
           [b, vector(2)]         | c 1                    | 0
           [b, vector(2)]         | b{@} 1                 | 3
@@ -244,29 +243,27 @@ class ExportedVotesIT {
   }
 
   @Test
+  void sampleWithoutLabels_ofAnAggregationByVoter_putsTheCheckInDoubt() throws Exception {
+    assertThat(
+            votes(
+                "queries: { a: a, b: sum by (instance) (b) }; absent: 9; healthy: a < b",
+                "a{@} 1; b{x=\"1\"} 2"))
+        .containsEntry(VotesRule.SEVERAL, 1);
+  }
+
+  @Test
   void numbers_leftOverFromBeforeARestart_doNotVote() throws Exception {
+    String rules =
+        rules("queries: { a: a, b: b }; absent: 0; healthy: a == 1", ExportOptions.defaults());
+    String metric = rules.replaceFirst("(?s).*record: (panopticon_numbers:\\w+)\n.*", "$1");
     List<Sample> leftOver =
         Stream.of("a", "b", ":heard")
-            .map(
-                name ->
-                    Sample.of(
-                            Labels.of(
-                                "panopticon_numbers:shop:web:works",
-                                "panopticon_host",
-                                "n1",
-                                "panopticon_number",
-                                name),
-                            1)
-                        .at(Instant.EPOCH))
+            .map(name -> Labels.of(metric, "_host", "n1", NumberSeries.NAME, name))
+            .map(series -> Sample.of(series, 1).at(Instant.EPOCH))
             .toList();
 
     List<RecordedVerdicts> steps =
-        new Promtool(folder)
-            .evaluate(
-                rules(
-                    "queries: { a: a, b: b }; absent: 0; healthy: a == 1",
-                    ExportOptions.defaults()),
-                List.of(leftOver, leftOver));
+        new Promtool(folder).evaluate(rules, List.of(leftOver, leftOver));
 
     assertThat(steps)
         .extracting(step -> step.votes("web", "works"))

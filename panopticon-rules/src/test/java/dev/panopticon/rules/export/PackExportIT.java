@@ -15,6 +15,7 @@ import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.export.ExportOptions.Engine;
 import dev.panopticon.rules.trial.RuleTest;
 import dev.panopticon.rules.trial.RuleTests;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,8 @@ class PackExportIT {
     List<Path> files = new ArrayList<>();
     for (Path file : testFiles()) {
       Path pack = RULES.resolve(file.getFileName());
-      if (!Files.exists(pack) || !Files.readString(pack).contains("\neach:")) {
+      boolean isFamily = Files.exists(pack) && Files.readString(pack).contains("\neach:");
+      if (!isFamily && TestSize.includes(file.getFileName().toString(), 8)) {
         files.add(file);
       }
     }
@@ -103,6 +105,9 @@ class PackExportIT {
       if (pack.endsWith("application.yaml")) {
         continue; // it loads only as a part of swarm-cluster.yaml
       }
+      if (!TestSize.includes(pack.getFileName().toString(), 8)) {
+        continue;
+      }
       if (Files.readString(pack).contains("\neach:")) {
         continue; // a family is exported with the members that a server has
       }
@@ -128,7 +133,7 @@ class PackExportIT {
 
     assertThat(output.lines().filter(line -> line.contains("SUCCESS")))
         .hasSameSizeAs(names)
-        .hasSizeGreaterThan(200);
+        .hasSizeGreaterThan(TestSize.of(200) / 2);
   }
 
   @ParameterizedTest

@@ -2,16 +2,27 @@ package dev.panopticon.rules.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Question;
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.export.ExportOptions.Engine;
+import dev.panopticon.rules.live.LiveCheck;
+import dev.panopticon.rules.problem.Code;
+import dev.panopticon.testing.TestSize;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,12 +35,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Prometheus 2 and 3. {@code -Dexport.seeds=150} makes a long run.
  */
 class RandomExportIT {
-  private static final int SEEDS = Integer.getInteger("export.seeds", 16);
+  private static final int SEEDS = Integer.getInteger("export.seeds", TestSize.isQuick() ? 8 : 40);
+  private static final int FIRST_SEED = Integer.getInteger("export.first", 0);
 
   @TempDir private Path folder;
 
   static IntStream seeds() {
-    return IntStream.range(0, SEEDS);
+    return IntStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
   }
 
   static IntStream fewerSeeds() {
@@ -77,6 +89,41 @@ class RandomExportIT {
     assertAgreement(seed, random, steps, ExportOptions.defaults());
   }
 
+  /**
+   * Returns the checks for which the warning is certain. It does not look at the age of samples.
+   */
+  private static Set<String> joinedOnKnownLabels(Cluster cluster) {
+    Set<String> paths = new HashSet<>();
+    for (Component component : cluster.components()) {
+      for (Check check : component.checks()) {
+        Question question = check.question();
+        if ((question.joinOn().isPresent() || question.fold().isPresent())
+            && question.inputs().get(0).maxAge().isEmpty()) {
+          paths.add(component.id() + "/" + check.id());
+        }
+      }
+    }
+    return paths;
+  }
+
+  /** Returns the checks of which {@code check --prometheus} says that they cannot be joined. */
+  private static Set<String> warned(Path file, Snapshot snapshot) throws IOException {
+    List<String> lines = Files.readAllLines(file);
+    return LiveCheck.of(file, Map.of(), LocalDate.EPOCH, queries -> snapshot).stream()
+        .filter(problem -> problem.code() == Code.NOT_JOINABLE)
+        .map(problem -> lines.subList(0, problem.place().line()))
+        .map(above -> lastKey(above, "c") + "/" + lastKey(above, "k"))
+        .collect(Collectors.toSet());
+  }
+
+  private static String lastKey(List<String> lines, String prefix) {
+    return lines.stream()
+        .map(line -> line.strip().replace(":", ""))
+        .filter(key -> key.matches(prefix + "[0-9]"))
+        .reduce((earlier, later) -> later)
+        .orElseThrow();
+  }
+
   /** Returns the rules. */
   private String assertAgreement(
       int seed, RandomCluster random, List<List<Sample>> steps, ExportOptions options)
@@ -86,6 +133,7 @@ class RandomExportIT {
     String rules = RuleExport.of(List.of(file), Map.of(), options).files().get("random.rules.yml");
     List<RecordedVerdicts> recorded = Promtool.alternating(folder, seed / 2).evaluate(rules, steps);
 
+    Set<String> joined = joinedOnKnownLabels(cluster);
     StatusTracker tracker = StatusTracker.create();
     Differences differences = new Differences();
     for (int step = 0; step < steps.size(); step++) {
@@ -93,10 +141,15 @@ class RandomExportIT {
           steps.get(step).containsAll(random.replicas())
               ? new Snapshot(Promtool.at(step), Map.of())
               : RandomCluster.snapshot(cluster, steps.get(step), Promtool.at(step));
+      int before = differences.ambiguous().size();
       differences.compare(
           tracker.track(cluster, snapshot).orElseThrow().status(), recorded.get(step));
+      List<String> unjoinable =
+          differences.ambiguous().stream().skip(before).filter(joined::contains).toList();
+      if (!unjoinable.isEmpty()) {
+        assertThat(warned(file, snapshot)).as("%s", random.yaml()).containsAll(unjoinable);
+      }
     }
-
     assertThat(differences.found()).as("%s", random.yaml()).isEmpty();
     return rules;
   }

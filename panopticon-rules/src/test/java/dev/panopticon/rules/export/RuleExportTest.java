@@ -100,8 +100,7 @@ class RuleExportTest {
         .contains("component_alert_rating{cluster=\"shop\",component=\"cache\"}")
         .doesNotContain("component_rating{cluster=\"shop\",component=\"cache\"}");
     assertThat(files.get("shop.rules.yml").split("- record: ", -1))
-        .filteredOn(
-            rule -> rule.matches("(?s)\\S*(alert_rating|root_cause).*component: \\W?(cache|web).*"))
+        .filteredOn(rule -> rule.matches("(?s)\\S*(alert_rating|root_cause).*"))
         .hasSize(4)
         .noneMatch(rule -> rule.contains("host"));
   }

@@ -14,6 +14,7 @@ import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.export.ExportOptions;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ import org.yaml.snakeyaml.Yaml;
 /** Exported alerts of random clusters, from a real Prometheus to a real Alertmanager. */
 class ExportedAlertsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final int CLUSTERS = Integer.getInteger("clusters", 25);
+  private static final int CLUSTERS = Integer.getInteger("clusters", TestSize.isQuick() ? 8 : 25);
   private static final int COMPONENTS = 6;
   private static final List<String> IMPACTS =
       List.of(

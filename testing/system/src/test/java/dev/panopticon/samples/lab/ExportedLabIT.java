@@ -12,6 +12,7 @@ import dev.panopticon.prometheus.Verdicts;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.export.ExportOptions;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.DirectoryStream;
@@ -94,7 +95,8 @@ class ExportedLabIT {
   }
 
   private void showAllFaults(PrometheusSource store) throws IOException {
-    List<Path> faults = Lab.folders();
+    List<Path> all = Lab.folders();
+    List<Path> faults = TestSize.isQuick() ? all.subList(all.size() - LABS, all.size()) : all;
     for (int from = 0; from < faults.size(); from += LABS) {
       List<Path> shown = faults.subList(from, Math.min(faults.size(), from + LABS));
       for (int i = 0; i < shown.size(); i++) {

@@ -1,0 +1,70 @@
+package dev.panopticon.rules.export;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.promql.PromqlExpression.Selector;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A selector in a query of a check, without the matchers of the export.
+ *
+ * @param job its matcher of the job, if it has one
+ * @param jobName the value of that matcher, if it is an equality
+ * @param others its other matchers
+ */
+record CheckSelector(
+    String text,
+    boolean isUp,
+    Optional<String> job,
+    Optional<String> jobName,
+    List<String> others) {
+  static final String UP = "up";
+  static final String JOB = "job";
+
+  /** Returns the selectors in the queries of a check. */
+  static List<CheckSelector> of(Ruler ruler, Check check) {
+    return check.queries().stream()
+        .map(query -> UserQuery.of(ruler.withNativeHistograms(query.text()), ""))
+        .flatMap(query -> query.selectors().stream().map(one -> of(query, one)))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns no selectors for a check that is left out, which reads nothing. */
+  static List<CheckSelector> ifExported(Ruler ruler, Check check) {
+    try {
+      return of(ruler, check);
+    } catch (NotExportableException reportedElsewhere) {
+      return List.of();
+    }
+  }
+
+  private static CheckSelector of(UserQuery query, Selector selector) {
+    Optional<Matcher> job =
+        selector.matchers().stream().filter(matcher -> matcher.label().equals(JOB)).findFirst();
+    return new CheckSelector(
+        query.text().substring(selector.start(), selector.end()),
+        selector.name().equals(Optional.of(UP)),
+        job.map(CheckSelector::text),
+        job.filter(matcher -> matcher.operator().equals("=")).map(Matcher::unquotedValue),
+        selector.matchers().stream()
+            .filter(matcher -> !job.equals(Optional.of(matcher)))
+            .map(CheckSelector::text)
+            .toList());
+  }
+
+  static String text(Matcher matcher) {
+    return matcher.label() + matcher.operator() + matcher.value();
+  }
+
+  /** Returns whether all these selectors have a matcher in common, apart from the job. */
+  static boolean shareMatcher(List<CheckSelector> selectors) {
+    Set<String> shared = new HashSet<>();
+    selectors.stream().limit(1).forEach(first -> shared.addAll(first.others()));
+    selectors.forEach(one -> shared.retainAll(one.others()));
+    return !shared.isEmpty();
+  }
+}
