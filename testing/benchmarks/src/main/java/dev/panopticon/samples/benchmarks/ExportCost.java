@@ -1,6 +1,7 @@
 package dev.panopticon.samples.benchmarks;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
 final class ExportCost {
   static final Duration PATIENCE = Duration.ofMinutes(2);
 
+  private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Query VERDICTS = Query.of("{__name__=~\"panopticon:.*\"}");
   private static final Query NUMBERS = Query.of("{__name__=~\"panopticon_numbers:.*\"}");
 
@@ -60,6 +62,7 @@ final class ExportCost {
     Path temp = Files.createTempDirectory("export-cost");
     try {
       ExportCost cost = new ExportCost(temp, rounds);
+      cost.tenPacks();
       cost.results.section("One evaluation of the reference cluster, in processor time");
       List<List<Sample>> verdicts = new ArrayList<>();
       for (int size : nodes) {
@@ -75,6 +78,38 @@ final class ExportCost {
         }
       }
     }
+  }
+
+  private void tenPacks() throws IOException, InterruptedException {
+    results.section("One evaluation of ten packs, in processor time");
+    Path file = Site.write(temp);
+    List<String> samples = Site.samples();
+    Cluster cluster = RuleFiles.load(file);
+    double ofAlerts = plainAlerts("ten packs", cluster, samples, SECOND);
+    String rules = export(file, cluster, SECOND);
+    try (ServerProcess server = start(samples, "rule_files: [../rules.yml]")) {
+      double taken = millisOfAnEvaluation(server, SECOND);
+      PrometheusSource source = PrometheusSource.at(server.uri()).withDeadline(PATIENCE);
+      for (ClusterStatus status : Verdicts.of(source).read(Map.of("site", cluster)).values()) {
+        if (!status.rating().isHealthy()) {
+          throw new IllegalStateException("the site must be healthy, was " + status.explain());
+        }
+      }
+      results.row(
+          "ten packs exported",
+          "%s ms in Prometheus; %d bytes of rules; %d series queried"
+              .formatted(Results.number(taken), rules.length(), samples.size()));
+      results.atMost("ten packs, exported rules to plain alerts", taken / ofAlerts, 4, " times");
+    }
+  }
+
+  /** Writes the recording rules of a cluster to {@code rules.yml}, and returns them. */
+  private String export(Path file, Cluster cluster, Duration interval) throws IOException {
+    ExportOptions options = ExportOptions.defaults().withInterval(interval);
+    Map<String, String> files = RuleExport.of(List.of(file), Map.of(), options).files();
+    String rules = Objects.requireNonNull(files.get(cluster.id() + ".rules.yml"));
+    Files.writeString(temp.resolve("rules.yml"), rules);
+    return rules;
   }
 
   private void inTheLibrary(SwarmCluster swarm) throws IOException, InterruptedException {
@@ -106,20 +141,14 @@ final class ExportCost {
   private List<Sample> exported(SwarmCluster swarm) throws IOException, InterruptedException {
     Path file = swarm.write(temp);
     Duration interval = Duration.ofSeconds(1 + swarm.nodes() / 250);
-    ExportOptions options = ExportOptions.defaults().withInterval(interval);
-    String rules =
-        Objects.requireNonNull(
-            RuleExport.of(List.of(file), Map.of(), options).files().get("swarm.rules.yml"));
-    double ofAlerts = plainAlerts(swarm, RuleFiles.load(file), interval);
-    Files.writeString(temp.resolve("rules.yml"), rules);
+    Cluster cluster = RuleFiles.load(file);
+    double ofAlerts = plainAlerts(swarm.nodes() + " nodes", cluster, swarm.samples(), interval);
+    export(file, cluster, interval);
     try (ServerProcess server = start(swarm.samples(), "rule_files: [../rules.yml]")) {
       double taken = millisOfAnEvaluation(server, interval);
 
       PrometheusSource source = PrometheusSource.at(server.uri()).withDeadline(PATIENCE);
-      Verdicts.of(source)
-          .read(Map.of("swarm", RuleFiles.load(file)))
-          .values()
-          .forEach(SwarmCluster::verify);
+      Verdicts.of(source).read(Map.of("swarm", cluster)).values().forEach(SwarmCluster::verify);
       Snapshot recorded = source.fetch(List.of(VERDICTS, NUMBERS));
       List<Sample> verdicts = ((Answer.Samples) recorded.answer(VERDICTS)).samples();
       results.row(
@@ -136,22 +165,26 @@ final class ExportCost {
     }
   }
 
-  /** Returns the milliseconds of an evaluation of one alert for each query, none of which fires. */
-  private double plainAlerts(SwarmCluster swarm, Cluster cluster, Duration interval)
+  /** Returns the milliseconds of one alert for each query of each check. None of them fires. */
+  private double plainAlerts(String name, Cluster cluster, List<String> samples, Duration interval)
       throws IOException, InterruptedException {
     StringBuilder rules =
         new StringBuilder(
             "groups:\n- name: plain\n  interval: %ds\n  rules:\n".formatted(interval.toSeconds()));
-    for (Query query : cluster.queries()) {
+    List<Query> queries =
+        cluster.components().stream()
+            .flatMap(component -> component.checks().stream())
+            .flatMap(check -> check.queries().stream())
+            .toList();
+    for (Query query : queries) {
       rules
           .append("  - alert: Plain\n    expr: |-\n")
-          .append(("(" + query.text() + "\n) < -1").indent(6));
+          .append(("(" + query.text() + "\n) < -5").indent(6));
     }
     Files.writeString(temp.resolve("rules.yml"), rules);
-    try (ServerProcess server = start(swarm.samples(), "rule_files: [../rules.yml]")) {
+    try (ServerProcess server = start(samples, "rule_files: [../rules.yml]")) {
       double taken = millisOfAnEvaluation(server, interval);
-      results.row(
-          swarm.nodes() + " nodes as plain alerts", Results.number(taken) + " ms in Prometheus");
+      results.row(name + " as plain alerts", Results.number(taken) + " ms in Prometheus");
       return taken;
     }
   }
