@@ -47,6 +47,13 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
+    <!-- Only for LambdaCompiler, which runs during the build. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-commons</artifactId>
+      <version>9.10.1</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>dev.panopticon</groupId>
       <artifactId>panopticon-lab</artifactId>
@@ -136,6 +143,7 @@
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
+                    <exclude>dev/panopticon/samples/cli/Lambda*</exclude>
                     <exclude>module-info.class</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
                     <exclude>META-INF/*.SF</exclude>
@@ -218,6 +226,25 @@
                 <argument>${project.build.outputDirectory}</argument>
                 <argument>picocli/CommandLine.java</argument>
                 <argument>picocli/AutoComplete.java</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>lambda-classes</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-cp</argument>
+                <classpath/>
+                <argument>dev.panopticon.samples.cli.LambdaCompiler</argument>
+                <argument>${project.build.directory}/panopticon.jar</argument>
               </arguments>
             </configuration>
           </execution>

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -174,6 +176,27 @@ class RunnableJarIT {
           .doesNotHaveDuplicates()
           .noneMatch(name -> name.endsWith("module-info.class"))
           .noneMatch(name -> name.matches("META-INF/[^/]*\\.(SF|DSA|RSA)"));
+    }
+  }
+
+  /** Listing the methods of a class makes the JVM verify it. */
+  @Test
+  void jar_hasItsLambdasAsValidClasses() throws Exception {
+    try (JarFile jar = new JarFile(JAR.toFile());
+        URLClassLoader loader =
+            new URLClassLoader(
+                new URL[] {JAR.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
+      List<String> lambdas =
+          jar.stream()
+              .map(entry -> entry.getName().replace('/', '.'))
+              .filter(name -> name.contains("$$Lambda"))
+              .toList();
+      assertThat(lambdas).hasSizeGreaterThan(1_000);
+      for (String name : lambdas) {
+        Class<?> lambda = loader.loadClass(name.substring(0, name.lastIndexOf('.')));
+        assertThat(lambda.getDeclaredMethods()).hasSize(2);
+        assertThat(lambda.getNestHost()).isNotEqualTo(lambda);
+      }
     }
   }
 
