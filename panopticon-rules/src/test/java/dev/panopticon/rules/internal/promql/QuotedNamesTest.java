@@ -87,14 +87,14 @@ class QuotedNamesTest {
       quoteCharacter = '~',
       textBlock =
           """
-          by: k8s.pod.name → query: '{"queue.size"}', healthy: value < 100 → critical → "$1", "k8s.pod.name"
-          by: '"k8s.pod.name"' → query: '{"queue.size"}', healthy: value < 900 → healthy → "$1", "k8s.pod.name"
-          by: "pod-name" → query: '{"queue.size"}', healthy: value < 900 → healthy → "$1", "pod-name"
-          host-label: k8s.pod.name → query: '{"queue.size"}', healthy: value < 100 → critical → "$1", "k8s.pod.name"
+          by: k8s.pod.name → query: '{"queue.size"}', healthy: value < 100 → critical → "$1","k8s.pod.name"
+          by: '"k8s.pod.name"' → query: '{"queue.size"}', healthy: value < 900 → healthy → "$1","k8s.pod.name"
+          by: "pod-name" → query: '{"queue.size"}', healthy: value < 900 → healthy → "$1","pod-name"
+          host-label: k8s.pod.name → query: '{"queue.size"}', healthy: value < 100 → critical → "$1","k8s.pod.name"
           by: k8s.pod.name → query: '{"queue.size"}', where: { a.io/part-of: cart }, healthy: value < 100 → healthy → {"queue.size","a.io/part-of"="cart"}
-          by: k8s.pod.name → query: '{"queue.size"}', healthy: 'value < 100 || labels["a.io/part-of"] == "mail"' → healthy → "$1", "a.io/part-of"
-          by: a.io/part-of → queries: { n: '{"queue.size"}', most: '{"queue.max"}' }, join-on: k8s.pod.name, healthy: n < most → healthy → "$1", "k8s.pod.name"
-          by: whole-cluster → query: '{"queue.size"}', split-by: { a.io/part-of: [cart, mail] }, fold: sum, healthy: cart < mail → healthy → "$1", "a.io/part-of"
+          by: k8s.pod.name → query: '{"queue.size"}', healthy: 'value < 100 || labels["a.io/part-of"] == "mail"' → healthy → "$1","a.io/part-of"
+          by: a.io/part-of → queries: { n: '{"queue.size"}', most: '{"queue.max"}' }, join-on: k8s.pod.name, healthy: n < most → healthy → "$1","k8s.pod.name"
+          by: whole-cluster → query: '{"queue.size"}', split-by: { a.io/part-of: [cart, mail] }, fold: sum, healthy: cart < mail → healthy → "$1","a.io/part-of"
           """)
   void labelWithDots_inAnyKey_isRatedAndExported(
       String clusterKeys, String checkKeys, String verdict, String exported, @TempDir Path folder)
@@ -116,7 +116,7 @@ class QuotedNamesTest {
     assertThat(cluster.evaluate(source.fetch(cluster.queries())).explain()).startsWith(verdict);
     assertThat(RuleExport.of(List.of(file), Map.of(), options).files().values())
         .anyMatch(rules -> rules.contains(exported))
-        .noneMatch(Pattern.compile("(?:on|ignoring) \\([^)]*[.\"]").asPredicate());
+        .noneMatch(Pattern.compile("(?:on|ignoring) ?\\([^)]*[.\"]").asPredicate());
   }
 
   @Test
