@@ -61,9 +61,17 @@ record ConditionTranslator(NumberTranslator numbers, boolean isForUsableRows) {
             both ->
                 NumberTranslator.isScalar(both.left())
                         || (numbers.isOfRows(both.right()) && !numbers.isOfRows(both.left()))
-                    ? new Comparison(
-                        both.right(), both.left(), both.greater(), both.equal(), both.less())
+                    ? mirrored(both)
                     : both);
+  }
+
+  private static Comparison mirrored(Comparison both) {
+    return new Comparison(
+        /* left= */ both.right(),
+        /* right= */ both.left(),
+        /* less= */ both.greater(),
+        both.equal(),
+        /* greater= */ both.less());
   }
 
   private static Optional<Comparison> asWritten(Test test) {
