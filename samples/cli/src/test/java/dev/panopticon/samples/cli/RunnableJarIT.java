@@ -190,6 +190,7 @@ class RunnableJarIT {
           jar.stream()
               .map(entry -> entry.getName().replace('/', '.'))
               .filter(name -> name.contains("$$Lambda"))
+              .filter(name -> !name.contains(".rules.property.")) // needs jqwik, which is optional
               .toList();
       assertThat(lambdas).hasSizeGreaterThan(1_000);
       for (String name : lambdas) {
