@@ -125,14 +125,16 @@ final class RealAlertmanager implements AutoCloseable {
    */
   void awaitGroupInterval() throws IOException, InterruptedException {
     Instant now = Instant.now();
+    // Alertmanager can lose an alert that fires again while its resolved group is being removed.
+    String name = PROBE + probes.get();
     for (Instant end : List.of(now.plusSeconds(3600), now)) {
       int before = probes.get();
       String alert =
           """
-          [{"labels": {"alertname": "%1$s", "namespace": "%1$s", "cluster": "%1$s", "component": "%1$s"},
+          [{"labels": {"alertname": "%1$s", "namespace": "%1$s", "cluster": "%1$s", "component": "%4$s"},
             "startsAt": "%2$s", "endsAt": "%3$s"}]
           """
-              .formatted(PROBE, now, end);
+              .formatted(name, now, end, PROBE);
       answer("POST", "alerts", alert.getBytes(StandardCharsets.UTF_8));
       Polling.await(() -> probes.get() > before, () -> "the probe must be notified");
     }
