@@ -127,14 +127,14 @@ final class PartialAnswers {
       VoterSamples samplesByVoter, Map<Object, VoterStatus> heard, Set<Labels> missing) {
     Set<List<String>> names = missing.stream().map(this::names).collect(Collectors.toSet());
     List<List<String>> open = names.stream().filter(each -> each.contains("")).toList();
-    boolean isJoined = check.question().joinOn().isPresent();
-    Set<Object> borrowing = isJoined ? Set.of() : borrowing(samplesByVoter);
+    boolean isShared = maySharePartners();
+    Set<Object> borrowing = isShared ? Set.of() : borrowing(samplesByVoter);
     Set<Object> touched = new HashSet<>();
     heard.forEach(
         (voter, status) -> {
           List<?> name = voter instanceof List<?> list ? list : List.of(voter);
           boolean isTouched =
-              isJoined
+              isShared
                   || names.contains(name)
                   || borrowing.contains(voter)
                   || open.stream().anyMatch(each -> isOpenTo(name, each));
@@ -143,6 +143,14 @@ final class PartialAnswers {
           }
         });
     return touched;
+  }
+
+  /** Returns whether {@code join-on} can give a voter the samples of another voter. */
+  private boolean maySharePartners() {
+    List<String> by = check.voters().by();
+    List<String> joinOn = check.question().joinOn().orElse(by);
+    return !by.stream()
+        .allMatch(label -> joinOn.contains(label) || joinOn.contains(hosts.source(label)));
   }
 
   /** Returns the voters that have no sample of their own where a shared one is in doubt. */

@@ -121,6 +121,46 @@ class MissingTargetsTest {
     assertThat(status.rating()).isEqualTo(rating);
   }
 
+  /** Two of three hosts report two disks each, and the third was not scraped. */
+  @ParameterizedTest(name = "joined on {0}: {1}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          instance,disk | WARNING
+          host,disk     | WARNING
+          disk          | UNKNOWN
+          """)
+  void rate_joinedQueriesLackATarget_doubtsOtherVotersOnlyIfTheyShareSamples(
+      String joinOn, Rating rating) {
+    Question question =
+        new Question(
+            List.of(Input.of("one", QUERY), Input.of("two", Query.of("b"))),
+            Optional.empty(),
+            Optional.of(List.of(joinOn.split(","))),
+            Optional.empty(),
+            OptionalDouble.empty());
+    String samples =
+        """
+        {instance="n1:1",disk="x"} 1
+        {instance="n1:1",disk="y"} 1
+        {instance="n2:1",disk="x"} 1
+        {instance="n2:1",disk="y"} 1
+        """;
+    Map<Query, Answer> answers = new HashMap<>();
+    for (Query query : question.queries()) {
+      List<Sample> found = SampleText.parse(samples.replace("{", query.text() + "{"));
+      answers.put(query, new Answer.Samples(found, List.of(), labels("instance=n3:1")));
+    }
+    Condition isOne = Condition.of("two == 1", row -> row.number(1) == 1);
+
+    CheckStatus status =
+        Given.check(question, Voters.hosts(3), Bands.healthy(isOne))
+            .rate(new Snapshot(Given.NOON, answers), "instance");
+
+    assertThat(status.rating()).isEqualTo(rating);
+  }
+
   @Test
   void rate_manyTargetsAreMissing_namesThree() {
     List<Labels> lost =
