@@ -7,6 +7,7 @@ import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.problem.Place;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Adapts the queries of shipped packs to a cluster's {@code host-label}. They aggregate and join by
@@ -20,6 +21,23 @@ final class HostGroupings {
   /** Returns a query as a cluster needs it. Those that users have written stay as they are. */
   static Query adapt(Query query, Place place, String hostLabel) {
     return hostLabel.equals(INSTANCE) || !Packs.contain(place) ? query : keep(hostLabel, query);
+  }
+
+  /**
+   * Returns the labels of {@code join-on} as a cluster needs them. A pack that joins on {@code
+   * instance} assumes that no two machines have the same one. That need not hold for another host
+   * label, or if {@code by} is overridden, so the labels of the voters are added. If the whole
+   * cluster is one voter, the host label is added.
+   */
+  static List<String> adapt(List<String> joinOn, List<String> by, Place place, String hostLabel) {
+    if (!joinOn.contains(INSTANCE) || !Packs.contain(place)) {
+      return joinOn;
+    }
+    Stream<String> more =
+        by.isEmpty()
+            ? Stream.of(hostLabel)
+            : by.stream().map(label -> label.equals("host") ? hostLabel : label);
+    return Stream.concat(joinOn.stream(), more).distinct().toList();
   }
 
   /**

@@ -55,9 +55,7 @@ final class QuestionReader {
     List<Input> inputs = new CommonKeysReader(fields, context).withMaxAge(inputs());
     Optional<Fold> fold = fields.oneOf("fold", Choices.FOLD);
     Optional<List<String>> joinOn =
-        fields.has("join-on")
-            ? Optional.of(new VotersReader(fields, context).labels("join-on"))
-            : Optional.empty();
+        fields.has("join-on") ? Optional.of(joinOn()) : Optional.empty();
     OptionalDouble absent = absent();
     boolean single = inputs.size() == 1 && inputs.get(0).split().isEmpty();
     conflict("absent", single, "needs 'split-by' or several queries");
@@ -67,6 +65,11 @@ final class QuestionReader {
     }
     Question question = new Question(inputs, Optional.empty(), joinOn, fold, absent);
     return fields.has("value") ? measured(question) : Optional.of(question);
+  }
+
+  private List<String> joinOn() {
+    List<String> labels = new VotersReader(fields, context).labels("join-on");
+    return HostGroupings.adapt(labels, by, fields.keyPlace("join-on"), context.hostLabel());
   }
 
   private OptionalDouble absent() {
