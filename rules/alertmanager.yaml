@@ -51,6 +51,7 @@ checks:
     queries:
       configuration: alertmanager_config_last_reload_successful{job="${alertmanager_job}"}
       members: alertmanager_cluster_members{job="${alertmanager_job}"}     # no series where clustering is turned off
+    join-on: [instance]
     absent: 1
     counts-nodes: members
     value: members
@@ -67,6 +68,7 @@ checks:
       configuration: alertmanager_config_last_reload_successful{job="${alertmanager_job}"}
       failed: alertmanager_cluster_failed_peers{job="${alertmanager_job}"}
       members: alertmanager_cluster_members{job="${alertmanager_job}"}
+    join-on: [instance]
     absent: 0
     value: failed
     # An instance that was replaced under another address counts as failed for 6 hours.

@@ -71,6 +71,7 @@ checks:
     queries:
       success: probe_success{job="${probe_job}"}
       duration: probe_duration_seconds{job="${probe_job}"}
+    join-on: [instance]
     value: duration
     healthy: duration <= probe_seconds || success == 0    # the duration of a failure tells nothing
     else: warning
@@ -90,6 +91,7 @@ checks:
       end:
         - probe_ssl_last_chain_expiry_timestamp_seconds{job="${probe_job}"}
         - probe_ssl_earliest_cert_expiry{job="${probe_job}"}    # gRPC probes have only this one
+    join-on: [instance]
     absent: -1            # no TLS
     value: (end - now) / 86400
     # Before 1970 means that the module does not verify certificates. 0 is a gRPC probe without TLS.

@@ -96,6 +96,8 @@ checks:
     queries:
       asked: rate(cassandra_cache_requests_total{job="${cassandra_job}",cache="key"}[5m])
       found: rate(cassandra_cache_hits_total{job="${cassandra_job}",cache="key"}[5m])
+    join-on: [instance]
+    fold: sum
     value: found
     healthy: found >= 0.85 * asked        # the catalogue
     else: warning

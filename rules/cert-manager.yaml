@@ -56,6 +56,7 @@ checks:
       ready: certmanager_certificate_ready_status{job="${cert_manager_job}",condition="True"}
       end: certmanager_certificate_expiration_timestamp_seconds{job="${cert_manager_job}"}    # 0: never issued
     by: [namespace, exported_namespace, name]
+    join-on: [instance, namespace, exported_namespace, name, issuer_kind, issuer_name]
     voters: 0
     value: end
     healthy: ready == 1 && end > now
@@ -71,6 +72,7 @@ checks:
       end: certmanager_certificate_expiration_timestamp_seconds{job="${cert_manager_job}"}
       renewal: certmanager_certificate_renewal_timestamp_seconds{job="${cert_manager_job}"}   # 0: none is planned
     by: [namespace, exported_namespace, name]
+    join-on: [instance, namespace, exported_namespace, name, issuer_kind, issuer_name]
     voters: 0
     value: end
     healthy: renewal == 0 || now - renewal < 0.1 * (end - renewal)

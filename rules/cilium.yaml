@@ -50,6 +50,7 @@ checks:
       known: cilium_nodes_all_num{job="${cilium_job}"}
       hosts: cilium_unreachable_nodes{job="${cilium_job}"}
       endpoints: cilium_unreachable_health_endpoints{job="${cilium_job}"}    # one on each node, in the pod network
+    join-on: [instance]
     silent: unknown       # its health server does not answer; `up` rates agents that are gone
     value: max(hosts, endpoints)
     # A node that is gone is missed by all others, so a few are no fault of the one that asks. Ours.

@@ -46,6 +46,7 @@ checks:
     queries:
       leads: consul_server_isLeader{job="${consul_job}"}
       all_healthy: consul_autopilot_healthy{job="${consul_job}"}   # each server reports its own view
+    join-on: [instance]
     value: all_healthy
     # 0 means that any one server is unhealthy; other checks rate whether a majority serves.
     healthy: leads == 1 && all_healthy == 1
@@ -59,6 +60,7 @@ checks:
     queries:
       leads: consul_server_isLeader{job="${consul_job}"}
       tolerance: consul_autopilot_failure_tolerance{job="${consul_job}"}
+    join-on: [instance]
     value: tolerance
     # 0 means that the next loss is an outage, which is always so with one or two servers.
     healthy: leads == 1 && tolerance >= min(1, consul_servers - quorum(consul_servers))

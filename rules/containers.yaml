@@ -69,6 +69,7 @@ checks:
     queries:
       used: container_memory_working_set_bytes{job="${container_job}",name!=""}
       limit: container_spec_memory_limit_bytes{job="${container_job}",name!=""}    # 0: none
+    join-on: [instance, name, id]    # a container that is created again keeps its name
     voters: 0
     absent: 0             # the limit of a stopped container disappears before its usage
     value: used

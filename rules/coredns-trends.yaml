@@ -98,6 +98,8 @@ checks:
     queries:
       itself: coredns_build_info{job="${coredns_job}"}
       panics: rate(coredns_panics_total{job="${coredns_job}"}[10m]) * 600
+    join-on: [instance]
+    fold: max
     absent: 0
     value: panics
     healthy: panics <= 0

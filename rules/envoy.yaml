@@ -55,6 +55,7 @@ checks:
     queries:
       live: envoy_server_live{job="${envoy_job}"}      # 0 while it drains, but 1 before it has a configuration
       state: envoy_server_state{job="${envoy_job}"}    # 0 live, 1 draining, 2 and 3 initialising
+    join-on: [instance]
     absent: 0
     value: live
     healthy: live == 1 && state == 0

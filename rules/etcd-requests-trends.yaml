@@ -45,6 +45,7 @@ checks:
     queries:
       in_four_hours: predict_linear(etcd_mvcc_db_total_size_in_bytes{job="${etcd_job}"}[4h], 14400)
       quota: etcd_server_quota_backend_bytes{job="${etcd_job}"}
+    join-on: [instance]
     value: in_four_hours
     healthy: in_four_hours <= quota || quota < 0    # the vendor's mixin; a negative quota means no limit
     else: warning
@@ -60,6 +61,7 @@ checks:
     queries:
       used: etcd_mvcc_db_total_size_in_use_in_bytes{job="${etcd_job}"}
       file: etcd_mvcc_db_total_size_in_bytes{job="${etcd_job}"}
+    join-on: [instance]
     value: used
     healthy: used >= 0.5 * file || used <= 104857600   # the vendor's mixin: not below 100 MiB
     else: warning

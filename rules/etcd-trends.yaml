@@ -31,6 +31,8 @@ checks:
       all_syncs: rate(etcd_disk_wal_fsync_duration_seconds_count{job="${etcd_job}"}[5m])
       fast: rate(etcd_disk_wal_fsync_duration_seconds_bucket{job="${etcd_job}",le="0.512"}[5m])
       slow: rate(etcd_disk_wal_fsync_duration_seconds_bucket{job="${etcd_job}",le="1.024"}[5m])
+    join-on: [instance]
+    fold: sum
     # The vendor's mixin: 0.5 s, and 1 s critical; these are the nearest bounds.
     healthy: fast >= 0.99 * all_syncs
     warning: slow >= 0.99 * all_syncs
@@ -41,6 +43,8 @@ checks:
     queries:
       all_commits: rate(etcd_disk_backend_commit_duration_seconds_count{job="${etcd_job}"}[5m])
       fast: rate(etcd_disk_backend_commit_duration_seconds_bucket{job="${etcd_job}",le="0.256"}[5m])
+    join-on: [instance]
+    fold: sum
     healthy: fast >= 0.99 * all_commits   # the vendor's mixin: 0.25 s
     else: warning
     for: 10m

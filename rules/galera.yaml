@@ -99,6 +99,7 @@ checks:
     queries:
       state: mysql_global_status_wsrep_local_state{job="${galera_job}"}
       desynced: mysql_global_variables_wsrep_desync{job="${galera_job}"}   # 1 only where it was set, as for a backup
+    join-on: [instance]
     absent: 0
     value: state
     healthy: state == 4 || state == 2 && desynced == 1
@@ -156,6 +157,7 @@ checks:
       queue: mysql_global_status_wsrep_local_recv_queue{job="${galera_job}"}
       paused: mysql_global_status_wsrep_flow_control_paused{job="${galera_job}"}
       state: mysql_global_status_wsrep_local_state{job="${galera_job}"}
+    join-on: [instance]
     value: paused         # shown; the queue decides
     healthy: queue <= galera_queue || state != 4   # while it copies data, a node lets the others go on
     else: warning
@@ -174,6 +176,7 @@ checks:
     queries:
       used: mysql_global_status_threads_connected{job="${galera_job}"}
       most: mysql_global_variables_max_connections{job="${galera_job}"}
+    join-on: [instance]
     value: used / most
     valid: value >= 0
     healthy: value <= galera_connections

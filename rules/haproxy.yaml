@@ -101,6 +101,7 @@ checks:
       used: haproxy_frontend_current_sessions{job="${haproxy_job}"}
       most: haproxy_frontend_limit_sessions{job="${haproxy_job}"}
     by: [host, proxy]
+    join-on: [instance, proxy]
     voters: any
     value: used
     healthy: used <= haproxy_full * most
@@ -116,6 +117,7 @@ checks:
     queries:
       used: haproxy_process_current_connections{job="${haproxy_job}"}
       most: haproxy_process_max_connections{job="${haproxy_job}"}
+    join-on: [instance]
     voters: any
     value: used
     healthy: used <= haproxy_full * most

@@ -39,7 +39,8 @@ checks:
     unit: processes
     queries:
       load: node_load15
-      cores: machine_cpu_cores    # from cAdvisor: joined on the host, as the ports differ
+      cores: machine_cpu_cores    # from cAdvisor
+    join-on: [host]       # the two exporters have different ports
     value: load / cores
     valid: value >= 0
     healthy: value < load_healthy
@@ -53,6 +54,7 @@ checks:
     queries:              # names without _bytes: node exporter before 0.16
       available: [node_memory_MemAvailable_bytes, node_memory_MemAvailable]
       total: [node_memory_MemTotal_bytes, node_memory_MemTotal]
+    join-on: [instance]
     value: available / total
     valid: value >= 0 && value <= 1
     healthy: value >= memory_healthy

@@ -61,6 +61,7 @@ checks:
       recent_requests: sum by (source_workload, destination_workload_namespace) (increase(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"}[${short_window}]))
       recent_failed: sum by (source_workload, destination_workload_namespace) (increase(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}",response_code=~"5.."}[${short_window}]) or increase(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}",grpc_response_status=~"2|4|13|14|15"}[${short_window}]))
     by: source_workload
+    join-on: [source_workload, destination_workload_namespace]
     voters: 0             # no call yet
     absent: 0             # no call, or none that failed
     # The share in the short window. If that has fewer than five calls, the share in the long one counts too.
@@ -96,6 +97,7 @@ checks:
       requests: sum by (source_workload, destination_workload_namespace) (increase(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"}[${short_window}]))
       abandoned: sum by (source_workload, destination_workload_namespace) (increase(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}",response_code="0"}[${short_window}]))
     by: source_workload
+    join-on: [source_workload, destination_workload_namespace]
     voters: 0             # no call yet
     absent: 0             # none was abandoned
     value: abandoned / max(requests, 10)
@@ -115,6 +117,7 @@ checks:
       recent_requests: sum by (source_workload, destination_workload_namespace) (increase(istio_request_duration_milliseconds_count{reporter=~"source|waypoint",destination_workload="${name}",request_protocol="http",response_code!="101"}[${short_window}]))
       recent_seconds: sum by (source_workload, destination_workload_namespace) (increase(istio_request_duration_milliseconds_sum{reporter=~"source|waypoint",destination_workload="${name}",request_protocol="http",response_code!="101"}[${short_window}])) / 1000
     by: source_workload
+    join-on: [source_workload, destination_workload_namespace]
     voters: 0             # no call yet
     absent: 0             # no call in the short window
     # The mean in the short window. If that has fewer than five calls, the long one stands in for the rest.
@@ -145,6 +148,7 @@ checks:
       yesterday: sum(rate(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"}[10m] offset 1d))
       hours_before: count_over_time(sum(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"})[1d:1h] offset 1d)
     by: whole-cluster
+    join-on: []
     absent: 0             # no call
     value: current
     # Silence is normal for a service with few calls, and at a time of day that was quiet yesterday too.

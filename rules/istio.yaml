@@ -61,6 +61,7 @@ checks:
     queries:
       itself: pilot_info{job="${istiod_job}"}
       end: citadel_server_root_cert_expiry_timestamp{job="${istiod_job}"}
+    join-on: [instance]
     absent: 0             # another certificate authority signs instead of istiod
     by: whole-cluster     # all instances have the same
     value: (end - now) / 86400
@@ -77,6 +78,7 @@ checks:
     queries:
       itself: pilot_info{job="${istiod_job}"}
       end: citadel_server_cert_chain_expiry_timestamp{job="${istiod_job}"}
+    join-on: [instance]
     absent: 0             # istiod signs with the root certificate itself
     by: whole-cluster
     value: (end - now) / 86400

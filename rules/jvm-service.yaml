@@ -134,16 +134,20 @@ checks:
       queries and locks in the database. Requests wait for a connection, and fail after 30 seconds.
     # HikariCP, the pool of Spring Boot. As many waiting threads as connections are no peak: nothing comes back.
     queries:
-      running: up{job="${service_job}"}
+      running:            # each pool, or else the instance itself
+        - hikaricp_connections_pending{job="${service_job}"}
+        - hikaricp_pending_threads{job="${service_job}"}
+        - up{job="${service_job}"}
       waiting:
         - hikaricp_connections_pending{job="${service_job}"}
         - hikaricp_pending_threads{job="${service_job}"}
       most:
         - hikaricp_connections_max{job="${service_job}"}
         - hikaricp_max_connections{job="${service_job}"}
+    join-on: [instance, pool]
     absent: 0             # a service without a database has no pool
     value: waiting
-    valid: running == 1
+    valid: running == 1 || labels.pool != ""
     healthy: waiting <= 0.5 * most
     warning: waiting < most
     combine: { healthy: all, warning: service_needed }

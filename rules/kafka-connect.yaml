@@ -50,6 +50,7 @@ checks:
     queries:
       itself: kafka_connect_worker_task_count{job="${kafka_connect_job}"}   # a standalone worker sends none
       age: kafka_connect_coordinator_last_heartbeat_seconds_ago{job="${kafka_connect_job}"}
+    join-on: [instance]
     absent: 0
     value: age
     healthy: age >= 0 && age <= 10             # session.timeout.ms; -1 before the first heartbeat
@@ -71,6 +72,7 @@ checks:
     queries:
       created: kafka_connect_worker_task_count{job="${kafka_connect_job}"}
       assigned: kafka_connect_coordinator_assigned_tasks{job="${kafka_connect_job}"}   # not on a standalone worker
+    join-on: [instance]
     absent: 0
     value: assigned - created
     healthy: assigned <= created

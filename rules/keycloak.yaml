@@ -60,6 +60,7 @@ checks:
     queries:
       itself: up{job="${keycloak_job}"}
       seen: vendor_cluster_size{job="${keycloak_job}"}
+    join-on: [instance]
     absent: 1             # without a shared cache, an instance is alone
     value: seen
     healthy: seen >= keycloak_cluster

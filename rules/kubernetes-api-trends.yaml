@@ -41,6 +41,8 @@ checks:
       shown: rate(apiserver_client_certificate_expiration_seconds_count{job="${kubernetes_api_job}"}[5m])
       within_week: rate(apiserver_client_certificate_expiration_seconds_bucket{job="${kubernetes_api_job}",le=~"604800|604800[.]0"}[5m])
       within_day: rate(apiserver_client_certificate_expiration_seconds_bucket{job="${kubernetes_api_job}",le=~"86400|86400[.]0"}[5m])
+    join-on: [instance]
+    fold: sum
     value: within_week
     # The mixin: 1 % of the requests with less than a week left is a warning, with less than a day critical.
     healthy: within_week <= 0.01 * shown

@@ -31,6 +31,7 @@ checks:
       # Kubernetes' own condition: at least the wanted pods less maxUnavailable. A rolling restart keeps it.
       enough: kube_deployment_status_condition{deployment="${name}",condition="Available",status="true"}
     by: namespace
+    join-on: [instance, namespace]
     voters: any
     silent: unknown       # kube-state-metrics is down, which says nothing about the pods
     absent: 0
@@ -50,6 +51,7 @@ checks:
       existing: kube_deployment_status_replicas{deployment="${name}"}
       updated: kube_deployment_status_replicas_updated{deployment="${name}"}
     by: namespace
+    join-on: [instance, namespace]
     voters: any
     silent: unknown       # kube-state-metrics is down, which says nothing about the pods
     absent: 0
@@ -68,6 +70,7 @@ checks:
       wanted: kube_deployment_spec_replicas{deployment="${name}",namespace!~"${kubernetes_ignored}"}
       stuck: kube_deployment_status_condition{deployment="${name}",condition="Progressing",status="false"}
     by: namespace
+    join-on: [instance, namespace]
     voters: any
     silent: unknown       # kube-state-metrics is down, which says nothing about the pods
     absent: 0

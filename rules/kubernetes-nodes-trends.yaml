@@ -46,6 +46,8 @@ checks:
     queries:
       looks: rate(kubelet_pleg_relist_duration_seconds_count{job="${kubernetes_kubelet_job}"}[5m])
       fast: rate(kubelet_pleg_relist_duration_seconds_bucket{job="${kubernetes_kubelet_job}",le=~"10|10[.]0"}[5m])
+    join-on: [instance]
+    fold: sum
     value: fast
     healthy: fast >= 0.99 * looks         # the mixin
     else: warning

@@ -29,6 +29,7 @@ checks:
       wanted: kube_statefulset_replicas{statefulset="${name}",namespace!~"${kubernetes_ignored}"}
       ready: kube_statefulset_status_replicas_ready{statefulset="${name}"}
     by: namespace
+    join-on: [instance, namespace]
     voters: any
     silent: unknown       # kube-state-metrics is down, which says nothing about the pods
     absent: 0

@@ -62,6 +62,7 @@ checks:
       recent_requests: label_replace(sum by (deployment, dst_namespace) (increase(response_total{direction="outbound",dst_deployment="${name}"}[${short_window}])), "deployment", "others", "deployment", "")
       recent_failed: label_replace(sum by (deployment, dst_namespace) (increase(response_total{direction="outbound",dst_deployment="${name}",classification="failure"}[${short_window}])), "deployment", "others", "deployment", "")
     by: deployment
+    join-on: [deployment, dst_namespace]
     voters: 0             # no call yet
     absent: 0             # no call, or none that failed
     # The share in the short window. If that has fewer than five calls, the share in the long one counts too.
@@ -86,6 +87,7 @@ checks:
       recent_requests: label_replace(sum by (deployment, dst_namespace) (increase(response_latency_ms_count{direction="outbound",dst_deployment="${name}"}[${short_window}])), "deployment", "others", "deployment", "")
       recent_seconds: label_replace(sum by (deployment, dst_namespace) (increase(response_latency_ms_sum{direction="outbound",dst_deployment="${name}"}[${short_window}])), "deployment", "others", "deployment", "") / 1000
     by: deployment
+    join-on: [deployment, dst_namespace]
     voters: 0             # no call yet
     absent: 0             # no call in the short window
     # The mean in the short window. If that has fewer than five calls, the long one stands in for the rest.
@@ -116,6 +118,7 @@ checks:
       yesterday: sum(rate(response_total{direction="outbound",dst_deployment="${name}"}[10m] offset 1d))
       hours_before: count_over_time(sum(response_total{direction="outbound",dst_deployment="${name}"})[1d:1h] offset 1d)
     by: whole-cluster
+    join-on: []
     absent: 0             # no call
     value: current
     # Silence is normal for a service with few calls, and at a time of day that was quiet yesterday too.

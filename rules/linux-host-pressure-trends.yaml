@@ -81,6 +81,7 @@ checks:
       itself: node_boot_time_seconds{job="${host_job}"}
       tracked: node_nf_conntrack_entries{job="${host_job}"}
       most: node_nf_conntrack_entries_limit{job="${host_job}"}
+    join-on: [instance]
     absent: 0
     value: tracked
     healthy: tracked <= 0.75 * most       # the exporter's mixin
@@ -97,6 +98,8 @@ checks:
       itself: node_boot_time_seconds{job="${host_job}"}
       killed: rate(node_vmstat_oom_kill{job="${host_job}"}[30m]) * 1800
       untold: 1 - node_scrape_collector_success{job="${host_job}",collector="vmstat"}
+    join-on: [instance]
+    fold: max
     absent: 0             # older exporters do not count them
     value: killed
     healthy: killed <= 0 && untold == 0   # the catalogue
@@ -113,6 +116,7 @@ checks:
       # Debian turns the collector on, and it never succeeds without systemd: its failure counts only if it reported
       # units within a day.
       untold: (1 - node_scrape_collector_success{job="${host_job}",collector="systemd"}) * on (instance) max by (instance) (present_over_time(node_systemd_unit_state{job="${host_job}",state="failed"}[1d]))
+    join-on: [instance]
     absent: 0             # elsewhere the collector is off by default
     value: failed
     healthy: failed == 0 && untold == 0   # the exporter's mixin
@@ -129,6 +133,7 @@ checks:
       failed: max by (instance) (node_md_disks{job="${host_job}",state="failed"})
       # Without a RAID, the collector never succeeds: its failure counts only if it reported a RAID within a day.
       untold: (1 - node_scrape_collector_success{job="${host_job}",collector="mdadm"}) * on (instance) max by (instance) (present_over_time(node_md_disks{job="${host_job}",state="failed"}[1d]))
+    join-on: [instance]
     absent: 0
     value: failed
     healthy: failed == 0 && untold == 0   # the exporter's mixin

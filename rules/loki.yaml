@@ -57,6 +57,7 @@ checks:
       lost:
         - loki_ring_members{job=~"${loki_job}",name="ingester",state="Unhealthy"}
         - cortex_ring_members{job=~"${loki_job}",name="ingester",state="Unhealthy"}
+    join-on: [instance]
     voters: any           # not all processes have a view of the ring
     value: lost
     healthy: active > 0 && lost == 0
@@ -73,6 +74,7 @@ checks:
       active:
         - loki_ring_members{job=~"${loki_job}",name="ingester",state="ACTIVE"}
         - cortex_ring_members{job=~"${loki_job}",name="ingester",state="ACTIVE"}
+    join-on: [instance]
     voters: any           # the distributors
     absent: 0
     value: active

@@ -54,6 +54,7 @@ checks:
     queries:
       used: memcached_current_connections{job="${memcached_job}"}
       most: memcached_max_connections{job="${memcached_job}"}
+    join-on: [instance]
     value: used / most
     valid: value >= 0
     healthy: value <= memcached_connections

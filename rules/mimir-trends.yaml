@@ -42,11 +42,14 @@ checks:
     # Long polls between the parts, and probes, are no work. Each route counts by itself, or the many writes would hide
     # that all queries fail.
     queries:
-      running: up{job="${mimir_job}"}
+      running:            # 1 for each route of an instance that is being scraped, or else its `up`
+        - group by (instance, route) (cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"})
+        - up{job="${mimir_job}"}
       requests: sum by (instance, route) (rate(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"}[5m]))
       failed: sum by (instance, route) (rate(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*",status_code=~"5.."}[5m])) or 0 * sum by (instance, route) (rate(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"}[5m]))
       recent_requests: sum by (instance, route) (increase(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"}[${short_window}]))
       recent_failed: sum by (instance, route) (increase(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*",status_code=~"5.."}[${short_window}])) or 0 * sum by (instance, route) (increase(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"}[${short_window}]))
+    join-on: [instance, route]
     absent: 0
     value: failed / max(requests, 0.01)
     valid: running == 1

@@ -66,6 +66,7 @@ checks:
     queries:
       copies: cortex_distributor_replication_factor{job="${mimir_job}"}
       active: cortex_ring_members{job="${mimir_job}",name="ingester",state="ACTIVE"}
+    join-on: [instance]
     voters: 0             # only some parts tell the number of copies, and none does behind Kafka
     absent: 0
     value: active
@@ -82,6 +83,7 @@ checks:
     queries:
       oldest: cortex_ingester_oldest_unshipped_block_timestamp_seconds{job="${mimir_job}"}
       offset: cortex_ingest_storage_reader_last_consumed_offset{job="${mimir_job}"}   # ingesters that read from Kafka
+    join-on: [instance]
     voters: 0             # only ingesters have it
     absent: -2            # an offset is -1 or more
     value: now - oldest
@@ -110,6 +112,7 @@ checks:
     queries:
       last: cortex_compactor_last_successful_run_timestamp_seconds{job="${mimir_job}"}   # 0 before the first success
       started: process_start_time_seconds{job="${mimir_job}"}
+    join-on: [instance]
     absent: 0
     value: now - max(last, started)
     voters: 0             # only compactors have it

@@ -104,6 +104,7 @@ checks:
     queries:
       free: minio_cluster_capacity_usable_free_bytes{job="${minio_job}"}
       total: minio_cluster_capacity_usable_total_bytes{job="${minio_job}"}
+    join-on: [instance]
     voters: any
     value: free / total
     valid: value >= 0

@@ -114,6 +114,7 @@ checks:
     queries:
       used: mongodb_connections{job="${mongodb_dcu_job}",state="current"}
       free: mongodb_connections{job="${mongodb_dcu_job}",state="available"}
+    join-on: [instance]
     voters: any           # `up` rates lost members
     value: used / (used + free)
     valid: used >= 0 && free >= 0

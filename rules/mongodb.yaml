@@ -144,6 +144,7 @@ checks:
     queries:
       used: mongodb_ss_connections{job="${mongodb_job}",conn_type="current"}
       free: mongodb_ss_connections{job="${mongodb_job}",conn_type="available"}
+    join-on: [instance]
     voters: any           # not an arbiter with users: it does not tell
     value: used / (used + free)
     valid: used >= 0 && free >= 0

@@ -105,6 +105,8 @@ checks:
       server: mysql_up{job="${mysql_job}"}
       frozen: mysql_global_variables_read_only{job="${mysql_job}"}
       follows: *sql
+    join-on: [instance]
+    fold: max             # over the sources of a replica
     absent: -1            # no replica, or no server
     value: follows
     healthy: server == 1 && (frozen == 1 || follows >= 0 || mysql_servers == 1)
@@ -142,11 +144,15 @@ checks:
       First: `mysql -e 'SHOW PROCESSLIST'` on the replica shows the statement that it applies. Look for large
       transactions, and at its disk.
     queries:
-      server: mysql_up{job="${mysql_job}"}
+      server:             # each source of a replica, or else the server itself; the value does not matter
+        - mysql_slave_status_seconds_behind_master{job="${mysql_job}"}
+        - mysql_slave_status_seconds_behind_source{job="${mysql_job}"}
+        - mysql_up{job="${mysql_job}"}
       behind:             # absent while replication stands still: replication rates that
         - mysql_slave_status_seconds_behind_master{job="${mysql_job}"}
         - mysql_slave_status_seconds_behind_source{job="${mysql_job}"}
       delay: mysql_slave_status_sql_delay{job="${mysql_job}"}             # what it lags on purpose
+    join-on: [instance, master_host]
     absent: 0
     value: behind - delay
     healthy: value <= mysql_lag
@@ -164,6 +170,7 @@ checks:
     queries:
       used: mysql_global_status_threads_connected{job="${mysql_job}"}
       most: mysql_global_variables_max_connections{job="${mysql_job}"}
+    join-on: [instance]
     voters: any           # `up` rates lost servers
     value: used / most
     valid: value >= 0

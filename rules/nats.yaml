@@ -76,6 +76,7 @@ checks:
       alive: *alive       # the old numbers of a dead server offer no room
       open: ['gnatsd_varz_connections{job="${nats_job}"}', 'nats_varz_connections{job="${nats_job}"}']
       most: ['gnatsd_varz_max_connections{job="${nats_job}"}', 'nats_varz_max_connections{job="${nats_job}"}']
+    join-on: [instance]
     absent: 0
     value: open / most
     valid: value >= 0

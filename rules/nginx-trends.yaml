@@ -27,6 +27,8 @@ checks:
     queries:              # both count since nginx was started: only their growth tells about now
       accepted: rate(nginx_connections_accepted{job="${nginx_job}"}[5m])
       handled: rate(nginx_connections_handled{job="${nginx_job}"}[5m])
+    join-on: [instance]
+    fold: sum
     value: accepted - handled
     healthy: accepted - handled <= 0.001
     warning: accepted - handled <= 0.05 * accepted    # ours

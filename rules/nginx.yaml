@@ -55,6 +55,7 @@ checks:
       itself: nginx_up{job="${nginx_job}"}
       active: nginx_connections_active{job="${nginx_job}"}
       idle: nginx_connections_waiting{job="${nginx_job}"}    # part of active; nginx closes them when it needs room
+    join-on: [instance]
     absent: 0             # `server` rates that
     value: active - idle
     healthy: nginx_connections == 0 || value <= 0.8 * nginx_connections    # ours

@@ -92,6 +92,7 @@ checks:
       total:
         - opensearch_fs_path_total_bytes{job="${opensearch_job}"}
         - opensearch_fs_total_total_bytes{job="${opensearch_job}"}
+    join-on: [instance, node, path]
     value: free / total
     valid: value >= 0
     healthy: value >= opensearch_disk_healthy

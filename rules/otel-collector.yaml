@@ -48,12 +48,17 @@ checks:
       First: `kubectl logs POD --since=1h | grep 'Exporting failed'` names the exporter and the answer of its target.
       What does not fit into a full queue is lost.
     queries:
-      running: up{job="${otel_job}"}
-      used: otelcol_exporter_queue_size{job="${otel_job}"}        # one series per exporter
+      running:            # each queue, or else the collector itself
+        - otelcol_exporter_queue_size{job="${otel_job}"}
+        - up{job="${otel_job}"}
+      used: otelcol_exporter_queue_size{job="${otel_job}"}
       most: otelcol_exporter_queue_capacity{job="${otel_job}"}
+    join-on: [instance, exporter]
+    fold: max             # over the types of data
+    suppress: { PAN-090: the queues of one exporter have the same capacity }
     absent: 0             # an exporter without a queue
     value: used / max(1, most)
-    valid: running == 1
+    valid: running == 1 || labels.exporter != ""
     healthy: value <= otel_queue
     warning: value < 0.99   # a queue that counts items or bytes refuses a batch before it is full to the last one
     combine: *needed

@@ -104,6 +104,7 @@ checks:
     queries:
       unlocked: patroni_cluster_unlocked{job="${patroni_job}"}
       failsafe: patroni_failsafe_mode_is_active{job="${patroni_job}"}   # since Patroni 3.0
+    join-on: [instance]
     absent: 0
     value: unlocked
     healthy: unlocked == 0 && failsafe == 0

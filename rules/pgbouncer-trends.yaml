@@ -44,12 +44,15 @@ checks:
         sum without (user)
         (max_over_time(pgbouncer_pools_client_waiting_connections{job="${pgbouncer_job}",database!="pgbouncer"}[${short_window}])
         or pgbouncer_pools_client_waiting_connections{job="${pgbouncer_job}",database!="pgbouncer"})
-      # The databases that were in use during the last hour, and are not now.
+      # The databases that were in use during the last hour, and are not now. Each database gets this count.
       stopped: >-
         count without (database)
         ((rate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="${pgbouncer_job}",database!="pgbouncer"}[${short_window}])
         or irate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="${pgbouncer_job}",database!="pgbouncer"}[5m])) == 0
         and rate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="${pgbouncer_job}",database!="pgbouncer"}[1h]) > 0)
+        + ignoring (database) group_right ()
+        0 * pgbouncer_stats_totals_server_in_transaction_seconds_total{job="${pgbouncer_job}",database!="pgbouncer"}
+    join-on: [instance, database]
     absent: 0
     value: completed
     # A database that has fallen silent may be refusing its clients, so traffic to the others proves nothing.

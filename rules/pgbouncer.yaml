@@ -67,6 +67,7 @@ checks:
       active: pgbouncer_pools_server_active_connections{job="${pgbouncer_job}"}
       idle: pgbouncer_pools_server_idle_connections{job="${pgbouncer_job}"}
       used: pgbouncer_pools_server_used_connections{job="${pgbouncer_job}"}      # idle, and to be tested before use
+    join-on: [instance, database, user]
     value: active + idle + used
     healthy: value > 0 || waiting == 0    # a pool without clients closes its connections
     combine: *any
@@ -93,6 +94,7 @@ checks:
     queries:
       clients: pgbouncer_used_clients{job="${pgbouncer_job}"}     # the exporter is one of them
       most: pgbouncer_config_max_client_connections{job="${pgbouncer_job}"}
+    join-on: [instance]
     voters: any           # `up` rates lost instances
     value: clients
     healthy: clients <= pgbouncer_clients * most

@@ -238,6 +238,7 @@ checks:
       rows: pg_database_wraparound_age_datfrozenxid_seconds{job="${postgres_job}"}
       shared_rows: pg_database_wraparound_age_datminmxid_seconds{job="${postgres_job}"}
     by: datname           # all servers have the same numbers
+    join-on: [instance, datname]
     voters: 0
     value: max(rows, shared_rows)
     healthy: value <= 1e9 # ours: PostgreSQL itself freezes from 2e8 on, and leaves out everything else from 1.6e9 on

@@ -72,6 +72,8 @@ checks:
     queries:              # an agent has no blocks
       reloads: rate(prometheus_tsdb_reloads_failures_total{job="${prometheus_job}"}[3h]) * 10800 or 0 * prometheus_agent_active_series{job="${prometheus_job}"}
       compactions: rate(prometheus_tsdb_compactions_failed_total{job="${prometheus_job}"}[3h]) * 10800 or 0 * prometheus_agent_active_series{job="${prometheus_job}"}
+    join-on: [instance]
+    fold: sum
     value: reloads + compactions
     healthy: value <= 0
     else: warning

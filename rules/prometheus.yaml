@@ -88,6 +88,9 @@ checks:
       most: prometheus_notifications_queue_capacity{job="${prometheus_job}"}
       # Since 3.10 each Alertmanager has a queue of its own. Without an Alertmanager there is none.
       waiting: prometheus_notifications_queue_length{job="${prometheus_job}"}
+    join-on: [instance]
+    fold: max             # the fullest queue
+    suppress: { PAN-090: all queues have the same capacity }
     absent: 0
     value: waiting / most
     valid: value >= 0

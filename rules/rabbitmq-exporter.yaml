@@ -125,6 +125,7 @@ checks:
     queries:
       used: rabbitmq_node_mem_used{job="${rabbitmq_exporter_job}"}
       limit: rabbitmq_node_mem_limit{job="${rabbitmq_exporter_job}"}
+    join-on: [instance, node]
     value: used / limit
     valid: value >= 0
     healthy: value <= rabbitmq_memory
@@ -141,6 +142,7 @@ checks:
     queries:
       used: rabbitmq_fd_used{job="${rabbitmq_exporter_job}"}
       most: rabbitmq_fd_available{job="${rabbitmq_exporter_job}"}   # the limit, including those in use
+    join-on: [instance, node]
     value: used / most
     valid: value >= 0
     healthy: value <= rabbitmq_descriptors

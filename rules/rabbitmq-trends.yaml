@@ -34,6 +34,7 @@ checks:
         predict_linear(rabbitmq_disk_space_available_bytes{job="${rabbitmq_job}"}[24h], 86400)
         and rabbitmq_disk_space_available_bytes{job="${rabbitmq_job}"}
       limit: rabbitmq_disk_space_available_limit_bytes{job="${rabbitmq_job}"}
+    join-on: [instance]
     value: in_a_day
     healthy: in_a_day >= limit            # the catalogue of awesome-prometheus-alerts
     else: warning

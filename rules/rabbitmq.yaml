@@ -111,6 +111,7 @@ checks:
     queries:
       used: rabbitmq_process_resident_memory_bytes{job="${rabbitmq_job}"}
       limit: rabbitmq_resident_memory_limit_bytes{job="${rabbitmq_job}"}
+    join-on: [instance]
     value: used / limit
     valid: value >= 0
     healthy: value <= rabbitmq_memory
@@ -161,6 +162,7 @@ checks:
       alarm: rabbitmq_alarms_file_descriptor_limit{job="${rabbitmq_job}"}
       used: rabbitmq_process_open_fds{job="${rabbitmq_job}"}
       most: rabbitmq_process_max_fds{job="${rabbitmq_job}"}
+    join-on: [instance]
     absent: 0
     value: used
     healthy: alarm == 0 && used <= rabbitmq_descriptors * most

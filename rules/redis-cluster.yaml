@@ -68,6 +68,7 @@ checks:
     queries:
       node: redis_cluster_state{job="${redis_cluster_job}"}
       assigned: redis_cluster_slots_assigned{job="${redis_cluster_job}"}
+    join-on: [instance]
     absent: 16384
     value: assigned
     healthy: assigned == 16384
@@ -154,6 +155,7 @@ checks:
       master: redis_instance_info{job="${redis_cluster_job}",role="master"}
       loading: redis_loading_dump_file{job="${redis_cluster_job}"}
     by: instance
+    join-on: [instance]
     voters: 0
     absent: 0
     value: loading

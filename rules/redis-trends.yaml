@@ -47,6 +47,7 @@ checks:
     queries:
       saved: redis_rdb_last_save_timestamp_seconds{job="${redis_job}"}
       changes: redis_rdb_changes_since_last_save{job="${redis_job}"}
+    join-on: [instance]
     value: now - saved
     healthy: now - saved <= redis_saved || changes == 0    # without changes, there is nothing to save
     else: warning         # ours: the catalogue says critical, but a cache that needs no snapshots looks the same
@@ -64,6 +65,7 @@ checks:
       most:
         - redis_config_maxclients{job="${redis_job}"}
         - redis_max_clients{job="${redis_job}"}         # where CONFIG is forbidden, as in managed services
+    join-on: [instance]
     value: clients
     healthy: clients <= redis_clients * most
     warning: clients < most

@@ -62,6 +62,7 @@ checks:
       recent_requests: label_replace(sum by (client) (increase(traces_service_graph_request_total{server="${name}"}[${graph_window}])), "client", "others", "client", "")
       recent_failed: label_replace(sum by (client) (increase(traces_service_graph_request_failed_total{server="${name}"}[${graph_window}])), "client", "others", "client", "")
     by: client
+    join-on: [client]
     voters: 0             # no call yet
     absent: 0             # no call, or none that failed
     # The share in the short window. If that has fewer than five calls, the share in the long one counts too.
@@ -86,6 +87,7 @@ checks:
       recent_requests: label_replace(sum by (client) (increase(traces_service_graph_request_client_seconds_count{server="${name}",client!="user",connection_type!="messaging_system"}[${graph_window}]) or increase(traces_service_graph_request_server_seconds_count{server="${name}",client="user"}[${graph_window}])), "client", "others", "client", "")
       recent_seconds: label_replace(sum by (client) (increase(traces_service_graph_request_client_seconds_sum{server="${name}",client!="user",connection_type!="messaging_system"}[${graph_window}]) or increase(traces_service_graph_request_server_seconds_sum{server="${name}",client="user"}[${graph_window}])), "client", "others", "client", "")
     by: client
+    join-on: [client]
     voters: 0             # no call yet
     absent: 0             # no call in the short window
     # The mean in the short window. If that has fewer than five calls, the long one stands in for the rest.
@@ -116,6 +118,7 @@ checks:
       yesterday: sum(rate(traces_service_graph_request_total{server="${name}"}[10m] offset 1d))
       hours_before: count_over_time(sum(traces_service_graph_request_total{server="${name}"})[1d:1h] offset 1d)
     by: whole-cluster
+    join-on: []
     absent: 0             # no call
     value: current
     # Silence is normal for a service with few calls, and at a time of day that was quiet yesterday too.

@@ -31,6 +31,8 @@ checks:
       all_changes: rate(swarm_raft_transaction_latency_seconds_count{job="${swarm_job}"}[5m])
       fast: rate(swarm_raft_transaction_latency_seconds_bucket{job="${swarm_job}",le="0.5"}[5m])
       slow: rate(swarm_raft_transaction_latency_seconds_bucket{job="${swarm_job}",le="2.5"}[5m])
+    join-on: [instance]
+    fold: sum
     value: fast
     healthy: fast >= 0.99 * all_changes
     warning: slow >= 0.99 * all_changes

@@ -79,6 +79,7 @@ checks:
     queries:
       leads: swarm_manager_leader{job="${swarm_job}"}
       waiting: swarm_manager_tasks_total{job="${swarm_job}",state="pending"}
+    join-on: [instance]
     value: waiting
     silent: unknown
     healthy: leads == 1 && waiting == 0

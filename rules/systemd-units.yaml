@@ -35,8 +35,11 @@ checks:
     fault: has needed units that are not active
     runbook: "First: `systemctl status UNIT` on the machine, then `systemctl start UNIT`."
     queries:
-      collector: node_systemd_system_running{job="${host_job}"}    # without it, nobody knows; its value does not matter
+      collector:          # each needed unit, or else a sign that the collector works; the value does not matter
+        - node_systemd_unit_state{job="${host_job}",name=~"${systemd_needed}",state="active"}
+        - node_systemd_system_running{job="${host_job}"}
       active: node_systemd_unit_state{job="${host_job}",name=~"${systemd_needed}",state="active"}
+    join-on: [instance, name]
     absent: 0             # not installed
     silent: unknown
     value: active

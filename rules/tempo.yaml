@@ -111,6 +111,7 @@ checks:
     queries:
       age: tempo_ingest_group_partition_lag_seconds{job="${tempo_job}"}    # of the last record, when it was read
       waiting: tempo_ingest_group_partition_lag{job="${tempo_job}"}
+    join-on: [instance, group, partition]
     voters: 0             # no series without Kafka
     absent: 1             # Kafka did not tell: records may wait
     value: age

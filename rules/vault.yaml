@@ -61,6 +61,7 @@ checks:
         - vault_core_active{job="${vault_job}",exported_cluster!=""}
         - vault_core_active{job="${vault_job}",cluster!=""}
         - vault_core_active{job="${vault_job}"}
+    join-on: [instance]
     value: active
     healthy: unsealed == 1 && active == 1
     combine: any
@@ -87,6 +88,7 @@ checks:
       unsealed: *unsealed
       leads: *active
       all_healthy: vault_autopilot_healthy{job="${vault_job}"}   # a formerly active node keeps its last value for a day
+    join-on: [instance]
     absent: 1             # another storage has no autopilot
     value: all_healthy
     # 0 means that any one node is unhealthy; other checks rate whether a majority serves.
@@ -102,6 +104,7 @@ checks:
       unsealed: *unsealed
       leads: *active
       tolerance: vault_autopilot_failure_tolerance{job="${vault_job}"}
+    join-on: [instance]
     absent: 1
     value: tolerance
     # 0 means that the next loss is an outage, which is always so with one or two nodes.

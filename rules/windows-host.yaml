@@ -83,6 +83,7 @@ checks:
       total:
         - windows_memory_physical_total_bytes{job="${windows_job}"}
         - windows_cs_physical_memory_bytes{job="${windows_job}"}
+    join-on: [instance]
     value: free / total
     valid: value <= 1
     healthy: value >= windows_memory
@@ -100,6 +101,7 @@ checks:
       itself: windows_exporter_build_info{job="${windows_job}"}
       used: windows_memory_committed_bytes{job="${windows_job}"}
       most: windows_memory_commit_limit{job="${windows_job}"}
+    join-on: [instance]
     absent: 0             # older exporters have the collector `memory` turned off
     value: used
     healthy: used <= windows_commit_healthy * most
@@ -118,6 +120,7 @@ checks:
       free: windows_logical_disk_free_bytes{job="${windows_job}",volume!~"HarddiskVolume.*|_Total"}
       total: windows_logical_disk_size_bytes{job="${windows_job}",volume!~"HarddiskVolume.*|_Total"}
       fixed: windows_logical_disk_size_bytes{job="${windows_job}",volume=~"${windows_full_volumes}"}
+    join-on: [instance, volume]
     absent: 0             # a volume that is not meant to be full
     value: free / total
     valid: value >= 0
@@ -133,6 +136,7 @@ checks:
     queries:
       free: windows_logical_disk_free_bytes{job="${windows_job}",volume!~"HarddiskVolume.*|_Total"}
       fixed: windows_logical_disk_size_bytes{job="${windows_job}",volume=~"${windows_full_volumes}"}
+    join-on: [instance, volume]
     absent: 0
     value: free
     healthy: free > 0 || fixed > 0
@@ -161,6 +165,7 @@ checks:
     queries:
       itself: windows_exporter_build_info{job="${windows_job}"}
       offset: windows_time_computed_time_offset_seconds{job="${windows_job}"}
+    join-on: [instance]
     absent: 0             # the collector `time` is off by default
     value: offset
     healthy: abs(offset) <= windows_clock_offset

@@ -107,6 +107,7 @@ checks:
     queries:
       latency: zk_avg_latency{job="${zookeeper_exporter_job}"}
       waiting: zk_outstanding_requests{job="${zookeeper_exporter_job}"}
+    join-on: [instance, zk_host]
     value: latency
     healthy: latency <= zookeeper_latency || waiting == 0   # an old average alone says nothing about now
     else: warning

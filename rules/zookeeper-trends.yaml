@@ -42,6 +42,8 @@ checks:
     queries:
       itself: znode_count{job="${zookeeper_job}"}
       elections: (election_time_count{job="${zookeeper_job}"} unless election_time_count{job="${zookeeper_job}"} offset 30m) - min_over_time(election_time_count{job="${zookeeper_job}"}[30m]) or increase(election_time_count{job="${zookeeper_job}"}[30m])
+    join-on: [instance]
+    fold: max
     absent: 0
     value: elections
     # Ours: a rolling restart costs a server at most one election for each server. The vendor warns of each one.
@@ -56,6 +58,8 @@ checks:
       itself: znode_count{job="${zookeeper_job}"}
       spent: rate(readlatency_sum{job="${zookeeper_job}"}[5m]) + rate(updatelatency_sum{job="${zookeeper_job}"}[5m])
       done: rate(readlatency_count{job="${zookeeper_job}"}[5m]) + rate(updatelatency_count{job="${zookeeper_job}"}[5m])
+    join-on: [instance]
+    fold: sum
     absent: 0
     value: spent
     idle: done == 0 && spent == 0
@@ -68,6 +72,8 @@ checks:
     queries:
       itself: znode_count{job="${zookeeper_job}"}
       syncing: rate(fsynctime_sum{job="${zookeeper_job}"}[5m])
+    join-on: [instance]
+    fold: max
     absent: 0
     value: syncing
     healthy: syncing <= 100
@@ -79,6 +85,8 @@ checks:
     queries:
       itself: znode_count{job="${zookeeper_job}"}
       writing: rate(snapshottime_sum{job="${zookeeper_job}"}[5m])
+    join-on: [instance]
+    fold: max
     absent: 0
     value: writing
     healthy: writing <= 100
@@ -92,6 +100,7 @@ checks:
       znodes: znode_count{job="${zookeeper_job}"}
       bytes: approximate_data_size{job="${zookeeper_job}"}
       watches: watch_count{job="${zookeeper_job}"}
+    join-on: [instance]
     value: znodes
     healthy: znodes <= zookeeper_znodes && bytes <= zookeeper_bytes && watches <= zookeeper_watches
     else: warning
@@ -103,6 +112,7 @@ checks:
     queries:
       used: jvm_memory_bytes_used{job="${zookeeper_job}",area="heap"}
       most: jvm_memory_bytes_max{job="${zookeeper_job}",area="heap"}
+    join-on: [instance]
     value: used / most
     valid: value >= 0     # the maximum is -1 where none is set
     healthy: value <= zookeeper_heap

@@ -94,6 +94,7 @@ checks:
     queries:
       latency: avg_latency{job="${zookeeper_job}"}
       waiting: outstanding_requests{job="${zookeeper_job}"}
+    join-on: [instance]
     value: latency
     healthy: latency <= zookeeper_latency || waiting == 0   # an old average alone says nothing about now
     else: warning
@@ -114,6 +115,7 @@ checks:
     queries:
       open: open_file_descriptor_count{job="${zookeeper_job}"}
       most: max_file_descriptor_count{job="${zookeeper_job}"}
+    join-on: [instance]
     value: open / most
     valid: value >= 0
     healthy: value <= zookeeper_files

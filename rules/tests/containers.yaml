@@ -114,3 +114,9 @@ tests:
       'container_last_seen{job="cadvisor",instance="b:8080",id="/docker/15",name="backup"}': 1699999800
       'container_last_seen{job="cadvisor",instance="b:8080",id="/docker/16",name="report"}': 1699999800
     expect: { containers/running: warning }
+  a container is created again with a higher limit:
+    parameters: *usual
+    add:
+      'container_memory_working_set_bytes{job="cadvisor",instance="a:8080",id="/docker/14",name="web"}': 1500
+      'container_spec_memory_limit_bytes{job="cadvisor",instance="a:8080",id="/docker/14",name="web"}': 4000
+    expect: { containers/memory: healthy }

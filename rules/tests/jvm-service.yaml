@@ -213,3 +213,19 @@ tests:
       - { at: 3m, set: { up: 1 }, expect: { jvm-service/up: warning } }
       - { at: 3m29s, expect: { jvm-service/up: warning } }
       - { at: 3m30s, expect: { jvm-service/up: healthy } }
+  some threads wait for the larger of two pools:
+    parameters: *usual
+    add:
+      'hikaricp_connections_pending{job="shop",instance="s1:8080",pool="orders"}': 5
+      'hikaricp_connections_max{job="shop",instance="s1:8080",pool="orders"}': 50
+      'hikaricp_connections_pending{job="shop",instance="s1:8080",pool="reports"}': 0
+      'hikaricp_connections_max{job="shop",instance="s1:8080",pool="reports"}': 2
+    expect: { jvm-service/database-connections/s1: healthy, jvm-service/database-connections/s2: healthy }
+  as many threads wait for the smaller of two pools:
+    parameters: *usual
+    add:
+      'hikaricp_connections_pending{job="shop",instance="s1:8080",pool="orders"}': 0
+      'hikaricp_connections_max{job="shop",instance="s1:8080",pool="orders"}': 50
+      'hikaricp_connections_pending{job="shop",instance="s1:8080",pool="reports"}': 5
+      'hikaricp_connections_max{job="shop",instance="s1:8080",pool="reports"}': 2
+    expect: { jvm-service/database-connections/s1: critical, jvm-service/database-connections/s2: healthy }

@@ -2,12 +2,12 @@
 panopticon-tests: 1
 rules: ../kubernetes-deployments.yaml
 samples: |
-  kube_deployment_spec_replicas{namespace="shop",deployment="cart"} 4
-  kube_deployment_status_replicas_available{namespace="shop",deployment="cart"} 4
-  kube_deployment_status_replicas{namespace="shop",deployment="cart"} 4
-  kube_deployment_status_replicas_updated{namespace="shop",deployment="cart"} 4
-  kube_deployment_status_condition{namespace="shop",deployment="cart",condition="Available",status="true"} 1
-  kube_deployment_status_condition{namespace="shop",deployment="cart",condition="Progressing",status="false"} 0
+  kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="cart"} 4
+  kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="cart"} 4
+  kube_deployment_status_replicas{instance="state:8080",namespace="shop",deployment="cart"} 4
+  kube_deployment_status_replicas_updated{instance="state:8080",namespace="shop",deployment="cart"} 4
+  kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="true"} 1
+  kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="false"} 0
 tests:
   all pods are available:
     expect: { cluster: healthy }
@@ -46,77 +46,77 @@ tests:
     expect: { cart/pods: unknown, cart/missing-pods: unknown, cart/rollout: unknown }
   another deployment fails, and so does one in an ignored namespace:
     samples: |
-      kube_deployment_spec_replicas{namespace="shop",deployment="cart"} 4
-      kube_deployment_status_replicas_available{namespace="shop",deployment="cart"} 3
-      kube_deployment_status_replicas{namespace="shop",deployment="cart"} 5
-      kube_deployment_status_replicas_updated{namespace="shop",deployment="cart"} 2
-      kube_deployment_status_condition{namespace="shop",deployment="cart",condition="Available",status="true"} 1
-      kube_deployment_status_condition{namespace="shop",deployment="cart",condition="Available",status="false"} 0
-      kube_deployment_status_condition{namespace="shop",deployment="cart",condition="Progressing",status="true"} 1
-      kube_deployment_status_condition{namespace="shop",deployment="cart",condition="Progressing",status="false"} 0
-      kube_deployment_spec_replicas{namespace="shop",deployment="mail"} 9
-      kube_deployment_status_replicas_available{namespace="shop",deployment="mail"} 0
-      kube_deployment_status_replicas{namespace="shop",deployment="mail"} 9
-      kube_deployment_status_replicas_updated{namespace="shop",deployment="mail"} 9
-      kube_deployment_status_condition{namespace="shop",deployment="mail",condition="Available",status="true"} 0
-      kube_deployment_status_condition{namespace="shop",deployment="mail",condition="Available",status="false"} 1
-      kube_deployment_status_condition{namespace="shop",deployment="mail",condition="Progressing",status="true"} 0
-      kube_deployment_status_condition{namespace="shop",deployment="mail",condition="Progressing",status="false"} 1
-      kube_deployment_spec_replicas{namespace="kube-node-lease",deployment="cart"} 9
-      kube_deployment_status_replicas_available{namespace="kube-node-lease",deployment="cart"} 0
-      kube_deployment_status_replicas{namespace="kube-node-lease",deployment="cart"} 9
-      kube_deployment_status_replicas_updated{namespace="kube-node-lease",deployment="cart"} 9
-      kube_deployment_status_condition{namespace="kube-node-lease",deployment="cart",condition="Available",status="true"} 0
-      kube_deployment_status_condition{namespace="kube-node-lease",deployment="cart",condition="Available",status="false"} 1
-      kube_deployment_status_condition{namespace="kube-node-lease",deployment="cart",condition="Progressing",status="true"} 0
-      kube_deployment_status_condition{namespace="kube-node-lease",deployment="cart",condition="Progressing",status="false"} 1
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="cart"} 4
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="cart"} 3
+      kube_deployment_status_replicas{instance="state:8080",namespace="shop",deployment="cart"} 5
+      kube_deployment_status_replicas_updated{instance="state:8080",namespace="shop",deployment="cart"} 2
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="true"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="false"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="true"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="false"} 0
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="mail"} 9
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="mail"} 0
+      kube_deployment_status_replicas{instance="state:8080",namespace="shop",deployment="mail"} 9
+      kube_deployment_status_replicas_updated{instance="state:8080",namespace="shop",deployment="mail"} 9
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="mail",condition="Available",status="true"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="mail",condition="Available",status="false"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="mail",condition="Progressing",status="true"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="mail",condition="Progressing",status="false"} 1
+      kube_deployment_spec_replicas{instance="state:8080",namespace="kube-node-lease",deployment="cart"} 9
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="kube-node-lease",deployment="cart"} 0
+      kube_deployment_status_replicas{instance="state:8080",namespace="kube-node-lease",deployment="cart"} 9
+      kube_deployment_status_replicas_updated{instance="state:8080",namespace="kube-node-lease",deployment="cart"} 9
+      kube_deployment_status_condition{instance="state:8080",namespace="kube-node-lease",deployment="cart",condition="Available",status="true"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="kube-node-lease",deployment="cart",condition="Available",status="false"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="kube-node-lease",deployment="cart",condition="Progressing",status="true"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="kube-node-lease",deployment="cart",condition="Progressing",status="false"} 1
     expect: { cart: healthy, mail: critical }
   one of three namespaces fails:
     samples: |
-      kube_deployment_spec_replicas{namespace="a",deployment="cart"} 4
-      kube_deployment_status_replicas_available{namespace="a",deployment="cart"} 4
-      kube_deployment_status_replicas{namespace="a",deployment="cart"} 4
-      kube_deployment_status_replicas_updated{namespace="a",deployment="cart"} 4
-      kube_deployment_status_condition{namespace="a",deployment="cart",condition="Available",status="true"} 1
-      kube_deployment_status_condition{namespace="a",deployment="cart",condition="Available",status="false"} 0
-      kube_deployment_status_condition{namespace="a",deployment="cart",condition="Progressing",status="true"} 1
-      kube_deployment_status_condition{namespace="a",deployment="cart",condition="Progressing",status="false"} 0
-      kube_deployment_spec_replicas{namespace="b",deployment="cart"} 4
-      kube_deployment_status_replicas_available{namespace="b",deployment="cart"} 4
-      kube_deployment_status_replicas{namespace="b",deployment="cart"} 4
-      kube_deployment_status_replicas_updated{namespace="b",deployment="cart"} 4
-      kube_deployment_status_condition{namespace="b",deployment="cart",condition="Available",status="true"} 1
-      kube_deployment_status_condition{namespace="b",deployment="cart",condition="Available",status="false"} 0
-      kube_deployment_status_condition{namespace="b",deployment="cart",condition="Progressing",status="true"} 1
-      kube_deployment_status_condition{namespace="b",deployment="cart",condition="Progressing",status="false"} 0
-      kube_deployment_spec_replicas{namespace="c",deployment="cart"} 9
-      kube_deployment_status_replicas_available{namespace="c",deployment="cart"} 0
-      kube_deployment_status_replicas{namespace="c",deployment="cart"} 9
-      kube_deployment_status_replicas_updated{namespace="c",deployment="cart"} 9
-      kube_deployment_status_condition{namespace="c",deployment="cart",condition="Available",status="true"} 0
-      kube_deployment_status_condition{namespace="c",deployment="cart",condition="Available",status="false"} 1
-      kube_deployment_status_condition{namespace="c",deployment="cart",condition="Progressing",status="true"} 0
-      kube_deployment_status_condition{namespace="c",deployment="cart",condition="Progressing",status="false"} 1
+      kube_deployment_spec_replicas{instance="state:8080",namespace="a",deployment="cart"} 4
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="a",deployment="cart"} 4
+      kube_deployment_status_replicas{instance="state:8080",namespace="a",deployment="cart"} 4
+      kube_deployment_status_replicas_updated{instance="state:8080",namespace="a",deployment="cart"} 4
+      kube_deployment_status_condition{instance="state:8080",namespace="a",deployment="cart",condition="Available",status="true"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="a",deployment="cart",condition="Available",status="false"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="a",deployment="cart",condition="Progressing",status="true"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="a",deployment="cart",condition="Progressing",status="false"} 0
+      kube_deployment_spec_replicas{instance="state:8080",namespace="b",deployment="cart"} 4
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="b",deployment="cart"} 4
+      kube_deployment_status_replicas{instance="state:8080",namespace="b",deployment="cart"} 4
+      kube_deployment_status_replicas_updated{instance="state:8080",namespace="b",deployment="cart"} 4
+      kube_deployment_status_condition{instance="state:8080",namespace="b",deployment="cart",condition="Available",status="true"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="b",deployment="cart",condition="Available",status="false"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="b",deployment="cart",condition="Progressing",status="true"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="b",deployment="cart",condition="Progressing",status="false"} 0
+      kube_deployment_spec_replicas{instance="state:8080",namespace="c",deployment="cart"} 9
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="c",deployment="cart"} 0
+      kube_deployment_status_replicas{instance="state:8080",namespace="c",deployment="cart"} 9
+      kube_deployment_status_replicas_updated{instance="state:8080",namespace="c",deployment="cart"} 9
+      kube_deployment_status_condition{instance="state:8080",namespace="c",deployment="cart",condition="Available",status="true"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="c",deployment="cart",condition="Available",status="false"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="c",deployment="cart",condition="Progressing",status="true"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="c",deployment="cart",condition="Progressing",status="false"} 1
     expect: { cart/pods: critical, cart/missing-pods: warning, cart/rollout: warning }
   its strategy allows all pods to be away:
     samples: |
-      kube_deployment_spec_replicas{namespace="shop",deployment="cart"} 2
-      kube_deployment_status_replicas_available{namespace="shop",deployment="cart"} 0
-      kube_deployment_status_replicas{namespace="shop",deployment="cart"} 2
-      kube_deployment_status_replicas_updated{namespace="shop",deployment="cart"} 2
-      kube_deployment_status_condition{namespace="shop",deployment="cart",condition="Available",status="true"} 1
-      kube_deployment_status_condition{namespace="shop",deployment="cart",condition="Available",status="false"} 0
-      kube_deployment_status_condition{namespace="shop",deployment="cart",condition="Progressing",status="true"} 1
-      kube_deployment_status_condition{namespace="shop",deployment="cart",condition="Progressing",status="false"} 0
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="cart"} 2
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="cart"} 0
+      kube_deployment_status_replicas{instance="state:8080",namespace="shop",deployment="cart"} 2
+      kube_deployment_status_replicas_updated{instance="state:8080",namespace="shop",deployment="cart"} 2
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="true"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="false"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="true"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="false"} 0
     expect: { cart/pods: critical }
   its strategy allows all pods but one to be away:
     samples: |
-      kube_deployment_spec_replicas{namespace="shop",deployment="cart"} 2
-      kube_deployment_status_replicas_available{namespace="shop",deployment="cart"} 1
-      kube_deployment_status_replicas{namespace="shop",deployment="cart"} 2
-      kube_deployment_status_replicas_updated{namespace="shop",deployment="cart"} 2
-      kube_deployment_status_condition{namespace="shop",deployment="cart",condition="Available",status="true"} 1
-      kube_deployment_status_condition{namespace="shop",deployment="cart",condition="Available",status="false"} 0
-      kube_deployment_status_condition{namespace="shop",deployment="cart",condition="Progressing",status="true"} 1
-      kube_deployment_status_condition{namespace="shop",deployment="cart",condition="Progressing",status="false"} 0
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="cart"} 2
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="cart"} 1
+      kube_deployment_status_replicas{instance="state:8080",namespace="shop",deployment="cart"} 2
+      kube_deployment_status_replicas_updated{instance="state:8080",namespace="shop",deployment="cart"} 2
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="true"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="false"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="true"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="false"} 0
     expect: { cart/pods: healthy }

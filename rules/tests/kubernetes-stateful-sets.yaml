@@ -2,8 +2,8 @@
 panopticon-tests: 1
 rules: ../kubernetes-stateful-sets.yaml
 samples: |
-  kube_statefulset_replicas{namespace="shop",statefulset="db"} 3
-  kube_statefulset_status_replicas_ready{namespace="shop",statefulset="db"} 3
+  kube_statefulset_replicas{instance="state:8080",namespace="shop",statefulset="db"} 3
+  kube_statefulset_status_replicas_ready{instance="state:8080",namespace="shop",statefulset="db"} 3
 tests:
   all pods are ready:
     expect: { cluster: healthy }
@@ -38,19 +38,19 @@ tests:
     expect: { db/pods: unknown }
   another stateful set fails, and so does one in an ignored namespace:
     samples: |
-      kube_statefulset_replicas{namespace="shop",statefulset="db"} 3
-      kube_statefulset_status_replicas_ready{namespace="shop",statefulset="db"} 3
-      kube_statefulset_replicas{namespace="shop",statefulset="queue"} 9
-      kube_statefulset_status_replicas_ready{namespace="shop",statefulset="queue"} 0
-      kube_statefulset_replicas{namespace="kube-node-lease",statefulset="db"} 3
-      kube_statefulset_status_replicas_ready{namespace="kube-node-lease",statefulset="db"} 0
+      kube_statefulset_replicas{instance="state:8080",namespace="shop",statefulset="db"} 3
+      kube_statefulset_status_replicas_ready{instance="state:8080",namespace="shop",statefulset="db"} 3
+      kube_statefulset_replicas{instance="state:8080",namespace="shop",statefulset="queue"} 9
+      kube_statefulset_status_replicas_ready{instance="state:8080",namespace="shop",statefulset="queue"} 0
+      kube_statefulset_replicas{instance="state:8080",namespace="kube-node-lease",statefulset="db"} 3
+      kube_statefulset_status_replicas_ready{instance="state:8080",namespace="kube-node-lease",statefulset="db"} 0
     expect: { db: healthy, queue: critical }
   one of three namespaces fails:
     samples: |
-      kube_statefulset_replicas{namespace="a",statefulset="db"} 3
-      kube_statefulset_status_replicas_ready{namespace="a",statefulset="db"} 3
-      kube_statefulset_replicas{namespace="b",statefulset="db"} 3
-      kube_statefulset_status_replicas_ready{namespace="b",statefulset="db"} 3
-      kube_statefulset_replicas{namespace="c",statefulset="db"} 3
-      kube_statefulset_status_replicas_ready{namespace="c",statefulset="db"} 0
+      kube_statefulset_replicas{instance="state:8080",namespace="a",statefulset="db"} 3
+      kube_statefulset_status_replicas_ready{instance="state:8080",namespace="a",statefulset="db"} 3
+      kube_statefulset_replicas{instance="state:8080",namespace="b",statefulset="db"} 3
+      kube_statefulset_status_replicas_ready{instance="state:8080",namespace="b",statefulset="db"} 3
+      kube_statefulset_replicas{instance="state:8080",namespace="c",statefulset="db"} 3
+      kube_statefulset_status_replicas_ready{instance="state:8080",namespace="c",statefulset="db"} 0
     expect: { db: critical }

@@ -16,6 +16,7 @@ tests:
       &refused-ingested 'sum by (instance) (rate(cortex_ingester_ingested_samples_total{job="mimir/all"}[5m]))': '# no sample'
       &requests-requests 'sum by (instance, route) (rate(cortex_request_duration_seconds_count{job="mimir/all",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"}[5m]))': |
         # none
+      &requests-running 'group by (instance, route) (cortex_request_duration_seconds_count{job="mimir/all",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"})': '# no sample'
       &requests-failed 'sum by (instance, route) (rate(cortex_request_duration_seconds_count{job="mimir/all",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*",status_code=~"5.."}[5m])) or 0 * sum by (instance, route) (rate(cortex_request_duration_seconds_count{job="mimir/all",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"}[5m]))': |
         # none
       &waiting-frontend 'sum by (instance) (min_over_time(cortex_query_frontend_queue_length{job="mimir/all"}[1m]))': |
@@ -42,13 +43,17 @@ tests:
       *refused-rejected : '# no sample'
       *refused-ingested : '# no sample'
       *requests-requests : |
-        a{instance="m1:8080"} 5
-        a{instance="m2:8080"} 5
-        a{instance="m3:8080"} 5
+        a{instance="m1:8080",route="push"} 5
+        a{instance="m2:8080",route="push"} 5
+        a{instance="m3:8080",route="push"} 5
+      *requests-running : |
+        running{instance="m1:8080",route="push"} 1
+        running{instance="m2:8080",route="push"} 1
+        running{instance="m3:8080",route="push"} 1
       *requests-failed : |
-        a{instance="m1:8080"} 0.05
-        a{instance="m2:8080"} 0.05
-        a{instance="m3:8080"} 0.05
+        a{instance="m1:8080",route="push"} 0.05
+        a{instance="m2:8080",route="push"} 0.05
+        a{instance="m3:8080",route="push"} 0.05
       *waiting-frontend : |
         a{instance="m1:8080"} 0
         a{instance="m2:8080"} 0
@@ -77,13 +82,17 @@ tests:
       *refused-rejected : '# no sample'
       *refused-ingested : '# no sample'
       *requests-requests : |
-        a{instance="m1:8080"} 0.01
-        a{instance="m2:8080"} 0.01
-        a{instance="m3:8080"} 0.01
+        a{instance="m1:8080",route="push"} 0.01
+        a{instance="m2:8080",route="push"} 0.01
+        a{instance="m3:8080",route="push"} 0.01
+      *requests-running : |
+        running{instance="m1:8080",route="push"} 1
+        running{instance="m2:8080",route="push"} 1
+        running{instance="m3:8080",route="push"} 1
       *requests-failed : |
-        a{instance="m1:8080"} 0.01
-        a{instance="m2:8080"} 0.01
-        a{instance="m3:8080"} 0.01
+        a{instance="m1:8080",route="push"} 0.01
+        a{instance="m2:8080",route="push"} 0.01
+        a{instance="m3:8080",route="push"} 0.01
       *waiting-frontend : |
         # none
       *waiting-scheduler : |
@@ -108,13 +117,17 @@ tests:
       *refused-rejected : '# no sample'
       *refused-ingested : '# no sample'
       *requests-requests : |
-        a{instance="m1:8080"} 5
-        a{instance="m2:8080"} 5
-        a{instance="m3:8080"} 5
+        a{instance="m1:8080",route="push"} 5
+        a{instance="m2:8080",route="push"} 5
+        a{instance="m3:8080",route="push"} 5
+      *requests-running : |
+        running{instance="m1:8080",route="push"} 1
+        running{instance="m2:8080",route="push"} 1
+        running{instance="m3:8080",route="push"} 1
       *requests-failed : |
-        a{instance="m1:8080"} 0.0525
-        a{instance="m2:8080"} 0.0525
-        a{instance="m3:8080"} 0.0525
+        a{instance="m1:8080",route="push"} 0.0525
+        a{instance="m2:8080",route="push"} 0.0525
+        a{instance="m3:8080",route="push"} 0.0525
       *waiting-frontend : |
         # none
       *waiting-scheduler : |
@@ -139,13 +152,17 @@ tests:
       *refused-rejected : '# no sample'
       *refused-ingested : '# no sample'
       *requests-requests : |
-        a{instance="m1:8080"} 5
-        a{instance="m2:8080"} 5
-        a{instance="m3:8080"} 5
+        a{instance="m1:8080",route="push"} 5
+        a{instance="m2:8080",route="push"} 5
+        a{instance="m3:8080",route="push"} 5
+      *requests-running : |
+        running{instance="m1:8080",route="push"} 1
+        running{instance="m2:8080",route="push"} 1
+        running{instance="m3:8080",route="push"} 1
       *requests-failed : |
-        a{instance="m1:8080"} 0.5
-        a{instance="m2:8080"} 0.5
-        a{instance="m3:8080"} 0.5
+        a{instance="m1:8080",route="push"} 0.5
+        a{instance="m2:8080",route="push"} 0.5
+        a{instance="m3:8080",route="push"} 0.5
       *waiting-frontend : |
         # none
       *waiting-scheduler : |
@@ -170,13 +187,17 @@ tests:
       *refused-rejected : '# no sample'
       *refused-ingested : '# no sample'
       *requests-requests : |
-        a{instance="m1:8080"} 5
-        a{instance="m2:8080"} 5
-        a{instance="m3:8080"} 5
+        a{instance="m1:8080",route="push"} 5
+        a{instance="m2:8080",route="push"} 5
+        a{instance="m3:8080",route="push"} 5
+      *requests-running : |
+        running{instance="m1:8080",route="push"} 1
+        running{instance="m2:8080",route="push"} 1
+        running{instance="m3:8080",route="push"} 1
       *requests-failed : |
-        a{instance="m1:8080"} 0.51
-        a{instance="m2:8080"} 0.51
-        a{instance="m3:8080"} 0.51
+        a{instance="m1:8080",route="push"} 0.51
+        a{instance="m2:8080",route="push"} 0.51
+        a{instance="m3:8080",route="push"} 0.51
       *waiting-frontend : |
         # none
       *waiting-scheduler : |
@@ -201,13 +222,17 @@ tests:
       *refused-rejected : '# no sample'
       *refused-ingested : '# no sample'
       *requests-requests : |
-        a{instance="m1:8080"} 0.02
-        a{instance="m2:8080"} 0.02
-        a{instance="m3:8080"} 0.02
+        a{instance="m1:8080",route="push"} 0.02
+        a{instance="m2:8080",route="push"} 0.02
+        a{instance="m3:8080",route="push"} 0.02
+      *requests-running : |
+        running{instance="m1:8080",route="push"} 1
+        running{instance="m2:8080",route="push"} 1
+        running{instance="m3:8080",route="push"} 1
       *requests-failed : |
-        a{instance="m1:8080"} 0.0105
-        a{instance="m2:8080"} 0.0105
-        a{instance="m3:8080"} 0.0105
+        a{instance="m1:8080",route="push"} 0.0105
+        a{instance="m2:8080",route="push"} 0.0105
+        a{instance="m3:8080",route="push"} 0.0105
       *waiting-frontend : |
         # none
       *waiting-scheduler : |
@@ -233,6 +258,7 @@ tests:
       *refused-ingested : '# no sample'
       *requests-requests : |
         # none
+      *requests-running : '# no sample'
       *requests-failed : |
         # none
       *waiting-frontend : |
@@ -263,6 +289,7 @@ tests:
       *refused-ingested : '# no sample'
       *requests-requests : |
         # none
+      *requests-running : '# no sample'
       *requests-failed : |
         # none
       *waiting-frontend : |
@@ -292,6 +319,7 @@ tests:
       *refused-ingested : '# no sample'
       *requests-requests : |
         # none
+      *requests-running : '# no sample'
       *requests-failed : |
         # none
       *waiting-frontend : |
@@ -322,6 +350,7 @@ tests:
       *refused-ingested : '# no sample'
       *requests-requests : |
         # none
+      *requests-running : '# no sample'
       *requests-failed : |
         # none
       *waiting-frontend : |
@@ -352,6 +381,7 @@ tests:
       *refused-ingested : '# no sample'
       *requests-requests : |
         # none
+      *requests-running : '# no sample'
       *requests-failed : |
         # none
       *waiting-frontend : |
@@ -417,6 +447,13 @@ tests:
         requests{instance="m2:8080",route="prometheus_api_v1_query_range"} 2
         requests{instance="m3:8080",route="api_v1_push"} 500
         requests{instance="m3:8080",route="prometheus_api_v1_query_range"} 2
+      *requests-running : |
+        running{instance="m1:8080",route="api_v1_push"} 1
+        running{instance="m1:8080",route="prometheus_api_v1_query_range"} 1
+        running{instance="m2:8080",route="api_v1_push"} 1
+        running{instance="m2:8080",route="prometheus_api_v1_query_range"} 1
+        running{instance="m3:8080",route="api_v1_push"} 1
+        running{instance="m3:8080",route="prometheus_api_v1_query_range"} 1
       *requests-failed : |
         failed{instance="m1:8080",route="api_v1_push"} 0
         failed{instance="m1:8080",route="prometheus_api_v1_query_range"} 0
@@ -494,6 +531,10 @@ tests:
         requests{instance="m1:8080",route="push"} 100
         requests{instance="m2:8080",route="push"} 100
         requests{instance="m3:8080",route="push"} 100
+      *requests-running : |
+        running{instance="m1:8080",route="push"} 1
+        running{instance="m2:8080",route="push"} 1
+        running{instance="m3:8080",route="push"} 1
       *requests-failed : |
         failed{instance="m1:8080",route="push"} 0
         failed{instance="m2:8080",route="push"} 0
@@ -539,17 +580,20 @@ tests:
     answer: &rates-of-all-requests
       *all-requests-targets : 'targets 3'
       *requests-requests : |
-        requests{instance="a"} 100
-        requests{instance="b"} 0
+        requests{instance="a",route="push"} 100
+        requests{instance="b",route="push"} 0
+      *requests-running : |
+        running{instance="a",route="push"} 1
+        running{instance="b",route="push"} 1
       *requests-failed : |
-        failed{instance="a"} 0
-        failed{instance="b"} 0
+        failed{instance="a",route="push"} 0
+        failed{instance="b",route="push"} 0
       *requests-recent-requests : |
-        recent_requests{instance="a"} 6000
-        recent_requests{instance="b"} 0
+        recent_requests{instance="a",route="push"} 6000
+        recent_requests{instance="b",route="push"} 0
       *requests-recent-failed : |
-        recent_failed{instance="a"} 0
-        recent_failed{instance="b"} 0
+        recent_failed{instance="a",route="push"} 0
+        recent_failed{instance="b",route="push"} 0
     set: { 'requests{instance="a"}': 100, 'failed{instance="a"}': 10.01, 'recent_requests{instance="a"}': 100, 'recent_failed{instance="a"}': 10.01 }
     expect: { mimir-trends/all-requests: critical }
     service: { mimir-trends: failing }

@@ -285,3 +285,17 @@ tests:
     set: { mysql_global_variables_read_only: 1 }
     expect: { mysql/writable: critical }
     explains: scraped = 1
+  a replica follows a second source with a delay:
+    parameters: *usual
+    set: { 'mysql_slave_status_seconds_behind_master{instance="db2:9104"}': 0 }
+    add:
+      'mysql_slave_status_seconds_behind_master{job="mysql",instance="db2:9104",master_host="archive",channel_name="late"}': 3610
+      'mysql_slave_status_sql_delay{job="mysql",instance="db2:9104",master_host="archive",channel_name="late"}': 3600
+    expect: { mysql/lag/db2: healthy }
+  the delay of one source does not excuse the lag of another:
+    parameters: *usual
+    set: { 'mysql_slave_status_seconds_behind_master{instance="db2:9104"}': 31 }
+    add:
+      'mysql_slave_status_seconds_behind_master{job="mysql",instance="db2:9104",master_host="archive",channel_name="late"}': 3610
+      'mysql_slave_status_sql_delay{job="mysql",instance="db2:9104",master_host="archive",channel_name="late"}': 3600
+    expect: { mysql/lag/db2: warning }

@@ -68,3 +68,14 @@ tests:
         handled{instance="w2:9113"} 790
         handled{instance="w3:9113"} 35
     expect: { cluster: healthy }
+  a label of the target has changed, so each rate has two series:
+    answer:
+      'rate(nginx_connections_accepted{job="nginx"}[5m])': |
+        accepted{instance="w1:9113",pod="old"} 9
+        accepted{instance="w1:9113",pod="new"} 1
+      'rate(nginx_connections_handled{job="nginx"}[5m])': |
+        handled{instance="w1:9113",pod="old"} 9
+        handled{instance="w1:9113",pod="new"} 1
+    steps:
+      - { at: 0s, expect: { nginx-trends/dropped/w1: healthy } }
+      - { at: 1m, set: { 'handled{pod="new"}': 0 }, expect: { nginx-trends/dropped/w1: critical } }

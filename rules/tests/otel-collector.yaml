@@ -42,6 +42,7 @@ tests:
   outage, one instance is down, and the queue of another is full:
     parameters: *two
     set: { 'up{instance="o3:8888"}': 0, 'otelcol_exporter_queue_size{instance="o1:8888",data_type="traces"}': 1000 }
+    remove: '{instance="o3:8888",exporter="otlp"}'
     expect: { otel-collector/queue: critical, otel-collector/queue/o3: silent }
   everyday event, the queues hold a peak:
     parameters: *two
@@ -79,3 +80,16 @@ tests:
     parameters: *two
     set: { otelcol_exporter_queue_size: 990 }
     expect: { otel-collector/queue: critical }
+  a small queue is full, next to a large one:
+    parameters: *two
+    add:
+      'otelcol_exporter_queue_size{job="otel-collector",instance="o1:8888",exporter="kafka",data_type="logs"}': 10
+      'otelcol_exporter_queue_capacity{job="otel-collector",instance="o1:8888",exporter="kafka"}': 10
+    expect: { otel-collector/queue/o1: critical }
+  a large queue holds more than a small one could:
+    parameters: *two
+    set: { 'otelcol_exporter_queue_size{exporter="otlp"}': 500 }
+    add:
+      'otelcol_exporter_queue_size{job="otel-collector",instance="o1:8888",exporter="kafka",data_type="logs"}': 0
+      'otelcol_exporter_queue_capacity{job="otel-collector",instance="o1:8888",exporter="kafka"}': 10
+    expect: { cluster: healthy }

@@ -12,7 +12,7 @@ tests:
         a{instance="b1:9127",database="shop"} 60
       &waiting 'sum without (user) (max_over_time(pgbouncer_pools_client_waiting_connections{job="pgbouncer",database!="pgbouncer"}[1m]) or pgbouncer_pools_client_waiting_connections{job="pgbouncer",database!="pgbouncer"})': |
         a{instance="b1:9127",database="shop"} 0
-      &stopped 'count without (database) ((rate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="pgbouncer",database!="pgbouncer"}[1m]) or irate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="pgbouncer",database!="pgbouncer"}[5m])) == 0 and rate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="pgbouncer",database!="pgbouncer"}[1h]) > 0)': '# no sample'
+      &stopped 'count without (database) ((rate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="pgbouncer",database!="pgbouncer"}[1m]) or irate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="pgbouncer",database!="pgbouncer"}[5m])) == 0 and rate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="pgbouncer",database!="pgbouncer"}[1h]) > 0) + ignoring (database) group_right () 0 * pgbouncer_stats_totals_server_in_transaction_seconds_total{job="pgbouncer",database!="pgbouncer"}': '# no sample'
     expect: { cluster: healthy, pgbouncer-trends/transactions: healthy }
     service: { cluster: working }
   everyday event, a peak in which clients wait for their turn:
@@ -34,7 +34,7 @@ tests:
       *waiting : |
         a{instance="b1:9127",database="shop"} 0
       *stopped : |
-        a{instance="b1:9127"} 1
+        a{instance="b1:9127",database="shop"} 1
     expect: { cluster: healthy, pgbouncer-trends/transactions/b1: idle }
     service: { cluster: not-measured }
   everyday event, four long reports begin:
@@ -55,7 +55,8 @@ tests:
         a{instance="b1:9127",database="shop"} 60
       *waiting : '# no sample'
       *stopped : |
-        a{instance="b1:9127"} 1
+        a{instance="b1:9127",database="shop"} 1
+        a{instance="b1:9127",database="reports"} 1
     expect: { cluster: healthy, pgbouncer-trends/transactions/b1: idle }
     service: { cluster: not-measured }
   outage, the database is down, and transactions are refused at once:
@@ -67,7 +68,7 @@ tests:
       *waiting : |
         a{instance="b1:9127",database="shop"} 0
       *stopped : |
-        a{instance="b1:9127"} 1
+        a{instance="b1:9127",database="shop"} 1
     expect: { cluster: critical, pgbouncer-trends/transactions: critical }
     service: { cluster: failing }
   outage, the database refuses the password, and a client waits:
@@ -91,7 +92,8 @@ tests:
       *waiting : |
         a{instance="b1:9127",database="shop"} 4
       *stopped : |
-        a{instance="b1:9127"} 1
+        a{instance="b1:9127",database="shop"} 1
+        a{instance="b1:9127",database="reads"} 1
     expect: { pgbouncer-trends/transactions: critical }
   two of three instances do not reach the database:
     answer:

@@ -7,6 +7,8 @@ samples: |
   up{job="cart",instance="cart2:8080"} 1
   up{job="cart",instance="cart3:8080"} 1
 answer:
+  ? 'label_replace(sum by (job, client_name) (rate(http_client_requests_seconds_count[5m])), "client_name", "$1", "client_name", "([^.]+)[.].+")'
+  : '# no sample'
   ? &requests-targets 'count(up{job="cart"})'
   : 'targets 2'
   ? &requests-requests 'sum(rate(http_server_requests_seconds_count{job="cart",uri!~"/actuator.*"}[5m]))'
@@ -339,7 +341,7 @@ tests:
     set: { 'up{instance!="cart1:8080"}': 0 }
     expect: { cart/up: warning }
   outage, all targets disappear:
-    remove: up
+    remove: [up, http_server_requests_seconds_count]
     expect: { cart/up: critical }
   the server does not answer:
     fail:
