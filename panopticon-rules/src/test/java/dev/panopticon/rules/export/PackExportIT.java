@@ -8,7 +8,10 @@ import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.rules.RuleFiles;
@@ -19,6 +22,7 @@ import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -56,23 +60,11 @@ class PackExportIT {
   }
 
   static List<Path> testFiles() throws IOException {
-    String packs = System.getProperty("export.packs", ".*") + "[.]yaml";
+    String packs = "(" + System.getProperty("export.packs", ".*") + ")[.]yaml";
     return yamlFiles(RULES.resolve("tests")).stream()
         .filter(file -> file.getFileName().toString().matches(packs))
+        .filter(file -> TestSize.includes(file.getFileName().toString(), 8))
         .toList();
-  }
-
-  /** A family has no checks until a server is asked for its members: see ExportedFamilyIT. */
-  static List<Path> testFilesWithoutFamilies() throws IOException {
-    List<Path> files = new ArrayList<>();
-    for (Path file : testFiles()) {
-      Path pack = RULES.resolve(file.getFileName());
-      boolean isFamily = Files.exists(pack) && Files.readString(pack).contains("\neach:");
-      if (!isFamily && TestSize.includes(file.getFileName().toString(), 8)) {
-        files.add(file);
-      }
-    }
-    return files;
   }
 
   /** Returns a value for each parameter without a default. */
@@ -89,12 +81,32 @@ class PackExportIT {
     return values;
   }
 
-  private static Map<String, ?> parametersOfFirstTest(Path testFile) throws IOException {
+  private static <T> Map<String, T> keys(Path testFile) throws IOException {
     LoaderOptions options = new LoaderOptions();
     options.setMaxAliasesForCollections(1000);
-    Map<String, Map<String, Map<String, Map<String, ?>>>> keys =
-        new Yaml(options).load(Files.readString(testFile));
+    return new Yaml(options).load(Files.readString(testFile));
+  }
+
+  private static Map<String, ?> parametersOfFirstTest(Path testFile) throws IOException {
+    Map<String, Map<String, Map<String, Map<String, ?>>>> keys = keys(testFile);
     return keys.get("tests").values().iterator().next().getOrDefault("parameters", Map.of());
+  }
+
+  /** Returns the samples and answers that the tests share, in which a family finds its members. */
+  private static SampleSource members(Path testFile) throws IOException {
+    Map<String, Object> keys = Files.exists(testFile) ? keys(testFile) : Map.of();
+    String samples = keys.getOrDefault("samples", "").toString();
+    SampleSource recorded = RecordedSamples.of(SampleText.parse(samples), Instant.EPOCH);
+    Map<?, ?> given = (Map<?, ?>) keys.getOrDefault("answer", Map.of());
+    return queries -> {
+      Map<Query, Answer> answers = new HashMap<>(recorded.fetch(queries).answers());
+      answers.replaceAll(
+          (query, answer) ->
+              given.get(query.text()) instanceof String text
+                  ? Answer.of(SampleText.parse(text))
+                  : answer);
+      return new Snapshot(Instant.EPOCH, answers);
+    };
   }
 
   @ParameterizedTest
@@ -108,14 +120,13 @@ class PackExportIT {
       if (!TestSize.includes(pack.getFileName().toString(), 8)) {
         continue;
       }
-      if (Files.readString(pack).contains("\neach:")) {
-        continue; // a family is exported with the members that a server has
-      }
+      ExportOptions named =
+          ExportOptions.defaults().withEngine(engine).withCluster(pack.getFileName().toString());
+      // The samples in which a family finds its members have no label to match.
       ExportOptions options =
-          ExportOptions.defaults()
-              .withEngine(engine)
-              .withCluster(pack.getFileName().toString())
-              .withMatch("cluster=\"eu-1\"");
+          Files.readString(pack).contains("\neach:")
+              ? named.withDiscovery(members(RULES.resolve("tests").resolve(pack.getFileName())))
+              : named.withMatch("cluster=\"eu-1\"");
       Map<String, String> files = RuleExport.of(List.of(pack), parameters(pack), options).files();
       for (String name :
           List.of(pack.getFileName() + ".rules.yml", pack.getFileName() + ".alerts.yml")) {
@@ -137,25 +148,28 @@ class PackExportIT {
   }
 
   @ParameterizedTest
-  @MethodSource("testFilesWithoutFamilies")
+  @MethodSource("testFiles")
   void rules_samplesOfThePacksTests_giveTheVerdictsOfTheLibrary(Path testFile) throws Exception {
     List<RuleTest> tests = RuleTests.load(testFile).tests();
     Path pack = tests.get(0).rules();
     Map<String, ?> parameters = parametersOfFirstTest(testFile);
-    Cluster cluster = RuleFiles.load(pack, parameters);
+    SampleSource members = members(testFile);
+    Cluster cluster = RuleFiles.load(pack, parameters).discover(members);
+    cluster
+        .discovery()
+        .ifPresent(found -> assertThat(found.members().values()).noneMatch(List::isEmpty));
     List<Snapshot> snapshots =
         tests.stream()
             .map(test -> test.snapshot(cluster))
             .filter(
-                snapshot ->
-                    cluster.queries().stream()
-                        .allMatch(query -> snapshot.answer(query) instanceof Answer.Samples))
+                snapshot -> snapshot.answers().values().stream().noneMatch(PackExportIT::isOutage))
             .limit(CASES)
+            .map(PackExportIT::answered)
             .toList();
     assertThat(snapshots).isNotEmpty();
     Map<Query, String> standIns = standIns(cluster);
     String rules =
-        RuleExport.of(List.of(pack), parameters, ExportOptions.defaults())
+        RuleExport.of(List.of(pack), parameters, ExportOptions.defaults().withDiscovery(members))
             .files()
             .get(cluster.id() + ".rules.yml");
     for (Map.Entry<Query, String> standIn : standIns.entrySet()) {
@@ -186,7 +200,7 @@ class PackExportIT {
     Differences differences = new Differences();
     for (int step = 0; step < snapshots.size(); step++) {
       Snapshot snapshot =
-          new Snapshot(Promtool.at(step).plusSeconds(start), answers(snapshots.get(step)));
+          new Snapshot(Promtool.at(step).plusSeconds(start), snapshots.get(step).answers());
       differences.compare(
           tracker.track(cluster, snapshot).orElseThrow().status(), recorded.get(step));
     }
@@ -207,12 +221,21 @@ class PackExportIT {
     return standIns;
   }
 
-  /** Returns the answers as a server gives them, which does not tell what a what-if has removed. */
-  private static Map<Query, Answer> answers(Snapshot snapshot) {
+  /** Returns whether a test makes the server fail, which promtool cannot imitate. */
+  private static boolean isOutage(Answer answer) {
+    return answer instanceof Answer.Failed failed && failed.trouble() != Answer.Trouble.REJECTED;
+  }
+
+  /**
+   * Returns the answers as a server gives them. It does not tell what a what-if has removed, and
+   * has an empty result for a computed query that the test does not answer.
+   */
+  private static Snapshot answered(Snapshot snapshot) {
     Map<Query, Answer> answers = new HashMap<>(snapshot.answers());
     answers.replaceAll(
-        (query, answer) -> new Answer.Samples(((Answer.Samples) answer).samples(), List.of()));
-    return answers;
+        (query, answer) ->
+            Answer.of(answer instanceof Answer.Samples found ? found.samples() : List.of()));
+    return new Snapshot(snapshot.at(), answers);
   }
 
   private static List<Sample> samples(Snapshot snapshot, Map<Query, String> standIns) {
