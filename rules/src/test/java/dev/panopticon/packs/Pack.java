@@ -86,18 +86,24 @@ record Pack(String file, Map<?, ?> keys) {
    * @param rest further lines of the cluster file
    */
   Cluster alone(Path folder, int size, String rest) throws IOException {
-    Map<String, Object> given =
-        map("parameters").entrySet().stream()
-            .filter(entry -> entry.getValue() instanceof Map<?, ?> p && !p.containsKey("default"))
-            .collect(
-                Collectors.toMap(
-                    entry -> entry.getKey().toString(),
-                    entry ->
-                        text((Map<?, ?>) entry.getValue(), "type").equals("text") ? "a" : size));
-    Path cluster = folder.resolve("cluster.yaml");
-    Files.writeString(
-        cluster, "panopticon: 1\ncluster: alone\ninclude: classpath:%s\n%s".formatted(file, rest));
-    return RuleFiles.load(cluster, given);
+    return RuleFiles.load(writeAlone(folder, rest), required(size));
+  }
+
+  /** Returns a value for each parameter that has no default. */
+  Map<String, Object> required(int size) {
+    return map("parameters").entrySet().stream()
+        .filter(entry -> entry.getValue() instanceof Map<?, ?> p && !p.containsKey("default"))
+        .collect(
+            Collectors.toMap(
+                entry -> entry.getKey().toString(),
+                entry -> text((Map<?, ?>) entry.getValue(), "type").equals("text") ? "a" : size));
+  }
+
+  /** Writes a cluster file that includes only this pack, followed by further lines. */
+  Path writeAlone(Path folder, String rest) throws IOException {
+    return Files.writeString(
+        folder.resolve("cluster.yaml"),
+        "panopticon: 1\ncluster: alone\ninclude: classpath:%s\n%s".formatted(file, rest));
   }
 
   @Override
