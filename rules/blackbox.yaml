@@ -69,9 +69,9 @@ checks:
     symptom: true
     unit: seconds
     queries:
-      success: probe_success{job="${probe_job}"}
       duration: probe_duration_seconds{job="${probe_job}"}
-    join-on: [instance]
+      success: probe_success{job="${probe_job}"}
+    join-on: [instance, module]     # some configurations probe a target with several modules, and keep that label
     value: duration
     healthy: duration <= probe_seconds || success == 0    # the duration of a failure tells nothing
     else: warning

@@ -110,3 +110,9 @@ tests:
       - { at: 1m, set: { up: 0 }, remove: '{__name__=~"probe_.*"}', expect: { cluster: healthy } }
       - { at: 1m59s, expect: { cluster: healthy } }
       - { at: 2m, expect: { blackbox/up: unknown, blackbox/certificates: unknown } }
+  a probe with another module runs into its timeout:
+    parameters: *p
+    add:
+      'probe_success{job="blackbox",instance="ns1:53",module="dns_ipv6"}': 0
+      'probe_duration_seconds{job="blackbox",instance="ns1:53",module="dns_ipv6"}': 9.5
+    expect: { blackbox/duration: healthy }

@@ -96,3 +96,28 @@ tests:
     parameters: *usual
     set: { 'kubeproxy_sync_proxy_rules_last_queued_timestamp_seconds{ip_family="IPv6"}': 1700000000 }
     expect: { kube-proxy/sync: critical }
+  proxies without the label ip_family, of which one is late:
+    parameters: *usual
+    samples: |
+      up{job="kube-proxy",instance="k1:10249"} 1
+      up{job="kube-proxy",instance="k2:10249"} 1
+      up{job="kube-proxy",instance="k3:10249"} 1
+      kubeproxy_sync_proxy_rules_last_queued_timestamp_seconds{job="kube-proxy",instance="k1:10249"} 1700000000
+      kubeproxy_sync_proxy_rules_last_timestamp_seconds{job="kube-proxy",instance="k1:10249"} 1700000001
+      kubeproxy_sync_proxy_rules_last_queued_timestamp_seconds{job="kube-proxy",instance="k2:10249"} 1700000000
+      kubeproxy_sync_proxy_rules_last_timestamp_seconds{job="kube-proxy",instance="k2:10249"} 1700000001
+      kubeproxy_sync_proxy_rules_last_queued_timestamp_seconds{job="kube-proxy",instance="k3:10249"} 1700000000
+      kubeproxy_sync_proxy_rules_last_timestamp_seconds{job="kube-proxy",instance="k3:10249"} 1699999000
+    expect: { kube-proxy/sync: warning, kube-proxy/sync/k1: healthy, kube-proxy/sync/k3: critical }
+  a cluster that has only IPv6:
+    parameters: *usual
+    remove: '{ip_family="IPv4"}'
+    set: { 'kubeproxy_sync_proxy_rules_last_queued_timestamp_seconds{instance="k3:10249"}': 1700000000 }
+    expect: { kube-proxy/sync/k1: healthy, kube-proxy/sync/k3: critical }
+  IPv6 has never worked, and IPv4 is late on one node:
+    parameters: *usual
+    remove: 'kubeproxy_sync_proxy_rules_last_timestamp_seconds{ip_family="IPv6"}'
+    set:
+      'kubeproxy_sync_proxy_rules_last_queued_timestamp_seconds{instance="k2:10249",ip_family="IPv4"}': 1700000061
+      'kubeproxy_sync_proxy_rules_last_queued_timestamp_seconds{instance="k3:10249",ip_family="IPv4"}': 1700000062
+    expect: { kube-proxy/sync/k2: warning, kube-proxy/sync/k3: critical }
