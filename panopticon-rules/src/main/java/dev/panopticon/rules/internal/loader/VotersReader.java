@@ -31,6 +31,7 @@ final class VotersReader {
   static final int MAX_VOTERS = 1_000_000;
 
   private static final String VOTERS = "voters";
+  private static final Pattern QUERY = Pattern.compile("(?s).*\\{.*}.*");
   private static final Pattern RANGE =
       Pattern.compile("(\\w+?)\\s*(?:\\.\\.+|…|–)\\s*\\w+|([0-9]{1,7})\\s*-\\s*([0-9]{1,7})");
   private static final String AT_LEAST = "at-least";
@@ -246,7 +247,7 @@ final class VotersReader {
 
   /** Reports PromQL, and returns whether that is written. */
   private boolean isQuery(Scalar voters) {
-    boolean isQuery = voters.text().matches("(?s).*\\{.*}.*");
+    boolean isQuery = QUERY.matcher(voters.text()).matches();
     if (isQuery) {
       context
           .problems()

@@ -38,7 +38,10 @@ public final class ParameterScopes {
 
   private final Problems problems;
   private final ParameterScope shared;
-  private final Set<String> ofClusterFile;
+
+  /** The values of the parameters that the cluster file declares. */
+  private final Map<String, Object> ofClusterFile;
+
   private final Map<String, OwnParameters> components;
 
   /** The parameters that have a value from the cluster file or the application. */
@@ -47,7 +50,7 @@ public final class ParameterScopes {
   private ParameterScopes(
       Problems problems,
       ParameterScope shared,
-      Set<String> ofClusterFile,
+      Map<String, Object> ofClusterFile,
       Map<String, OwnParameters> components,
       Set<String> given) {
     this.problems = problems;
@@ -84,10 +87,12 @@ public final class ParameterScopes {
     new ParameterReader(problems).read(own).forEach(parameters::declareUnlessKnown);
     refuseUnknown(given, parameters);
     Map<String, Object> values = parameters.resolve(Map.of());
+    Map<String, Object> ofClusterFile = new HashMap<>(values);
+    ofClusterFile.keySet().retainAll(own.map(map -> map.entries().keySet()).orElse(Set.of()));
     return new ParameterScopes(
         problems,
         new ParameterScope(values, values, parameters.places(), cluster.files()),
-        own.map(map -> map.entries().keySet()).orElse(Set.of()),
+        Map.copyOf(ofClusterFile),
         components,
         values.keySet().stream().filter(parameters::isGiven).collect(Collectors.toSet()));
   }
@@ -228,9 +233,7 @@ public final class ParameterScopes {
 
   /** Returns the parameters that the cluster file declares. */
   public ParameterScope ofClusterFile() {
-    Map<String, Object> declared = new HashMap<>(shared.values());
-    declared.keySet().retainAll(ofClusterFile);
-    return new ParameterScope(declared, declared, shared.places(), shared.clusterFiles());
+    return new ParameterScope(ofClusterFile, ofClusterFile, shared.places(), shared.clusterFiles());
   }
 
   /** Returns the parameters of a component, and reports those that its include gives in vain. */
@@ -246,8 +249,7 @@ public final class ParameterScopes {
 
   private ParameterScope of(OwnParameters own, Problems reported) {
     Map<String, Object> declared = own.values(shared, reported);
-    Map<String, Object> all = new HashMap<>(shared.values());
-    all.keySet().retainAll(ofClusterFile);
+    Map<String, Object> all = new HashMap<>(ofClusterFile);
     all.putAll(declared);
     return new ParameterScope(all, declared, own.places(shared.places()), shared.clusterFiles());
   }
