@@ -59,7 +59,7 @@ final class CheckWithoutNodes {
     if (check.queries().stream()
         .allMatch(q -> loss.snapshot().answer(q) instanceof Answer.Samples)) {
       counted.forEach(relevant::or);
-      relevant.or(loss.nodes(check.queries(), loss.sampleNodes()::of));
+      relevant.or(loss.sampleNodes().allNodes(check.queries()));
     }
   }
 

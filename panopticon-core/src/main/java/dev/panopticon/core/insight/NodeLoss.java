@@ -67,22 +67,7 @@ final class NodeLoss {
 
   /** Returns the hosts that answered any of these queries. */
   BitSet hosts(Collection<Query> queries) {
-    return nodes(queries, sampleNodes::hosts);
-  }
-
-  /** Returns the nodes that a function finds for any sample of these queries. */
-  BitSet nodes(Collection<Query> queries, Function<Query, IntFunction<List<Integer>>> nodesOf) {
-    BitSet all = new BitSet();
-    for (Query query : queries) {
-      IntFunction<List<Integer>> ofSample = nodesOf.apply(query);
-      for (int sample = samples(query).size() - 1; sample >= 0; sample--) {
-        List<Integer> nodes = ofSample.apply(sample);
-        for (int i = 0; i < nodes.size(); i++) {
-          all.set(nodes.get(i));
-        }
-      }
-    }
-    return all;
+    return sampleNodes.allHosts(queries);
   }
 
   /** Returns the hosts that take part in a component. */

@@ -11,9 +11,12 @@ import dev.panopticon.core.sample.Replicas;
 import dev.panopticon.core.sample.SampleList;
 import dev.panopticon.core.sample.Snapshot;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +30,7 @@ import java.util.function.IntFunction;
  * identifies by another label.
  *
  * <p>So if reports by other hosts make up a node's vote, they disappear with that node, and it
- * becomes silent. A machine with two names is one node.
+ * becomes silent. A machine with two names is one node. Not thread-safe.
  */
 final class SampleNodes {
   private final String hostLabel;
@@ -37,6 +40,9 @@ final class SampleNodes {
 
   /** For each query a column of hosts, and one for each other label that names voters. */
   private final Map<Query, List<Address[]>> columns = new HashMap<>();
+
+  /** The nodes in each column. Many queries share one column. */
+  private final IdentityHashMap<Address[], BitSet> nodesByColumn = new IdentityHashMap<>();
 
   /** The value of a label. All samples that have it share one, so its node is looked up once. */
   private static final class Address {
@@ -125,7 +131,7 @@ final class SampleNodes {
         column[i].isHost |= label.equals(hostLabel);
       }
     }
-    return column;
+    return Arrays.equals(column, last) ? last : column;
   }
 
   /** Returns the samples of an answer; none where it failed. */
@@ -157,7 +163,7 @@ final class SampleNodes {
    * names of other things.
    */
   IntFunction<List<Integer>> of(Query query) {
-    List<Address[]> all = Objects.requireNonNull(columns.get(query));
+    List<Address[]> all = columns(query);
     return all.size() == 1 ? hosts(query) : sample -> nodes(all, sample);
   }
 
@@ -174,13 +180,43 @@ final class SampleNodes {
 
   /** Returns for each sample of an answer the place of its host, if it has one. */
   IntFunction<List<Integer>> hosts(Query query) {
-    Address[] hosts = Objects.requireNonNull(columns.get(query)).get(0);
+    Address[] hosts = columns(query).get(0);
     return sample -> hosts[sample].node;
+  }
+
+  /** Returns the nodes that any sample of these queries belongs to. */
+  BitSet allNodes(Collection<Query> queries) {
+    BitSet all = new BitSet();
+    queries.forEach(query -> columns(query).forEach(column -> all.or(nodesIn(column))));
+    return all;
+  }
+
+  /** Returns the hosts that any sample of these queries comes from. */
+  BitSet allHosts(Collection<Query> queries) {
+    BitSet all = new BitSet();
+    queries.forEach(query -> all.or(nodesIn(columns(query).get(0))));
+    return all;
+  }
+
+  private BitSet nodesIn(Address[] column) {
+    return nodesByColumn.computeIfAbsent(
+        column,
+        addresses -> {
+          BitSet nodes = new BitSet();
+          for (Address address : addresses) {
+            address.node.forEach(nodes::set);
+          }
+          return nodes;
+        });
+  }
+
+  private List<Address[]> columns(Query query) {
+    return Objects.requireNonNull(columns.get(query));
   }
 
   /** Returns for each sample of an answer the value of a label, as a check reads it. */
   IntFunction<String> label(Query query, SampleList samples, String name) {
-    Address[] hosts = Objects.requireNonNull(columns.get(query)).get(0);
+    Address[] hosts = columns(query).get(0);
     return name.equals("host") ? i -> hosts[i].name : i -> samples.label(i, name);
   }
 
