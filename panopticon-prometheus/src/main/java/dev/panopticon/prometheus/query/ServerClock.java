@@ -104,7 +104,7 @@ final class ServerClock {
     }
 
     private static long seconds(String age) {
-      if (!age.matches("[0-9]+")) {
+      if (age.isEmpty() || !age.matches("[0-9]+")) {
         return 0;
       }
       return age.length() > 9 ? 999_999_999 : Long.parseLong(age);
