@@ -81,10 +81,13 @@ public final class AllBenchmarks {
 
   /** Starts with many rounds without latency, as a warm-up for the others. */
   private void latency() throws IOException {
-    Latency local = new SnapshotLatency(isQuick() ? 2 : 1_000).answeredAfter(Duration.ZERO);
-    SnapshotLatency few = new SnapshotLatency(isQuick() ? 2 : 10);
-    Latency delayed = few.answeredAfter(Duration.ofMillis(50));
-    ProcessRows.latency(results, delayed, local, few.neverAnswered());
+    int few = isQuick() ? 1 : 9;
+    try (SnapshotLatency local = new SnapshotLatency(Duration.ZERO);
+        SnapshotLatency delayed = new SnapshotLatency(Duration.ofMillis(50))) {
+      Latency withoutDelay = local.measure(isQuick() ? 1 : 1_500);
+      ProcessRows.latency(
+          results, delayed.measure(few), withoutDelay, SnapshotLatency.neverAnswered(few));
+    }
   }
 
   private boolean isQuick() {

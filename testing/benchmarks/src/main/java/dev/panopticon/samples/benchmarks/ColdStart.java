@@ -1,11 +1,12 @@
 package dev.panopticon.samples.benchmarks;
 
+import static dev.panopticon.samples.benchmarks.Results.median;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -13,10 +14,10 @@ import java.util.stream.Stream;
 
 /** Measures the run time of whole processes: the command line on recorded samples. */
 final class ColdStart {
+  static final String JAVA = Path.of(System.getProperty("java.home"), "bin/java").toString();
+
   private static final Path JAR = Path.of("samples/cli/target/panopticon.jar");
   private static final Path LAUNCHER = Path.of("samples/cli/target/panopticon");
-  private static final String JAVA =
-      Path.of(System.getProperty("java.home"), "bin/java").toString();
   private static final List<String> STATUS =
       List.of("status", "rules/swarm-cluster.yaml", "--samples", "samples/lab/leader-lost");
   private static final int CRITICAL = 2;
@@ -47,17 +48,23 @@ final class ColdStart {
       for (int round = 0; round < rounds; round++) {
         millis[0][round] =
             run(List.of(JAVA, "-cp", folder.toString()), List.of(EmptyMain.class.getName()), 0);
-        millis[1][round] = run(List.of(JAVA, "-jar", JAR.toString()), STATUS, CRITICAL);
-        millis[2][round] = run(List.of(LAUNCHER.toString()), STATUS, CRITICAL);
+        millis[1][round] = jar();
+        millis[2][round] = launcher();
       }
-      for (double[] each : millis) {
-        Arrays.sort(each);
-      }
-      int middle = rounds / 2;
-      return new Processes(millis[0][middle], millis[1][middle], millis[2][middle]);
+      return new Processes(median(millis[0]), median(millis[1]), median(millis[2]));
     } finally {
       delete(folder);
     }
+  }
+
+  /** Returns the milliseconds of one {@code status} from the jar. */
+  static double jar() throws IOException, InterruptedException {
+    return run(List.of(JAVA, "-jar", JAR.toString()), STATUS, CRITICAL);
+  }
+
+  /** Returns the milliseconds of one {@code status} from the launcher. */
+  static double launcher() throws IOException, InterruptedException {
+    return run(List.of(LAUNCHER.toString()), STATUS, CRITICAL);
   }
 
   private static void delete(Path folder) throws IOException {

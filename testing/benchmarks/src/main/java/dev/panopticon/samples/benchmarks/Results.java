@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.Locale;
 
 /** Collects results in a Markdown page with their targets. */
@@ -84,6 +85,11 @@ final class Results {
     String format =
         number >= 100 || number == Math.rint(number) ? "%,.0f" : number >= 10 ? "%.1f" : "%.2f";
     return String.format(Locale.ROOT, format, number);
+  }
+
+  /** Returns the median of some numbers. */
+  static double median(double... numbers) {
+    return Arrays.stream(numbers).sorted().toArray()[numbers.length / 2];
   }
 
   String text() {

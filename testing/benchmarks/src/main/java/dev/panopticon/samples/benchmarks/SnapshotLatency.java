@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Measures the latency of a snapshot with 15 queries, compared with a sequential client. */
-final class SnapshotLatency {
+final class SnapshotLatency implements AutoCloseable {
   static final Duration DEADLINE = Duration.ofMillis(500);
 
   private static final String ANSWER =
@@ -37,27 +37,15 @@ final class SnapshotLatency {
   private static final List<Query> QUERIES =
       IntStream.range(0, 15).mapToObj(i -> Query.of("metric_" + i)).toList();
 
-  private final int rounds;
+  private final ExecutorService workers = Executors.newCachedThreadPool();
+  private final HttpServer server;
+  private final PrometheusSource source;
+  private final InTurn inTurn;
 
-  SnapshotLatency(int rounds) {
-    this.rounds = rounds;
-  }
-
-  /** Median milliseconds. */
-  record Latency(double snapshot, double oneQuery, double inTurn) {}
-
-  /** Answers with the requested time, as the source rejects other samples. */
-  private static byte[] answer(String parameters) {
-    Matcher time = TIME.matcher(parameters);
-    return ANSWER.formatted(time.find() ? time.group(1) : "0").getBytes(StandardCharsets.UTF_8);
-  }
-
-  /** Measures with a local server that waits before each answer. */
-  Latency answeredAfter(Duration delay) throws IOException {
-    InetAddress here = InetAddress.getLoopbackAddress();
-    ExecutorService workers = Executors.newCachedThreadPool();
+  /** Starts a local server that waits before each answer. */
+  SnapshotLatency(Duration delay) throws IOException {
     System.setProperty("sun.net.httpserver.nodelay", "true"); // else an answer may wait 40 ms
-    HttpServer server = HttpServer.create(new InetSocketAddress(here, 0), 0);
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setExecutor(workers);
     server.createContext(
         "/",
@@ -71,25 +59,48 @@ final class SnapshotLatency {
           exchange.close();
         });
     server.start();
-    try {
-      URI base = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-      PrometheusSource source = PrometheusSource.at(base);
-      return new Latency(
-          median(() -> source.fetch(QUERIES)),
-          median(() -> source.fetch(QUERIES.subList(0, 1))),
-          median(new InTurn(base)));
-    } finally {
-      server.stop(0);
-      workers.shutdownNow();
-    }
+    URI base = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    source = PrometheusSource.at(base);
+    inTurn = new InTurn(base);
+  }
+
+  /** Median milliseconds. */
+  record Latency(double snapshot, double oneQuery, double inTurn) {}
+
+  /** Answers with the requested time, as the source rejects other samples. */
+  private static byte[] answer(String parameters) {
+    Matcher time = TIME.matcher(parameters);
+    return ANSWER.formatted(time.find() ? time.group(1) : "0").getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Measures a snapshot, one query and the sequential client, after as many warm-up rounds. */
+  Latency measure(int rounds) {
+    double[] millis =
+        medians(rounds, rounds, this::fetch, () -> source.fetch(QUERIES.subList(0, 1)), inTurn);
+    return new Latency(millis[0], millis[1], millis[2]);
+  }
+
+  /** Returns the median milliseconds of a snapshot, without a warm-up. */
+  double snapshot(int rounds) {
+    return medians(0, rounds, this::fetch)[0];
+  }
+
+  private void fetch() {
+    source.fetch(QUERIES);
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+    workers.shutdownNow();
   }
 
   /** Returns the median milliseconds with a server that accepts connections and never answers. */
-  double neverAnswered() throws IOException {
+  static double neverAnswered(int rounds) throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 64, InetAddress.getLoopbackAddress())) {
       URI base = URI.create("http://127.0.0.1:" + silent.getLocalPort());
       PrometheusSource source = PrometheusSource.at(base).withDeadline(DEADLINE);
-      return median(() -> source.fetch(QUERIES));
+      return medians(0, rounds, () -> source.fetch(QUERIES))[0];
     }
   }
 
@@ -114,15 +125,17 @@ final class SnapshotLatency {
     }
   }
 
-  private double median(Runnable round) {
-    double[] millis = new double[rounds];
-    for (int i = -rounds / 2; i < rounds; i++) { // the first ones warm up
-      long begin = System.nanoTime();
-      round.run();
-      millis[Math.max(0, i)] = (System.nanoTime() - begin) / 1e6;
+  /** Runs the contenders alternately, so that none profits from code that another has warmed up. */
+  private static double[] medians(int warmUps, int rounds, Runnable... contenders) {
+    double[][] millis = new double[contenders.length][rounds];
+    for (int round = -warmUps; round < rounds; round++) {
+      for (int i = 0; i < contenders.length; i++) {
+        long begin = System.nanoTime();
+        contenders[i].run();
+        millis[i][Math.max(0, round)] = (System.nanoTime() - begin) / 1e6;
+      }
     }
-    Arrays.sort(millis);
-    return millis[rounds / 2];
+    return Arrays.stream(millis).mapToDouble(Results::median).toArray();
   }
 
   private static void pause(Duration delay) {
