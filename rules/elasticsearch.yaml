@@ -113,7 +113,7 @@ checks:
       used: elasticsearch_jvm_memory_used_bytes{job="${elasticsearch_job}",area="heap"}
       most: elasticsearch_jvm_memory_max_bytes{job="${elasticsearch_job}"}   # of the heap only
     by: name
-    join-on: [instance, name, area]
+    join-on: [instance, name]
     value: used / most
     valid: value >= 0
     healthy: value <= elasticsearch_heap_healthy

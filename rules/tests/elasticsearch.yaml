@@ -348,3 +348,12 @@ tests:
       'elasticsearch_nodes_roles{job="elasticsearch",instance="x:9114",name="e3",role="data_cold"}': 0
     set: { 'elasticsearch_filesystem_data_available_bytes{name="e3"}': 80 }
     expect: { elasticsearch/disk: critical }
+  data paths of very different sizes are half full, Elasticsearch 7:
+    parameters: *usual
+    samples: |
+      elasticsearch_version{job="elasticsearch",instance="x:9114",cluster="logs",version="7.17.9"} 1
+      elasticsearch_filesystem_data_size_bytes{job="elasticsearch",instance="x:9114",cluster="logs",name="w1",path="/small"} 100
+      elasticsearch_filesystem_data_available_bytes{job="elasticsearch",instance="x:9114",cluster="logs",name="w1",path="/small"} 50
+      elasticsearch_filesystem_data_size_bytes{job="elasticsearch",instance="x:9114",cluster="logs",name="w1",path="/large"} 2000
+      elasticsearch_filesystem_data_available_bytes{job="elasticsearch",instance="x:9114",cluster="logs",name="w1",path="/large"} 1000
+    expect: { elasticsearch/disk/w1: healthy, elasticsearch/disk-before-8-5: healthy }

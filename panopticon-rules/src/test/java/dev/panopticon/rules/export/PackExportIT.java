@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,8 +49,9 @@ class PackExportIT {
   private static final Path RULES = Path.of("..", "rules");
   private static final int CASES = Integer.getInteger("export.cases", 2);
 
-  /** Needs a join of disks to roles. docs/operate/exporting.md lists it under its known limits. */
-  private static final Set<String> NOT_JOINABLE = Set.of("elasticsearch/disk");
+  /** These need the override in docs/rules/shipped-rules.md, which has a test of its own below. */
+  private static final Set<String> NOT_JOINABLE =
+      Set.of("elasticsearch/disk", "elasticsearch/disk-before-8-5");
 
   @TempDir private Path folder;
 
@@ -158,14 +160,7 @@ class PackExportIT {
     cluster
         .discovery()
         .ifPresent(found -> assertThat(found.members().values()).noneMatch(List::isEmpty));
-    List<Snapshot> snapshots =
-        tests.stream()
-            .map(test -> test.snapshot(cluster))
-            .filter(
-                snapshot -> snapshot.answers().values().stream().noneMatch(PackExportIT::isOutage))
-            .limit(CASES)
-            .map(PackExportIT::answered)
-            .toList();
+    List<Snapshot> snapshots = snapshots(tests, cluster).limit(CASES).toList();
     assertThat(snapshots).isNotEmpty();
     Map<Query, String> standIns = standIns(cluster);
     String rules =
@@ -184,17 +179,60 @@ class PackExportIT {
               standIn.getValue());
     }
 
+    Promtool promtool = Promtool.alternating(folder, testFiles().indexOf(testFile));
+    Differences differences = compare(cluster, promtool, rules, snapshots, standIns);
+
+    assertThat(differences.found()).as("%s", testFile).isEmpty();
+    assertThat(differences.ambiguous()).as("checks that vote several").isSubsetOf(NOT_JOINABLE);
+  }
+
+  @Test
+  void rules_elasticsearchWithTheOverrideOfTheDocs_giveTheVerdictsOfThePack() throws Exception {
+    String docs = Files.readString(Path.of("..", "docs", "rules", "shipped-rules.md"));
+    int begin = docs.indexOf("# my-search.yaml\n");
+    String text = docs.substring(begin, docs.indexOf("```", begin)).replace("classpath:", "");
+    Path pack =
+        Files.copy(RULES.resolve("elasticsearch.yaml"), folder.resolve("elasticsearch.yaml"));
+    Path file = Files.writeString(folder.resolve("my-search.yaml"), text);
+    String rules =
+        RuleExport.of(List.of(file), Map.of(), ExportOptions.defaults())
+            .files()
+            .get("my-search.rules.yml");
+    Cluster cluster = RuleFiles.load(pack, Map.of("elasticsearch_nodes", 3));
+    List<RuleTest> tests = RuleTests.load(RULES.resolve("tests/elasticsearch.yaml")).tests();
+    List<Snapshot> snapshots = snapshots(tests, cluster).toList();
+    assertThat(snapshots).isNotEmpty();
+
+    Differences differences = compare(cluster, new Promtool(folder), rules, snapshots, Map.of());
+
+    assertThat(differences.found()).isEmpty();
+    assertThat(differences.ambiguous()).as("checks that vote several").isEmpty();
+  }
+
+  private static Stream<Snapshot> snapshots(List<RuleTest> tests, Cluster cluster) {
+    return tests.stream()
+        .map(test -> test.snapshot(cluster))
+        .filter(snapshot -> snapshot.answers().values().stream().noneMatch(PackExportIT::isOutage))
+        .map(PackExportIT::answered);
+  }
+
+  private static Differences compare(
+      Cluster cluster,
+      Promtool promtool,
+      String rules,
+      List<Snapshot> snapshots,
+      Map<Query, String> standIns)
+      throws Exception {
     // The clock of promtool starts in 1970, which is no time for 'now'.
     long start =
         snapshots.stream()
             .mapToLong(snapshot -> snapshot.at().getEpochSecond())
             .reduce(1_000_000_000, Math::max);
-    rules = rules.replace("time() - time() % 1", "(time() + " + start + ")");
+    String shifted = rules.replace("time() - time() % 1", "(time() + " + start + ")");
 
     List<RecordedVerdicts> recorded =
-        Promtool.alternating(folder, testFiles().indexOf(testFile))
-            .evaluate(
-                rules, snapshots.stream().map(snapshot -> samples(snapshot, standIns)).toList());
+        promtool.evaluate(
+            shifted, snapshots.stream().map(snapshot -> samples(snapshot, standIns)).toList());
 
     StatusTracker tracker = StatusTracker.create();
     Differences differences = new Differences();
@@ -204,9 +242,7 @@ class PackExportIT {
       differences.compare(
           tracker.track(cluster, snapshot).orElseThrow().status(), recorded.get(step));
     }
-
-    assertThat(differences.found()).as("%s", testFile).isEmpty();
-    assertThat(differences.ambiguous()).as("checks that vote several").isSubsetOf(NOT_JOINABLE);
+    return differences;
   }
 
   /**
