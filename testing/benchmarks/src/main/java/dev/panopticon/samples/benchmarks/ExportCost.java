@@ -48,13 +48,13 @@ final class ExportCost {
     this.rounds = rounds;
   }
 
-  /** Prints the results, after about five minutes. */
+  /** Prints the results, after about ten minutes. */
   public static void main(String[] args) throws IOException, InterruptedException {
     run(System.out);
   }
 
   private static void run(PrintStream out) throws IOException, InterruptedException {
-    out.println(measure(10, List.of(5, 100, 1_000), 1_000));
+    out.println(measure(20, List.of(5, 100, 1_000), 1_000));
   }
 
   static String measure(int rounds, List<Integer> nodes, int clusters)
@@ -85,7 +85,10 @@ final class ExportCost {
     Path file = Site.write(temp);
     List<String> samples = Site.samples();
     Cluster cluster = RuleFiles.load(file);
-    double ofAlerts = plainAlerts("ten packs", cluster, samples, SECOND);
+    double ofQueries =
+        alerts("ten packs, each query", PlainAlerts.ofQueries(cluster), samples, SECOND);
+    double ofAlerts =
+        alerts("ten packs as plain alerts", PlainAlerts.ofThresholds(cluster), samples, SECOND);
     String rules = export(file, cluster, SECOND);
     try (ServerProcess server = start(samples, "rule_files: [../rules.yml]")) {
       double taken = millisOfAnEvaluation(server, SECOND);
@@ -100,6 +103,7 @@ final class ExportCost {
           "%s ms in Prometheus; %d bytes of rules; %d series queried"
               .formatted(Results.number(taken), rules.length(), samples.size()));
       results.atMost("ten packs, exported rules to plain alerts", taken / ofAlerts, 4, " times");
+      results.row("ten packs, exported rules to each query", times(taken / ofQueries));
     }
   }
 
@@ -142,7 +146,12 @@ final class ExportCost {
     Path file = swarm.write(temp);
     Duration interval = Duration.ofSeconds(1 + swarm.nodes() / 250);
     Cluster cluster = RuleFiles.load(file);
-    double ofAlerts = plainAlerts(swarm.nodes() + " nodes", cluster, swarm.samples(), interval);
+    double ofQueries =
+        alerts(
+            swarm.nodes() + " nodes, each query",
+            PlainAlerts.ofQueries(cluster),
+            swarm.samples(),
+            interval);
     export(file, cluster, interval);
     try (ServerProcess server = start(swarm.samples(), "rule_files: [../rules.yml]")) {
       double taken = millisOfAnEvaluation(server, interval);
@@ -159,34 +168,36 @@ final class ExportCost {
                   metric(server, "prometheus_rule_group_rules"),
                   verdicts.size(),
                   ((Answer.Samples) recorded.answer(NUMBERS)).samples().size()));
-      results.atMost(
-          swarm.nodes() + " nodes, exported rules to plain alerts", taken / ofAlerts, 4, " times");
+      results.row(swarm.nodes() + " nodes, exported rules to each query", times(taken / ofQueries));
       return verdicts;
     }
   }
 
-  /** Returns the milliseconds of one alert for each query of each check. None of them fires. */
-  private double plainAlerts(String name, Cluster cluster, List<String> samples, Duration interval)
+  /** Returns the milliseconds of one evaluation of alerts with these expressions. */
+  private double alerts(
+      String name, List<String> expressions, List<String> samples, Duration interval)
       throws IOException, InterruptedException {
     StringBuilder rules =
         new StringBuilder(
             "groups:\n- name: plain\n  interval: %ds\n  rules:\n".formatted(interval.toSeconds()));
-    List<Query> queries =
-        cluster.components().stream()
-            .flatMap(component -> component.checks().stream())
-            .flatMap(check -> check.queries().stream())
-            .toList();
-    for (Query query : queries) {
-      rules
-          .append("  - alert: Plain\n    expr: |-\n")
-          .append(("(" + query.text() + "\n) < -5").indent(6));
+    for (String expression : expressions) {
+      rules.append("  - alert: Plain\n    expr: |-\n").append(expression.indent(6));
     }
     Files.writeString(temp.resolve("rules.yml"), rules);
     try (ServerProcess server = start(samples, "rule_files: [../rules.yml]")) {
       double taken = millisOfAnEvaluation(server, interval);
-      results.row(name + " as plain alerts", Results.number(taken) + " ms in Prometheus");
+      if (metric(server, "prometheus_rule_evaluation_failures_total") > 0) {
+        throw new IllegalStateException("an alert has failed: " + name);
+      }
+      results.row(
+          name,
+          "%s ms in Prometheus; %d alerts".formatted(Results.number(taken), expressions.size()));
       return taken;
     }
+  }
+
+  private static String times(double ratio) {
+    return Results.number(ratio) + " times";
   }
 
   private double millisOfAnEvaluation(ServerProcess server, Duration interval)

@@ -14,7 +14,7 @@ class ExportCostIT {
 
     assertThat(ExportCost.measure(1, List.of(50), 21))
         .contains("| 50 nodes in the library | ", "; 1300 series asked", "| 50 nodes exported | ")
-        .contains("| 50 nodes, exported rules to plain alerts | ")
+        .contains("| 50 nodes, exported rules to each query | ")
         .contains("| ten packs, exported rules to plain alerts | ")
         .contains("The verdicts of 21 clusters", "| the median of 3 reads | ");
   }
