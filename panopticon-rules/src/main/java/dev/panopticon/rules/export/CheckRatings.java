@@ -40,7 +40,7 @@ record CheckRatings(CheckBatch batch, List<ExportedCheck> checks, Set<String> ki
     Set<String> kinds =
         checks.stream().flatMap(any -> any.votes().kinds().stream()).collect(Collectors.toSet());
     CheckRatings ratings = new CheckRatings(batch, checks, kinds);
-    Promql all = batch.all(Series.VOTES).withVotes(List.of(UNHEARD)).select();
+    Promql all = ratings.votes(checks).withVotes(List.of(UNHEARD)).select();
     return CombinationTranslator.ratings(ratings::conditions, all, ID)
         .and(on(ID), ratings.answered());
   }
@@ -91,7 +91,13 @@ record CheckRatings(CheckBatch batch, List<ExportedCheck> checks, Set<String> ki
   }
 
   private RecordedCounts counts(List<ExportedCheck> some) {
-    return new RecordedCounts(batch.ruler(), batch.select(Series.VOTES, some, checks), kinds);
+    return new RecordedCounts(batch.ruler(), votes(some), kinds);
+  }
+
+  /** Selects the votes of some checks, and of others only if that adds little work. */
+  private CheckSeries votes(List<ExportedCheck> some) {
+    boolean areMost = 2 * checks.size() > batch.checks().size();
+    return batch.select(Series.VOTES, some, areMost ? checks : batch.checks());
   }
 
   /**

@@ -77,6 +77,8 @@ record ClusterRules(Ruler ruler, Cluster cluster) {
         ruler
             .series(Series.VOTES)
             .with(VotesRule.VOTE, Stream.of(Rating.values()).map(VotesRule::kind).toList());
-    return votes.select().apply(">", 0).apply("and", ruler.fresh(votes));
+    return ruler.isInOrder()
+        ? NumberSeries.ofThisInstant(votes).apply(">", 0)
+        : votes.select().apply(">", 0).apply("and", ruler.fresh(votes));
   }
 }

@@ -18,7 +18,7 @@ final class RecordingRules {
   private static final String LEGEND =
       """
       Ratings and votes: 0 healthy, 1 warning, 2 unknown, 3 critical.
-      'timestamp(x) >= time()' ignores old results, because a rule that fails leaves its last result visible.
+      '%s' ignores old results, because a rule that fails leaves its last result visible.
       """;
 
   private static final String PASSED =
@@ -43,7 +43,7 @@ final class RecordingRules {
         new RuleGroups(
             ruler,
             RuleGroups.Kind.RULES,
-            LEGEND + ComponentChecks.howToRead() + HoldTimeRules.legend(ruler));
+            LEGEND.formatted(ruler.isInOrder() ? "last_over_time(x[1ms])" : "timestamp(x) >= time()") + ComponentChecks.howToRead() + HoldTimeRules.legend(ruler));
     this.untrusted = UntrustedJobs.of(ruler, cluster);
     if (ruler.isInOrder()) {
       addChecksTogether(loaded);

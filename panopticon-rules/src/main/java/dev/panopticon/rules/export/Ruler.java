@@ -9,7 +9,6 @@ import dev.panopticon.core.promql.StoredForms;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.rules.export.ExportOptions.Engine;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
@@ -75,13 +74,14 @@ record Ruler(String cluster, ExportOptions options) {
   }
 
   /**
-   * Keeps the series that were written lately. A rule that fails writes nothing, and its last
+   * Keeps the series that were written lately, with any values. A rule that fails writes nothing, and its last
    * result stays visible for five minutes.
    */
   Promql fresh(Series series) {
-    Duration delay = options.delay();
-    return call("timestamp", series.select())
-        .apply(">=", delay.isZero() ? time() : time().apply("-", delay.toMillis() / 1000.0));
+    return isInOrder()
+        ? NumberSeries.ofThisInstant(series)
+        : call("timestamp", series.select())
+            .apply(">=", time().apply("-", options.delay().toMillis() / 1000.0));
   }
 
   /** Returns a sample while this many of the series are fresh. */
