@@ -1,6 +1,6 @@
 # Written by 'panopticon export'. Do not edit: change the rule files and export again.
 # Ratings and votes: 0 healthy, 1 warning, 2 unknown, 3 critical.
-# 'timestamp(x) >= time()' ignores old results, because a rule that fails leaves its last result visible.
+# 'last_over_time(x[1ms])' ignores old results, because a rule that fails leaves its last result visible.
 # How to read the votes of a check, from the inside out:
 # - Each series gets a vote. Of alternatives that are joined by 'or', the first that has the series decides.
 #   'group without()' turns any value into 1. '<= +Inf' drops NaN, and '<= bool +Inf == 0' finds it.
@@ -20,12 +20,14 @@ groups:
     expr: |-
      label_replace(vector(0), "vote","0","","") or label_replace(vector(0), "vote","1","","") or label_replace(vector(0), "vote","2","","") or label_replace(vector(0), "vote","3","","")
      or label_replace(vector(0), "vote","silent","","") or label_replace(vector(0), "vote","unheard","","") or label_replace(vector(0), "vote","several","","")
-  # Jobs that two servers have stored, or that push their samples and so have no 'up'; usually none.
+  # Jobs that two servers have stored, or that push their samples and so have no 'up'. The last series
+  # shows that this rule has run. Without it, all checks are unknown.
   - record: panopticon:untrusted
     labels: {cluster: shop}
     expr: |-
      label_replace(group by(job)(count without(prometheus_replica,replica)(up{prometheus_replica!=""} or up{replica!=""}) > 1), "reason","replicas","","")
      or label_replace(group by(job)({__name__=~"target_info|push_time_seconds",job="web"} unless on(job) up{job="web"}), "reason","pushes","","")
+     or label_replace(vector(0), "reason","none","","")
 
   # db/space (shop.yaml:8)
   # value: free / total; healthy: value >= 0.2; warning: value >= 0.1; combine: worst of 3; for: 1m
@@ -50,7 +52,7 @@ groups:
        unless on(_host) count without(_v)(count_values by(_host)("_v", last_over_time(panopticon_numbers:0f9bb901:raw{_n="free"}[1ms]))) > 100, "_n","free","","")
       or label_replace(panopticon_numbers:0f9bb901:raw{_n=~":row|:part"} * ignoring(_name,instance,job,_n) group_left() max without(_name,instance,job)(last_over_time(panopticon_numbers:0f9bb901:raw{_n="total"}[1ms]))
        or panopticon_numbers:0f9bb901:raw{_n=~":row|:part"} * on(_host) group_left() max by(_host)(last_over_time(panopticon_numbers:0f9bb901:raw{_n="total"}[1ms]) unless ignoring(_name,instance,job,_n) last_over_time(panopticon_numbers:0f9bb901:raw{_n=~":row|:part"}[1ms])), "_n","total","",""))
-     and on() timestamp(panopticon_numbers:0f9bb901:raw{_n=":asked"}) >= time()
+     and on() last_over_time(panopticon_numbers:0f9bb901:raw{_n=":asked"}[1ms])
   # The voters whose samples may belong together in other ways; usually none
   - record: panopticon_numbers:0f9bb901:several
     expr: |-
@@ -76,18 +78,19 @@ groups:
        or count by(_host)(last_over_time(panopticon_numbers:0f9bb901:raw{_n=~":row|:part"}[1ms])) > 100
         and exp(sum by(_host)(ln(count without(_v)(count_values by(_host,_n)("_v", last_over_time(panopticon_numbers:0f9bb901:raw{_n=~"free|total"}[1ms])))))) > 100.5
         unless count without(_v)(count_values by(_host)("_v", last_over_time(panopticon_numbers:0f9bb901:raw{_n="free"}[1ms]))) > 100), "_n",":ambiguous","",""))
-     and on() timestamp(panopticon_numbers:0f9bb901:raw{_n=":asked"}) >= time()
+     and on() last_over_time(panopticon_numbers:0f9bb901:raw{_n=":asked"}[1ms])
   # The votes
   - record: panopticon:check_votes
     labels: {cluster: shop, component: db, check: space}
     expr: |-
-     (label_replace(label_replace(count_values("vote", max by(_host)(9 * group by(_host)(group without(_n)(last_over_time(panopticon_numbers:0f9bb901{_n=":heard"}[1ms])) and on(_host) last_over_time(panopticon_numbers:0f9bb901:several{_n=":ambiguous"}[1ms]))
+     (label_replace(label_replace(count_values("vote", max by(_host)(
+       9 * group by(_host)(group without(_n)(last_over_time(panopticon_numbers:0f9bb901{_n=":heard"}[1ms])) and on(_host) last_over_time(panopticon_numbers:0f9bb901:several{_n=":ambiguous"}[1ms]))
        or ((1 + 2 * (last_over_time(panopticon_numbers:0f9bb901{_n="free"}[1ms]) / ignoring(_n) (last_over_time(panopticon_numbers:0f9bb901{_n="total"}[1ms]) != 0) < 0.2 < bool 0.1)
           or ignoring(_n) 0 * group without()(last_over_time(panopticon_numbers:0f9bb901{_n="free"}[1ms]) / ignoring(_n) (last_over_time(panopticon_numbers:0f9bb901{_n="total"}[1ms]) != 0) >= 0.2))
          unless on(_host) vector(1)
-        or ignoring(_n) 1.5 * group without(_n)(last_over_time(panopticon_numbers:0f9bb901{_n=":heard"}[1ms]))))), "vote","silent","vote","1.5"), "vote","several","vote","9")
-      or on(vote) panopticon:no_votes{cluster="shop",vote!~"2|unheard"}) and on() timestamp(panopticon_numbers:0f9bb901{_n=":asked"}) >= time()
-     and on() timestamp(panopticon_numbers:0f9bb901:several{_n=":asked"}) >= time()
+        or ignoring(_n) 1.5 * group without(_n)(last_over_time(panopticon_numbers:0f9bb901{_n=":heard"}[1ms])))
+      )), "vote","silent","vote","1.5"), "vote","several","vote","9") or on(vote) panopticon:no_votes{cluster="shop",vote!~"2|unheard"})
+     and on() last_over_time(panopticon_numbers:0f9bb901{_n=":asked"}[1ms]) and on() last_over_time(panopticon_numbers:0f9bb901:several{_n=":asked"}[1ms])
      unless on() (panopticon:untrusted{cluster="shop",reason="replicas"}
       and on() (count without(prometheus_replica,replica)(db_free_bytes{prometheus_replica!=""} or db_free_bytes{replica!=""}) > 1
        or count without(prometheus_replica,replica)(db_size_bytes{prometheus_replica!=""} or db_size_bytes{replica!=""}) > 1))
@@ -97,8 +100,11 @@ groups:
   - record: panopticon:check_votes
     labels: {cluster: shop, component: web, check: up}
     expr: |-
-     (label_replace(count_values("vote", max by(_host)(label_replace(3 * (up{job="web"} <= +Inf != bool 1) unless on(instance) vector(1) or 3.5 * group without()(up{job="web"}), "_host","$1","instance","(.*://.*|([\\da-fA-F.]*:){2,}\\d+|.*?)(:\\d+)?"))), "vote","silent","vote","3.5")
-      or on(vote) panopticon:no_votes{cluster="shop",vote=~"0|3|silent"}) unless on() panopticon:untrusted{cluster="shop",job="web"}
+     (label_replace(count_values("vote", max by(_host)(label_replace(
+       3 * (up{job="web"} <= +Inf != bool 1) unless on(instance) vector(1)
+       or 3.5 * group without()(up{job="web"}),
+      "_host","$1","instance","(.*://.*|([\\da-fA-F.]*:){2,}\\d+|.*?)(:\\d+)?"))), "vote","silent","vote","3.5") or on(vote) panopticon:no_votes{cluster="shop",vote=~"0|3|silent"})
+     unless on() panopticon:untrusted{cluster="shop",job="web"}
 
   # The expected voters without samples.
   - record: panopticon:check_votes
@@ -111,12 +117,12 @@ groups:
   - record: panopticon:check_measured_rating
     labels: {cluster: shop}
     expr: |-
-     (0 * group by(component,check)(sum by(component,check)(panopticon:check_votes{cluster="shop",vote!="0"}) == 0)
-       or 3 * group by(component,check)(panopticon:check_votes{cluster="shop",vote="3"} > 0)
-       or 2 * group by(component,check)(2 * sum by(component,check)(panopticon:check_votes{cluster="shop",vote=~"silent|unheard"}) >= sum by(component,check)(panopticon:check_votes{cluster="shop"})
-        or panopticon:check_votes{cluster="shop",vote="several"} > 0)
-       or group by(component,check)(panopticon:check_votes{cluster="shop",vote="unheard"}))
-      and on(component,check) timestamp(panopticon:check_votes{cluster="shop",vote="unheard",check!="up"}) >= time()
+     (0 * group by(component,check)(sum by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote!="0"}) == 0)
+       or 3 * group by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote="3"} > 0)
+       or 2 * group by(component,check)(2 * sum by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote=~"silent|unheard"}) >= sum by(component,check)(panopticon:check_votes{cluster="shop",check="space"})
+        or panopticon:check_votes{cluster="shop",check="space",vote="several"} > 0)
+       or group by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote="unheard"}))
+      and on(component,check) (last_over_time(panopticon:check_votes{cluster="shop",check="space",vote="unheard"}[1ms]) and on() last_over_time(panopticon:untrusted{cluster="shop",reason="none"}[1ms]))
      or label_replace(label_replace(vector(2), "check","space","",""), "component","db","","")
   # Hold times: a worse rating counts when it has lasted for 'for' (min_over_time), and a better one after
   # 'recover-for' (max_over_time). In the first 'for' after a start with an empty store (nothing at 'offset'),
@@ -124,11 +130,11 @@ groups:
   - record: panopticon:check_rating
     labels: {cluster: shop}
     expr: |-
-     max by(component,check)(min_over_time(panopticon:check_measured_rating{cluster="shop"}[60001ms])) and on(component,check) timestamp(panopticon:check_measured_rating{cluster="shop"}) >= time()
-     or (0 * group by(component,check)(sum by(component,check)(panopticon:check_votes{cluster="shop",vote!="0"}) == 0)
-       or 3 * group by(component,check)(2 * sum by(component,check)(panopticon:check_votes{cluster="shop",vote="0"}) <= sum by(component,check)(panopticon:check_votes{cluster="shop"}))
-       or group by(component,check)(panopticon:check_votes{cluster="shop",vote="unheard"}))
-      and on(component,check) timestamp(panopticon:check_votes{cluster="shop",check="up",vote="unheard"}) >= time()
+     max by(component,check)(min_over_time(panopticon:check_measured_rating{cluster="shop"}[60001ms])) and on(component,check) last_over_time(panopticon:check_measured_rating{cluster="shop"}[1ms])
+     or (0 * group by(component,check)(sum by(component,check)(panopticon:check_votes{cluster="shop",check="up",vote!="0"}) == 0)
+       or 3 * group by(component,check)(2 * sum by(component,check)(panopticon:check_votes{cluster="shop",check="up",vote="0"}) <= sum by(component,check)(panopticon:check_votes{cluster="shop",check="up"}))
+       or group by(component,check)(panopticon:check_votes{cluster="shop",check="up",vote="unheard"}))
+      and on(component,check) (last_over_time(panopticon:check_votes{cluster="shop",check="up",vote="unheard"}[1ms]) and on() last_over_time(panopticon:untrusted{cluster="shop",reason="none"}[1ms]))
      or label_replace(label_replace(vector(2), "check","up","",""), "component","web","","")
 
   # The own rating of a component is its worst check.
@@ -141,19 +147,19 @@ groups:
   - record: panopticon:component_rating
     labels: {cluster: shop, component: db}
     expr: |-
-     max(panopticon:component_own_rating{cluster="shop",component="db"} or vector(2) unless on() timestamp(panopticon:component_own_rating{cluster="shop",component="db"}) >= time())
+     max(panopticon:component_own_rating{cluster="shop",component="db"} or vector(2) unless on() last_over_time(panopticon:component_own_rating{cluster="shop",component="db"}[1ms]))
   - record: panopticon:component_rating
     labels: {cluster: shop, component: web}
     expr: |-
      max(max(panopticon:component_own_rating{cluster="shop",component="web"})
      or label_replace(max(panopticon:component_own_rating{cluster="shop",component="db"}) >= bool 2, "part","1","","")
-     or label_replace(vector(2) unless on() count(timestamp(panopticon:component_own_rating{cluster="shop",component=~"web|db"}) >= time()) >= 2, "part","2","",""))
+     or label_replace(vector(2) unless on() count(last_over_time(panopticon:component_own_rating{cluster="shop",component=~"web|db"}[1ms])) >= 2, "part","2","",""))
   # A component is a root cause if a check is worse than what its dependencies pass on.
   - record: panopticon:root_cause
     labels: {cluster: shop}
     expr: |-
-     max by(component)(panopticon:check_rating{cluster="shop"} and on(component,check) timestamp(panopticon:check_votes{cluster="shop",vote="0"}) >= time()
-     or panopticon:check_rating{cluster="shop"} != 2 and on(component,check) timestamp(panopticon:check_measured_rating{cluster="shop"}) >= time())
+     max by(component)(panopticon:check_rating{cluster="shop"} and on(component,check) last_over_time(panopticon:check_votes{cluster="shop",vote="0"}[1ms])
+     or panopticon:check_rating{cluster="shop"} != 2 and on(component,check) last_over_time(panopticon:check_measured_rating{cluster="shop"}[1ms]))
      > (label_replace(max(last_over_time(panopticon:component_own_rating{cluster="shop",component="db"}[1ms])) >= bool 2, "component","web","","")
      or 0 * group by(component)(panopticon:check_rating{cluster="shop"}))
   - record: panopticon:component_fingerprint
@@ -166,13 +172,14 @@ groups:
     labels: {cluster: shop, component: source}
     expr: |-
      vector(2)
-     unless on() (count(max by(component,check)(panopticon:check_rating{cluster="shop"} and on(component,check) timestamp(panopticon:check_votes{cluster="shop",vote="0"}) >= time()
-       or panopticon:check_rating{cluster="shop"} != 2 and on(component,check) timestamp(panopticon:check_measured_rating{cluster="shop"}) >= time())) >= 2
-      and on() (panopticon:check_votes{cluster="shop",vote=~"0|1|2|3"} > 0 and timestamp(panopticon:check_votes{cluster="shop",vote=~"0|1|2|3"}) >= time()))
+     unless on() (count(max by(component,check)(panopticon:check_rating{cluster="shop"} and on(component,check) last_over_time(panopticon:check_votes{cluster="shop",vote="0"}[1ms])
+       or panopticon:check_rating{cluster="shop"} != 2 and on(component,check) last_over_time(panopticon:check_measured_rating{cluster="shop"}[1ms]))) >= 2
+      and on() last_over_time(panopticon:check_votes{cluster="shop",vote=~"0|1|2|3"}[1ms]) > 0
+      and on() last_over_time(panopticon:untrusted{cluster="shop",reason="none"}[1ms]))
   # The cluster: its worst component, and at least unknown if no vote is usable.
   - record: panopticon:cluster_rating
     labels: {cluster: shop}
     expr: |-
      max(max(panopticon:component_rating{cluster="shop",component=~"db|web"}
-      or vector(2) unless on() count(timestamp(panopticon:component_rating{cluster="shop",component=~"db|web"}) >= time()) >= 2)
-     or label_replace(vector(2) unless on() (panopticon:check_votes{cluster="shop",vote=~"0|1|2|3"} > 0 and timestamp(panopticon:check_votes{cluster="shop",vote=~"0|1|2|3"}) >= time()), "part","1","",""))
+      or vector(2) unless on() count(last_over_time(panopticon:component_rating{cluster="shop",component=~"db|web"}[1ms])) >= 2)
+     or label_replace(vector(2) unless on() last_over_time(panopticon:check_votes{cluster="shop",vote=~"0|1|2|3"}[1ms]) > 0, "part","1","",""))

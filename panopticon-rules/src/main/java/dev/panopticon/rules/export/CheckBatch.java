@@ -81,21 +81,15 @@ record CheckBatch(Ruler ruler, Series scope, List<ExportedCheck> checks) {
         .noneMatch(other -> components.contains(other.componentId()) && ids.contains(other.id()));
   }
 
-  /** Returns the shortest selector that matches a part and none of the others. */
+  /**
+   * Returns a selector that matches a part and none of the others. It names each check, so that a
+   * reader can search the rules for it.
+   */
   private static Series selector(Series all, List<ExportedCheck> part, List<ExportedCheck> others) {
-    List<String> components = ids(part, ExportedCheck::componentId);
     List<String> ids = ids(part, ExportedCheck::id);
-    List<ExportedCheck> neighbours =
-        others.stream().filter(other -> components.contains(other.componentId())).toList();
-    List<ExportedCheck> namesakes = others.stream().filter(one -> ids.contains(one.id())).toList();
-    List<ExportedCheck> rest = others.stream().filter(one -> !ids.contains(one.id())).toList();
-    Series apart = all.except(COMPONENT, ids(namesakes, ExportedCheck::componentId));
-    Series within = all.with(COMPONENT, components);
-    return Series.shortest(
-        apart.with(CHECK, ids),
-        apart.except(CHECK, ids(rest, ExportedCheck::id)),
-        within.with(CHECK, ids),
-        within.except(CHECK, ids(neighbours, ExportedCheck::id)));
+    boolean areUnique = others.stream().noneMatch(other -> ids.contains(other.id()));
+    return (areUnique ? all : all.with(COMPONENT, ids(part, ExportedCheck::componentId)))
+        .with(CHECK, ids);
   }
 
   /** Returns a series for each of these checks, with a constant value. */

@@ -49,7 +49,8 @@ record CheckRatings(CheckBatch batch, List<ExportedCheck> checks, Set<String> ki
   private Promql answered() {
     Ruler ruler = batch.ruler();
     if (ruler.isInOrder()) {
-      return batch.select(Series.VOTES, checks).withVotes(List.of(UNHEARD)).each(ruler::fresh);
+      CheckSeries last = batch.select(Series.VOTES, checks).withVotes(List.of(UNHEARD));
+      return UntrustedJobs.whileKnown(ruler, last.each(ruler::fresh));
     }
     List<Promql> complete = new ArrayList<>();
     grouped(checks, one -> one.votes().kinds().size())

@@ -68,7 +68,8 @@ record ClusterRules(Ruler ruler, Cluster cluster) {
                 AnsweredChecks.among(ruler.series(Series.CHECK_RATING), cluster.components(), ruler)
                     .by("max", CheckSeries.ID))
             .apply(">=", checks);
-    return unknown.unless(on(), areAllAnswered.when(usableVotes()));
+    return unknown.unless(
+        on(), UntrustedJobs.whileKnown(ruler, areAllAnswered.when(usableVotes())));
   }
 
   /** Without any usable vote, nothing is proved. */

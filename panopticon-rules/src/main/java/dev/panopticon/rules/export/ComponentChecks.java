@@ -88,6 +88,11 @@ final class ComponentChecks {
   /** Returns what a user should know before relying on these rules. */
   List<String> warnings() {
     List<String> warnings = new ArrayList<>();
+    warn(
+        warnings,
+        rules -> rules.votes().rows() instanceof PairedRows,
+        "the rules of %s pair only samples with the same labels, so they may be unknown or miss a bad pair;"
+            + " run 'check --prometheus' to test your samples, or set 'join-on', which also makes the rules shorter");
     if (ruler.options().engine() == Engine.VICTORIA) {
       warn(
           warnings,

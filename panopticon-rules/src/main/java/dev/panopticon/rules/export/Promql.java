@@ -34,15 +34,27 @@ sealed interface Promql {
     public void print(PromqlPrinter out) {
       out.append(head + "(");
       for (int i = 0; i < arguments.size(); i++) {
-        out.append(
-            i == 0
-                ? ""
-                : arguments.get(i - 1) instanceof Leaf && arguments.get(i) instanceof Leaf
-                    ? ","
-                    : ", ");
         out.nested(arguments.get(i), false);
+        boolean isLast = i == arguments.size() - 1;
+        out.append(isLast ? "" : ",");
+        if (arguments.get(i) instanceof Block) {
+          out.breakLine();
+        } else if (!isLast
+            && !(arguments.get(i) instanceof Leaf && arguments.get(i + 1) instanceof Leaf)) {
+          out.append(" ");
+        }
       }
       out.append(")");
+    }
+  }
+
+  /**
+   * The argument of a call, printed with each operand of its outermost {@code or} on a new line.
+   */
+  record Block(Promql alternatives) implements Promql {
+    @Override
+    public void print(PromqlPrinter out) {
+      out.block(alternatives);
     }
   }
 

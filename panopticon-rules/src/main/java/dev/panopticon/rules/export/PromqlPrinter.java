@@ -1,5 +1,7 @@
 package dev.panopticon.rules.export;
 
+import dev.panopticon.core.promql.Precedence;
+
 /**
  * The text of an expression, on one line or wrapped. A part that is too long for a line is broken
  * before its outermost operators, and the parts of its operands are indented further.
@@ -16,10 +18,15 @@ final class PromqlPrinter {
   /** The length at which it stops, if the text is only measured. */
   private final int enough;
 
+  private final boolean hasLines;
+
+  /** Whether the part that is being printed is too long for a line. */
   private boolean wraps;
+
   private int depth;
 
   private PromqlPrinter(boolean wraps, int enough) {
+    this.hasLines = wraps;
     this.wraps = wraps;
     this.enough = enough;
   }
@@ -73,6 +80,37 @@ final class PromqlPrinter {
     wraps = wrapped;
   }
 
+  /** Prints alternatives that start on their own lines. */
+  void block(Promql alternatives) {
+    boolean wrapped = wraps;
+    wraps = hasLines;
+    depth++;
+    alternatives(alternatives);
+    depth--;
+    wraps = wrapped;
+  }
+
+  private void alternatives(Promql all) {
+    if (all instanceof Promql.Binary union && union.precedence() == Precedence.OR) {
+      alternatives(union.left());
+      append(hasLines ? newLine() : " ");
+      append(union.operator() + " ");
+      nested(union.right(), union.right().precedence() == Precedence.OR);
+    } else {
+      breakLine();
+      nested(all, all.precedence() == Precedence.OR);
+    }
+  }
+
+  /** Starts a new line, unless the text is to be on one. */
+  void breakLine() {
+    append(hasLines ? newLine() : "");
+  }
+
+  private String newLine() {
+    return "\n" + " ".repeat(Math.max(0, depth - 1));
+  }
+
   /** Returns whether an operator has only queries on both sides, which are read as one. */
   private static boolean joinsQueries(Promql.Binary binary) {
     return binary.left() instanceof Promql.Leaf && binary.right() instanceof Promql.Leaf;
@@ -93,6 +131,6 @@ final class PromqlPrinter {
                     && !joinsQueries(binary)
                     && !isShortEnd(binary))
                 || (!fits(binary.left()) && !fits(binary.right())));
-    append(breaks ? "\n" + " ".repeat(Math.max(0, depth - 1)) : " ");
+    append(breaks ? newLine() : " ");
   }
 }

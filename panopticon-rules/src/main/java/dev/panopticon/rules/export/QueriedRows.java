@@ -338,7 +338,12 @@ final class QueriedRows implements Rows {
 
   @Override
   public Promql withVoter(Promql series) {
-    return labels.equals(ofVotes) ? series : ofVotes.addHost(series);
+    if (labels.equals(ofVotes)) {
+      return series;
+    }
+    // The regular expression is slow, so it runs once for each target and not for each of its rows.
+    boolean hasParts = !labels.voter().containsAll(labels.join());
+    return ofVotes.addHost(hasParts ? series.by("max", labels.voter()) : series);
   }
 
   @Override

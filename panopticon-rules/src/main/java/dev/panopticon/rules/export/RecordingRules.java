@@ -43,7 +43,10 @@ final class RecordingRules {
         new RuleGroups(
             ruler,
             RuleGroups.Kind.RULES,
-            LEGEND.formatted(ruler.isInOrder() ? "last_over_time(x[1ms])" : "timestamp(x) >= time()") + ComponentChecks.howToRead() + HoldTimeRules.legend(ruler));
+            LEGEND.formatted(
+                    ruler.isInOrder() ? "last_over_time(x[1ms])" : "timestamp(x) >= time()")
+                + ComponentChecks.howToRead()
+                + HoldTimeRules.legend(ruler));
     this.untrusted = UntrustedJobs.of(ruler, cluster);
     if (ruler.isInOrder()) {
       addChecksTogether(loaded);

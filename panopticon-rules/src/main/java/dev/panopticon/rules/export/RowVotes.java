@@ -122,9 +122,12 @@ final class RowVotes {
     return shortest(forms);
   }
 
-  /** Returns a form such as {@code 3 * (x < bool 5)}, if there is only one comparison. */
+  /**
+   * Returns a form such as {@code 3 * (x < bool 5)}, if {@code healthy} is one comparison. With a
+   * warning, the worst rows come first, and the comparison rates the rest.
+   */
   private Optional<Promql> ofOneComparison(RowSet valid) {
-    if (warning.isPresent()) {
+    if (!warning.map(conditions::isComputable).orElse(true)) {
       return Optional.empty();
     }
     return comparisonOfRows(bands.healthy().test())
@@ -137,8 +140,22 @@ final class RowVotes {
                       : valid.and(RowSet.of(rows, left.map(Promql::withoutNan)));
               RowSet usable = usable(known, Set.of()).and(RowSet.of(rows, left)).limitedToRows();
               RowVector values = usable.withValuesOf(left);
-              return usable.without(values).filter(failing(values, comparison).times(otherwise));
+              Promql fails = failing(values, comparison);
+              return usable
+                  .without(values)
+                  .filter(
+                      warning
+                          .map(test -> first(List.of(worst(values, comparison, test), fails)))
+                          .orElseGet(() -> fails.times(otherwise)));
             });
+  }
+
+  /** Returns the votes of the values that fail both a comparison and the warning condition. */
+  private Promql worst(RowVector values, Comparison healthy, Test warning) {
+    RowSet worst =
+        RowSet.of(rows, numbers.apply(values, sign(healthy, Truth.FAILS), healthy.right()))
+            .and(conditions.where(warning, Truth.FAILS));
+    return voting(otherwise, worst);
   }
 
   /**

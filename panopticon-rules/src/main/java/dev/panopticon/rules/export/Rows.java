@@ -74,7 +74,7 @@ interface Rows {
     return series;
   }
 
-  /** Gives series of rows the labels of their voter. */
+  /** Gives series of rows the labels of their voter. It may keep only the greatest of a target. */
   default Promql withVoter(Promql series) {
     return series;
   }

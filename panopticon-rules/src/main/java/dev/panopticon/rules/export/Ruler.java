@@ -74,8 +74,8 @@ record Ruler(String cluster, ExportOptions options) {
   }
 
   /**
-   * Keeps the series that were written lately, with any values. A rule that fails writes nothing, and its last
-   * result stays visible for five minutes.
+   * Keeps the series that were written lately, with any values. A rule that fails writes nothing,
+   * and its last result stays visible for five minutes.
    */
   Promql fresh(Series series) {
     return isInOrder()

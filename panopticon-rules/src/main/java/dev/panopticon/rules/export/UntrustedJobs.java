@@ -25,6 +25,9 @@ record UntrustedJobs(Ruler ruler, List<CheckSelector> ups) {
   private static final String REPLICAS = "replicas";
   private static final String PUSHES = "pushes";
 
+  /** The reason of the series that each evaluation writes. It has no job. */
+  private static final String NONE = "none";
+
   /** The series that an OTLP receiver and the Pushgateway write for each job that pushes. */
   private static final String OF_PUSHES =
       "{" + new LabelMatcher("__name__", List.of("target_info", "push_time_seconds")) + "}";
@@ -44,10 +47,21 @@ record UntrustedJobs(Ruler ruler, List<CheckSelector> ups) {
     List<Promql> jobs = new ArrayList<>();
     jobs.add(withReason(copies(List.of(UP), replicaLabels()), REPLICAS));
     pushes(ups).stream().reduce(Promql::or).ifPresent(all -> jobs.add(withReason(all, PUSHES)));
+    jobs.add(Promql.zero(REASON, NONE));
     return ruler
         .rule(ruler.series(Series.UNTRUSTED_JOBS), union(jobs))
         .withComment(
-            "Jobs that two servers have stored, or that push their samples and so have no 'up'; usually none.");
+            """
+            Jobs that two servers have stored, or that push their samples and so have no 'up'. The last series
+            shows that this rule has run. Without it, all checks are unknown.\
+            """);
+  }
+
+  /** Keeps a result unless the rule that records the jobs has failed. */
+  static Promql whileKnown(Ruler ruler, Promql result) {
+    return ruler.isInOrder()
+        ? result.when(ruler.fresh(ruler.series(Series.UNTRUSTED_JOBS).with(REASON, NONE)))
+        : result;
   }
 
   private static Promql withReason(Promql series, String reason) {
@@ -77,7 +91,9 @@ record UntrustedJobs(Ruler ruler, List<CheckSelector> ups) {
   /** Returns the samples of both {@link #replicated} and {@link #pushing}, in a shorter form. */
   List<Promql> replicatedOrPushing(List<CheckSelector> withJobs, Set<String> labels) {
     if (isRecorded(labels)) {
-      return recorded(ruler.series(Series.UNTRUSTED_JOBS), matchers(withJobs));
+      Series all = ruler.series(Series.UNTRUSTED_JOBS);
+      boolean areNamed = withJobs.stream().noneMatch(one -> one.jobName().orElse("").isEmpty());
+      return recorded(areNamed ? all : all.except(REASON, List.of(NONE)), matchers(withJobs));
     }
     List<Promql> both = new ArrayList<>(List.of(replicated(withJobs, labels)));
     both.addAll(pushing(withJobs));

@@ -55,7 +55,7 @@ record VotesRule(Ruler ruler, Check check, CheckLabels labels, Rows rows) {
 
   Promql expression() {
     RowVotes votes = new RowVotes(check, rows);
-    Promql ofRows = rows.withVoter(votes.expression());
+    Promql ofRows = rows.withVoter(new Promql.Block(votes.expression()));
     Promql ofVoters = rows.areVoters() ? ofRows : ofRows.by("max", labels.voter());
     Promql counts = renamed(call("count_values", text(VOTE), ofVoters), votes.silent(), SILENT);
     Set<String> zeros = kinds();

@@ -119,6 +119,22 @@ class ExportRolloutIT {
     assertThat(timeline.steps().get(8)).containsExactly("shop/ClusterVerdictsMissing unknown");
   }
 
+  /** The rule would have found any replicas, so healthy samples prove nothing without it. */
+  @ParameterizedTest
+  @EnumSource
+  void ruleOfUntrustedJobs_recordsNothing_checksAreUnknown(Generation generation) throws Exception {
+    String anyJob =
+        "  any: { checks: { up: { query: 'up{job!=\"x\"}', voters: 1, healthy: value == 1 } } }\n";
+    List<String> files = new ArrayList<>(export(DB + anyJob, ExportOptions.defaults()));
+    Map<String, String> input = Map.of("up{job=\"db\",instance=\"a\"}", "1x2");
+    assertThat(evaluate(generation, files, input, 2).steps().get(1)).isEmpty();
+
+    files.set(0, files.get(0).replace("record: panopticon:untrusted", "record: lost"));
+
+    assertThat(evaluate(generation, files, input, 2).steps().get(1))
+        .contains("shop/source unknown", "shop/db unknown", "shop/any unknown");
+  }
+
   @ParameterizedTest
   @EnumSource
   void exports_twoMatchesWithOneName_fireAnAlert(Generation generation) throws Exception {

@@ -139,6 +139,25 @@ class RuleExportTest {
     assertThat(refusal(keys, ExportOptions.defaults().withMatch("a=\"b\""))).isEqualTo(reason);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          queries: { a: a, b: b }                                 | true
+          queries: { a: a, b: b }; join-on: [instance]            | false
+          queries: { a: a, b: b }; fold: sum                      | false
+          queries: { a: a, b: sum by (instance) (b) }             | false
+          """)
+  void warnings_nameTheChecksThatAreJoinedOnUnknownLabels(String keys, boolean isNamed)
+      throws IOException {
+    List<Path> files = List.of(ExportedVotesIT.cluster(folder, keys + "; healthy: a < b"));
+
+    assertThat(RuleExport.of(files, Map.of(), ExportOptions.defaults()).warnings())
+        .hasSize(isNamed ? 1 : 0)
+        .allMatch(warning -> warning.contains("pair only samples with the same labels"));
+  }
+
   @Test
   void rule_tooLongForVictoriaMetrics_isRefused() throws IOException {
     assertThat(
