@@ -102,7 +102,7 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   /** Starts a Prometheus that keeps its data in a folder, at a port, with more flags. */
-  static ServerProcess startPrometheus(
+  public static ServerProcess startPrometheus(
       Path program, String config, Path folder, int port, String... flags) throws IOException {
     Path file = folder.resolve("prometheus.yml");
     Files.writeString(file, config);

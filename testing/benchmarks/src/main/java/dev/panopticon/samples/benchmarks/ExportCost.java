@@ -11,10 +11,8 @@ import dev.panopticon.prometheus.Verdicts;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.export.ExportOptions;
 import dev.panopticon.rules.export.RuleExport;
-import dev.panopticon.samples.lab.Await;
 import dev.panopticon.samples.lab.ServerProcess;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,7 +46,7 @@ final class ExportCost {
     this.rounds = rounds;
   }
 
-  /** Prints the results, after about ten minutes. */
+  /** Prints the results, after about six minutes. */
   public static void main(String[] args) throws IOException, InterruptedException {
     run(System.out);
   }
@@ -85,13 +83,19 @@ final class ExportCost {
     Path file = Site.write(temp);
     List<String> samples = Site.samples();
     Cluster cluster = RuleFiles.load(file);
-    double ofQueries =
-        alerts("ten packs, each query", PlainAlerts.ofQueries(cluster), samples, SECOND);
-    double ofAlerts =
-        alerts("ten packs as plain alerts", PlainAlerts.ofThresholds(cluster), samples, SECOND);
     String rules = export(file, cluster, SECOND);
-    try (ServerProcess server = start(samples, "rule_files: [../rules.yml]")) {
-      double taken = millisOfAnEvaluation(server, SECOND);
+    try (FilledServers servers =
+        FilledServers.start(
+            temp,
+            samples,
+            PlainAlerts.ofQueries(cluster, SECOND),
+            PlainAlerts.ofThresholds(cluster, SECOND),
+            rules)) {
+      List<Double> millis = EvaluationTimes.millis(servers.all(), SECOND, rounds);
+      ServerProcess server = servers.all().get(2);
+      double taken = millis.get(2);
+      results.row("ten packs, each query", inPrometheus(millis.get(0)));
+      results.row("ten packs as plain alerts", inPrometheus(millis.get(1)));
       PrometheusSource source = PrometheusSource.at(server.uri()).withDeadline(PATIENCE);
       for (ClusterStatus status : Verdicts.of(source).read(Map.of("site", cluster)).values()) {
         if (!status.rating().isHealthy()) {
@@ -102,23 +106,23 @@ final class ExportCost {
           "ten packs exported",
           "%s ms in Prometheus; %d bytes of rules; %d series queried"
               .formatted(Results.number(taken), rules.length(), samples.size()));
-      results.atMost("ten packs, exported rules to plain alerts", taken / ofAlerts, 4, " times");
-      results.row("ten packs, exported rules to each query", times(taken / ofQueries));
+      results.atMost(
+          "ten packs, exported rules to plain alerts", taken / millis.get(1), 4, " times");
+      results.row("ten packs, exported rules to each query", times(taken / millis.get(0)));
     }
   }
 
-  /** Writes the recording rules of a cluster to {@code rules.yml}, and returns them. */
-  private String export(Path file, Cluster cluster, Duration interval) throws IOException {
+  /** Returns the recording rules of a cluster. */
+  private static String export(Path file, Cluster cluster, Duration interval) {
     ExportOptions options = ExportOptions.defaults().withInterval(interval);
     Map<String, String> files = RuleExport.of(List.of(file), Map.of(), options).files();
-    String rules = Objects.requireNonNull(files.get(cluster.id() + ".rules.yml"));
-    Files.writeString(temp.resolve("rules.yml"), rules);
-    return rules;
+    return Objects.requireNonNull(files.get(cluster.id() + ".rules.yml"));
   }
 
   private void inTheLibrary(SwarmCluster swarm) throws IOException, InterruptedException {
     Cluster cluster = RuleFiles.load(swarm.write(temp));
-    try (ServerProcess server = start(swarm.samples(), "")) {
+    try (FilledServers servers = FilledServers.start(temp, swarm.samples(), "")) {
+      ServerProcess server = servers.all().get(0);
       PrometheusSource source = PrometheusSource.at(server.uri()).withDeadline(PATIENCE);
       int times = rounds * (3 + 400 / (swarm.nodes() + 20));
       Runnable all =
@@ -146,15 +150,16 @@ final class ExportCost {
     Path file = swarm.write(temp);
     Duration interval = Duration.ofSeconds(1 + swarm.nodes() / 250);
     Cluster cluster = RuleFiles.load(file);
-    double ofQueries =
-        alerts(
-            swarm.nodes() + " nodes, each query",
-            PlainAlerts.ofQueries(cluster),
+    try (FilledServers servers =
+        FilledServers.start(
+            temp,
             swarm.samples(),
-            interval);
-    export(file, cluster, interval);
-    try (ServerProcess server = start(swarm.samples(), "rule_files: [../rules.yml]")) {
-      double taken = millisOfAnEvaluation(server, interval);
+            PlainAlerts.ofQueries(cluster, interval),
+            export(file, cluster, interval))) {
+      List<Double> millis = EvaluationTimes.millis(servers.all(), interval, rounds);
+      ServerProcess server = servers.all().get(1);
+      double taken = millis.get(1);
+      results.row(swarm.nodes() + " nodes, each query", inPrometheus(millis.get(0)));
 
       PrometheusSource source = PrometheusSource.at(server.uri()).withDeadline(PATIENCE);
       Verdicts.of(source).read(Map.of("swarm", cluster)).values().forEach(SwarmCluster::verify);
@@ -165,49 +170,21 @@ final class ExportCost {
           "%s in Prometheus; %d rules record %d verdicts and %d numbers"
               .formatted(
                   Results.number(taken) + " ms",
-                  metric(server, "prometheus_rule_group_rules"),
+                  EvaluationTimes.metric(server, "prometheus_rule_group_rules"),
                   verdicts.size(),
                   ((Answer.Samples) recorded.answer(NUMBERS)).samples().size()));
-      results.row(swarm.nodes() + " nodes, exported rules to each query", times(taken / ofQueries));
+      results.row(
+          swarm.nodes() + " nodes, exported rules to each query", times(taken / millis.get(0)));
       return verdicts;
     }
   }
 
-  /** Returns the milliseconds of one evaluation of alerts with these expressions. */
-  private double alerts(
-      String name, List<String> expressions, List<String> samples, Duration interval)
-      throws IOException, InterruptedException {
-    StringBuilder rules =
-        new StringBuilder(
-            "groups:\n- name: plain\n  interval: %ds\n  rules:\n".formatted(interval.toSeconds()));
-    for (String expression : expressions) {
-      rules.append("  - alert: Plain\n    expr: |-\n").append(expression.indent(6));
-    }
-    Files.writeString(temp.resolve("rules.yml"), rules);
-    try (ServerProcess server = start(samples, "rule_files: [../rules.yml]")) {
-      double taken = millisOfAnEvaluation(server, interval);
-      if (metric(server, "prometheus_rule_evaluation_failures_total") > 0) {
-        throw new IllegalStateException("an alert has failed: " + name);
-      }
-      results.row(
-          name,
-          "%s ms in Prometheus; %d alerts".formatted(Results.number(taken), expressions.size()));
-      return taken;
-    }
+  private static String inPrometheus(double millis) {
+    return Results.number(millis) + " ms in Prometheus";
   }
 
   private static String times(double ratio) {
     return Results.number(ratio) + " times";
-  }
-
-  private double millisOfAnEvaluation(ServerProcess server, Duration interval)
-      throws IOException, InterruptedException {
-    int first = awaitEvaluation(server);
-    Duration before = server.processorTime();
-    Thread.sleep(interval.toMillis() * rounds - 200); // polling would be measured, too
-    int evaluations = awaitEvaluation(server) - first;
-    // The clock of a process ticks every 10 ms, so a short run may take no time.
-    return Math.max(1.0, (double) server.processorTime().minus(before).toMillis()) / evaluations;
   }
 
   private void readBack(SwarmCluster swarm, List<Sample> verdicts, int clusters)
@@ -219,7 +196,7 @@ final class ExportCost {
       }
     }
     int reads = 3 * rounds;
-    try (ServerProcess server = start(samples, "")) {
+    try (ServerProcess server = start(samples)) {
       Duration before = server.processorTime();
       String[] figures =
           output(
@@ -247,27 +224,8 @@ final class ExportCost {
     return Results.number((double) all.toMillis() / times) + " ms";
   }
 
-  /** Waits until the next evaluation of the rules ends, and returns how many have. */
-  private static int awaitEvaluation(ServerProcess server) throws IOException {
-    String ended = "prometheus_rule_group_duration_seconds_count";
-    int before = metric(server, ended);
-    if (!Await.until(PATIENCE, () -> metric(server, ended) > before)) {
-      throw new IOException("Prometheus did not evaluate the rules within " + PATIENCE);
-    }
-    return metric(server, ended);
-  }
-
-  private static int metric(ServerProcess server, String name) throws IOException {
-    try (InputStream in = server.uri().resolve("/metrics").toURL().openStream()) {
-      String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      String line = text.lines().filter(one -> one.startsWith(name)).findFirst().orElseThrow();
-      return Integer.parseInt(line.substring(line.lastIndexOf(' ') + 1));
-    }
-  }
-
   /** Starts a Prometheus that shows these samples for the next five minutes. */
-  private ServerProcess start(List<String> samples, String config)
-      throws IOException, InterruptedException {
+  private ServerProcess start(List<String> samples) throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory(temp, "prometheus");
     String time = " " + (Instant.now().getEpochSecond() - 1) + "\n";
     Path file =
@@ -279,7 +237,7 @@ final class ExportCost {
         "openmetrics",
         file,
         folder.resolve("data"));
-    return ServerProcess.startPrometheus(program("prometheus"), config, folder);
+    return ServerProcess.startPrometheus(program("prometheus"), "", folder);
   }
 
   static Path program(String name) throws IOException {

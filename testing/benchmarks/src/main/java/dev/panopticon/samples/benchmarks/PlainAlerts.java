@@ -5,11 +5,14 @@ import static java.util.stream.Collectors.joining;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.cluster.Cluster;
-import java.util.Collections;
-import java.util.List;
+import dev.panopticon.core.sample.Query;
+import java.time.Duration;
 import java.util.stream.Stream;
 
-/** The queries of a cluster as plain alerts that never fire, to compare exported rules with. */
+/**
+ * The queries of a cluster as files of plain alerts that never fire, to compare exported rules
+ * with.
+ */
 final class PlainAlerts {
   private PlainAlerts() {}
 
@@ -17,22 +20,21 @@ final class PlainAlerts {
    * Returns one alert for each threshold of each check. It reads each query of the check once, and
    * joins them with {@code and}, which is the cheapest join.
    */
-  static List<String> ofThresholds(Cluster cluster) {
-    return checks(cluster)
-        .flatMap(
-            check -> {
-              int thresholds = check.bands().warning().isPresent() ? 2 : 1;
-              return Collections.nCopies(thresholds, alert(joined(check))).stream();
-            })
-        .toList();
+  static String ofThresholds(Cluster cluster, Duration interval) {
+    return file(
+        checks(cluster)
+            .flatMap(check -> Stream.generate(() -> joined(check)).limit(thresholds(check))),
+        interval);
   }
 
   /** Returns one alert for each query of each check, without any join. */
-  static List<String> ofQueries(Cluster cluster) {
-    return checks(cluster)
-        .flatMap(check -> check.queries().stream())
-        .map(query -> alert(query.text()))
-        .toList();
+  static String ofQueries(Cluster cluster, Duration interval) {
+    return file(
+        checks(cluster).flatMap(check -> check.queries().stream()).map(Query::text), interval);
+  }
+
+  private static int thresholds(Check check) {
+    return check.bands().warning().isPresent() ? 2 : 1;
   }
 
   private static Stream<Check> checks(Cluster cluster) {
@@ -55,7 +57,10 @@ final class PlainAlerts {
         .collect(joining(" or ", "(", ")"));
   }
 
-  private static String alert(String query) {
-    return "(" + query + "\n) < -5";
+  private static String file(Stream<String> queries, Duration interval) {
+    return "groups:\n- name: plain\n  interval: %ds\n  rules:\n".formatted(interval.toSeconds())
+        + queries
+            .map(query -> "  - alert: Plain\n    expr: |-\n" + ("(" + query + "\n) < -5").indent(6))
+            .collect(joining());
   }
 }
