@@ -1,23 +1,14 @@
 package dev.panopticon.rules.export;
 
 import dev.panopticon.core.check.Check;
-import dev.panopticon.core.check.Condition;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.cluster.Component;
-import dev.panopticon.core.rating.Combination;
-import dev.panopticon.core.rating.Rung;
-import dev.panopticon.core.sample.SampleText;
-import dev.panopticon.core.text.Durations;
 import dev.panopticon.rules.export.ExportOptions.Engine;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
-import dev.panopticon.rules.problem.Place;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /**
  * The rules that count the votes of one check.
@@ -26,7 +17,6 @@ import java.util.regex.Pattern;
  * @param votes the last of them
  */
 record CheckRules(List<RecordingRule> rules, VotesRule votes) {
-  private static final Pattern VALUE = Pattern.compile("\\bvalue\\b");
 
   /**
    * Translates a check.
@@ -78,7 +68,7 @@ record CheckRules(List<RecordingRule> rules, VotesRule votes) {
             guards.apply(votes.expression(), check, labels));
     List<RecordingRule> rules = new ArrayList<>(rows.rules());
     rules.add(rules.isEmpty() ? counting : counting.withComment("The votes"));
-    rules.set(0, rules.get(0).withComment(comment(component, loaded)));
+    rules.set(0, rules.get(0).withComment(CheckComment.of(component, loaded)));
     return new CheckRules(rules, votes);
   }
 
@@ -93,66 +83,5 @@ record CheckRules(List<RecordingRule> rules, VotesRule votes) {
     return rows.voter().isEmpty()
         ? Optional.empty()
         : Optional.of(new RowVotes(votes.check(), rows).troubled().by("group", rows.voter()));
-  }
-
-  private static String comment(Component component, LoadedCheck loaded) {
-    Check check = loaded.check();
-    Place place = loaded.id().place();
-    // The folder would make the output depend on where the command runs.
-    String file = place.source().name().replaceFirst("^.*[/\\\\:]", "");
-    String title = check.about().title();
-    List<String> parts = new ArrayList<>();
-    check.bands().valid().ifPresent(valid -> parts.add(text("valid", valid)));
-    check.idle().ifPresent(idle -> parts.add(text("idle", idle)));
-    parts.add(text("healthy", check.bands().healthy()));
-    check.bands().warning().ifPresent(warning -> parts.add(text("warning", warning)));
-    if (parts.stream().anyMatch(part -> VALUE.matcher(part).find())) {
-      check.question().value().ifPresent(value -> parts.add(0, "value: " + value.text()));
-    }
-    if (!check.voters().by().isEmpty()) {
-      int expected = check.voters().expected();
-      parts.add("combine: " + text(check.combination()) + (expected > 0 ? " of " + expected : ""));
-    }
-    addTime(parts, "for", check.holdTimes().worse());
-    addTime(parts, "recover-for", check.holdTimes().better());
-    addTime(parts, "unknown-grace", check.holdTimes().unknownGrace());
-    return "%s/%s%s (%s:%d)\n%s"
-        .formatted(
-            component.id(),
-            check.id(),
-            title.isEmpty() ? "" : ": " + title,
-            file,
-            place.line(),
-            String.join("; ", parts));
-  }
-
-  private static void addTime(List<String> parts, String key, Duration time) {
-    if (!time.isZero()) {
-      parts.add(key + ": " + Durations.print(time));
-    }
-  }
-
-  private static String text(Combination combination) {
-    if (combination instanceof Combination.Ladder ladder) {
-      return ladder.equals(Combination.quorum())
-          ? "quorum"
-          : "%s, warning at %s".formatted(text(ladder.healthy()), text(ladder.warning()));
-    }
-    return combination instanceof Combination.Exactly exactly
-        ? "exactly " + exactly.count()
-        : "worst";
-  }
-
-  private static String text(Rung rung) {
-    if (rung instanceof Rung.Percent share) {
-      return SampleText.number(share.percent()) + "%";
-    }
-    return rung instanceof Rung.Count count
-        ? Integer.toString(count.votes())
-        : rung.toString().toLowerCase(Locale.ROOT);
-  }
-
-  private static String text(String key, Condition condition) {
-    return key + ": " + condition.text();
   }
 }

@@ -16,18 +16,6 @@ import java.util.function.Predicate;
 
 /** The checks of one component in PromQL: the rules that count their votes, and their ratings. */
 final class ComponentChecks {
-  private static final String HOW_TO_READ =
-      """
-      How to read the votes of a check, from the inside out:
-      - Each series gets a vote. Of alternatives that are joined by 'or', the first that has the series decides.
-        'group without()' turns any value into 1. '<= +Inf' drops NaN, and '<= bool +Inf == 0' finds it.
-        'unless on(x) vector(1)' drops the series that lack the label x. What is dropped is left to the last alternative.
-      - A vote that ends in .5 is 'silent': the samples are unusable. 2.9 and 9 are 'several': PromQL cannot join the
-        samples, because a query has different values for the same labels, or a sample lacks one of these labels.
-      - 'max by' takes the worst vote of each voter (a host is an instance without its port), and 'count_values' counts them.
-      - A last 'unless on()' drops all votes while the samples cannot be trusted. The check is then unknown.\
-      """;
-
   private final Ruler ruler;
   private final Component component;
 
@@ -56,11 +44,6 @@ final class ComponentChecks {
         refused.accept(refusal.problem(path(check.check()), check.id().place()));
       }
     }
-  }
-
-  /** Returns a text for the top of a file that explains the rules of its checks. */
-  static String howToRead() {
-    return HOW_TO_READ;
   }
 
   /** Returns the rules in the order of their evaluation. Each inner list belongs in one group. */

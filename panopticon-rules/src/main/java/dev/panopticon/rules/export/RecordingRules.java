@@ -45,7 +45,7 @@ final class RecordingRules {
             RuleGroups.Kind.RULES,
             LEGEND.formatted(
                     ruler.isInOrder() ? "last_over_time(x[1ms])" : "timestamp(x) >= time()")
-                + ComponentChecks.howToRead()
+                + CheckComment.LEGEND
                 + HoldTimeRules.legend(ruler));
     this.untrusted = UntrustedJobs.of(ruler, cluster);
     if (ruler.isInOrder()) {
