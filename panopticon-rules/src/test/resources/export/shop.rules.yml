@@ -1,12 +1,18 @@
 # Written by 'panopticon export'. Do not edit: change the rule files and export again.
 # Ratings and votes: 0 healthy, 1 warning, 2 unknown, 3 critical.
 # 'last_over_time(x[1ms])' ignores old results, because a rule that fails leaves its last result visible.
+# Each check starts with a comment that has its name, as component/check, and its conditions. A voter that meets
+# neither 'healthy' nor 'warning' is critical, unless 'else' says otherwise. 'combine' turns the votes into a rating:
+# - quorum: healthy if all are, a warning if more than half are healthy or warn, and otherwise critical.
+# - X, warning at Y: healthy if X are, a warning if Y are healthy or warn, and otherwise critical.
+# - worst: the worst vote, and at least unknown if half or more are missing. 'of N' is the number of expected voters.
 # How to read the votes of a check, from the inside out:
 # - Each series gets a vote. Of alternatives that are joined by 'or', the first that has the series decides.
 #   'group without()' turns any value into 1. '<= +Inf' drops NaN, and '<= bool +Inf == 0' finds it.
 #   'unless on(x) vector(1)' drops the series that lack the label x. What is dropped is left to the last alternative.
-# - A vote that ends in .5 is 'silent': the samples are unusable. 2.9 and 9 are 'several': PromQL cannot join the
-#   samples, because a query has different values for the same labels, or a sample lacks one of these labels.
+# - A vote that ends in .5 is 'silent': the samples are unusable. It counts as the rating before the .5, and so does an
+#   expected voter without samples ('unheard'). 2.9 and 9 are 'several': PromQL cannot join the samples, because a
+#   query has different values for the same labels, or a sample lacks one of these labels.
 # - 'max by' takes the worst vote of each voter (a host is an instance without its port), and 'count_values' counts them.
 # - A last 'unless on()' drops all votes while the samples cannot be trusted. The check is then unknown.
 groups:
@@ -30,7 +36,7 @@ groups:
      or label_replace(vector(0), "reason","none","","")
 
   # db/space (shop.yaml:8)
-  # value: free / total; healthy: value >= 0.2; warning: value >= 0.1; combine: worst of 3; for: 1m
+  # value: free / total; healthy: value >= 0.2; warning: value >= 0.1; combine: worst of 3; no data: unknown; for: 1m
   # The samples of each query, and the rows to rate. With 'join-on', these steps are not needed.
   - record: panopticon_numbers:0f9bb901:raw
     expr: |-
@@ -96,7 +102,7 @@ groups:
        or count without(prometheus_replica,replica)(db_size_bytes{prometheus_replica!=""} or db_size_bytes{replica!=""}) > 1))
 
   # web/up: Scrapes of job web (shop.yaml:16)
-  # healthy: value == 1; combine: quorum of 3
+  # healthy: value == 1; combine: quorum of 3; no data: critical
   - record: panopticon:check_votes
     labels: {cluster: shop, component: web, check: up}
     expr: |-
