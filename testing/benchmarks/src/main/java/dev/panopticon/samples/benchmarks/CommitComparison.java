@@ -44,18 +44,17 @@ public final class CommitComparison {
     }
   }
 
-  /** Returns a row of the table, with the medians of the second half of the rounds. */
+  /** Returns a row of the table with the shortest rounds, as other load only ever adds time. */
   static String row(Workload workload, Path earlier, Path current, int rounds) throws IOException {
-    double[][] millis = new double[2][rounds - rounds / 2];
-    try (Worker before = new Worker(workload, earlier);
-        Worker now = new Worker(workload, current)) {
-      for (int round = -rounds / 2; round < millis[0].length; round++) {
-        millis[0][Math.max(0, round)] = before.measure();
-        millis[1][Math.max(0, round)] = now.measure();
+    double before = Double.MAX_VALUE;
+    double now = Double.MAX_VALUE;
+    try (Worker earlierWorker = new Worker(workload, earlier);
+        Worker currentWorker = new Worker(workload, current)) {
+      for (int round = 0; round < rounds; round++) {
+        before = Math.min(before, earlierWorker.measure());
+        now = Math.min(now, currentWorker.measure());
       }
     }
-    double before = Results.median(millis[0]);
-    double now = Results.median(millis[1]);
     return "| %s | %s ms | %s ms | %s |"
         .formatted(workload.title(), number(before), number(now), number(now / before));
   }

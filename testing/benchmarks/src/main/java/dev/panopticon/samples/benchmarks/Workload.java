@@ -42,7 +42,7 @@ enum Workload {
     return title;
   }
 
-  /** Returns the number of rounds. The first half is the warm-up. */
+  /** Returns the number of rounds, which is enough for the JVM to compile the code. */
   int rounds() {
     return rounds;
   }
