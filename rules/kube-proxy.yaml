@@ -44,17 +44,14 @@ checks:
       First: `kubectl -n kube-system logs POD` for the proxy of the node, and look for failed syncs. The node sends
       traffic to pods that are gone, and none to new ones.
     # The age of the last sync alone means nothing: an idle proxy rarely syncs.
-    # Older proxies have no label `ip_family`, so the families have separate queries instead of being joined on it.
+    # Only newer proxies have the label `ip_family`, so `join-on` cannot name it.
     queries:
       queued:
-        - kubeproxy_sync_proxy_rules_last_queued_timestamp_seconds{job="${kubernetes_proxy_job}",ip_family!="IPv6"}
+        - kubeproxy_sync_proxy_rules_last_queued_timestamp_seconds{job="${kubernetes_proxy_job}"}
         - up{job="${kubernetes_proxy_job}"}    # a proxy without that metric is never late
-      synced: kubeproxy_sync_proxy_rules_last_timestamp_seconds{job="${kubernetes_proxy_job}",ip_family!="IPv6"}
-      queued_ipv6: kubeproxy_sync_proxy_rules_last_queued_timestamp_seconds{job="${kubernetes_proxy_job}",ip_family="IPv6"}
-      synced_ipv6: kubeproxy_sync_proxy_rules_last_timestamp_seconds{job="${kubernetes_proxy_job}",ip_family="IPv6"}
-    join-on: [instance]
+      synced: kubeproxy_sync_proxy_rules_last_timestamp_seconds{job="${kubernetes_proxy_job}"}
     absent: 0             # no sync has succeeded yet
-    value: max(queued - synced, queued_ipv6 - synced_ipv6)
+    value: queued - synced
     healthy: value <= 60  # ours
-    warning: queued - synced <= 60 && synced_ipv6 == 0    # IPv6 has never worked, and the cluster may not use it
+    warning: synced == 0 && labels.ip_family == "IPv6"    # it has never worked, and the cluster may not use it
     for: 15m              # as `up`

@@ -47,7 +47,10 @@ class ExportSizeTest {
 
     // docs/rules/shipped-rules.md explains why, and has the override of the next test.
     assertThat(general)
-        .containsExactly("elasticsearch.yaml: disk", "elasticsearch.yaml: disk-before-8-5");
+        .containsExactly(
+            "elasticsearch.yaml: disk",
+            "elasticsearch.yaml: disk-before-8-5",
+            "kube-proxy.yaml: sync");
   }
 
   @Test

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters that override a check of a shipped pack keep working when the pack asks differently. */
 class ReleasedOverridesTest {
@@ -107,6 +108,17 @@ class ReleasedOverridesTest {
     assertThat(bands("minio.yaml", "space", "else: critical, warning: value > 0").warning())
         .isPresent();
     assertThat(bands("consul.yaml", "raft-peers", "else: critical").warning()).isPresent();
+  }
+
+  /** This check was released without {@code join-on}, which needs several queries. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "query: my_share, queries: ~, value: ~",
+        "queries: { total: ~ }, value: available"
+      })
+  void override_thatLeavesOneQuery_loads(String keys) throws IOException {
+    assertThat(bands("host.yaml", "memory", keys).warning()).isPresent();
   }
 
   private Bands bands(String file, String id, String keys) throws IOException {

@@ -8,10 +8,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keeps the meaning of an override when its check gains further queries, or a critical band. */
+/**
+ * Keeps the meaning of an override when its check gains further queries, a join or a critical band.
+ */
 final class CheckOverride {
   private static final String QUERY = "query";
   private static final String QUERIES = "queries";
+  private static final String JOIN_ON = "join-on";
   private static final String WARNING = "warning";
   private static final String ELSE = "else";
 
@@ -24,7 +27,7 @@ final class CheckOverride {
         (id, entry) ->
             before.get(id).orElse(null) instanceof Mapping old
                     && entry.value() instanceof Mapping changed
-                ? new Entry(entry.key(), withElse(old, withQuery(old, changed)))
+                ? new Entry(entry.key(), withElse(old, withJoin(old, withQuery(old, changed))))
                 : entry);
     return new Mapping(checks, after.place());
   }
@@ -41,6 +44,17 @@ final class CheckOverride {
   private static boolean isCritical(Mapping check) {
     return check.get(ELSE).orElse(null) instanceof Scalar rating
         && rating.text().equals("critical");
+  }
+
+  /** An override that leaves a single query need not remove the check's {@code join-on}. */
+  private static Mapping withJoin(Mapping old, Mapping changed) {
+    boolean hasSeveral =
+        changed.get(QUERIES).orElse(null) instanceof Mapping named && named.entries().size() > 1;
+    return !hasSeveral
+            && old.get(JOIN_ON).equals(changed.get(JOIN_ON))
+            && !old.get(QUERIES).equals(changed.get(QUERIES))
+        ? changed.without(JOIN_ON)
+        : changed;
   }
 
   /** In a check with {@code queries}, a {@code query} replaces the one that {@code value} names. */
