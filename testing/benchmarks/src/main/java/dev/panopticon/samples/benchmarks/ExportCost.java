@@ -33,7 +33,6 @@ import java.util.stream.Stream;
 final class ExportCost {
   static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Query VERDICTS = Query.of("{__name__=~\"panopticon:.*\"}");
   private static final Query NUMBERS = Query.of("{__name__=~\"panopticon_numbers:.*\"}");
 
@@ -52,15 +51,17 @@ final class ExportCost {
   }
 
   private static void run(PrintStream out) throws IOException, InterruptedException {
-    out.println(measure(20, List.of(5, 100, 1_000), 1_000));
+    out.println(measure(20, List.of(50, 500), List.of(5, 100, 1_000), 1_000));
   }
 
-  static String measure(int rounds, List<Integer> nodes, int clusters)
+  static String measure(int rounds, List<Integer> hosts, List<Integer> nodes, int clusters)
       throws IOException, InterruptedException {
     Path temp = Files.createTempDirectory("export-cost");
     try {
       ExportCost cost = new ExportCost(temp, rounds);
-      cost.tenPacks();
+      for (int size : hosts) {
+        cost.tenPacks(new Site(size));
+      }
       cost.results.section("One evaluation of the reference cluster, in processor time");
       List<List<Sample>> verdicts = new ArrayList<>();
       for (int size : nodes) {
@@ -78,20 +79,22 @@ final class ExportCost {
     }
   }
 
-  private void tenPacks() throws IOException, InterruptedException {
-    results.section("One evaluation of ten packs, in processor time");
-    Path file = Site.write(temp);
-    List<String> samples = Site.samples();
+  private void tenPacks(Site site) throws IOException, InterruptedException {
+    results.section(
+        "One evaluation of ten packs and %d hosts, in processor time".formatted(site.hosts()));
+    Duration interval = Duration.ofSeconds(1 + site.hosts() / 100);
+    Path file = site.write(temp);
+    List<String> samples = site.samples();
     Cluster cluster = RuleFiles.load(file);
-    String rules = export(file, cluster, SECOND);
+    String rules = export(file, cluster, interval);
     try (FilledServers servers =
         FilledServers.start(
             temp,
             samples,
-            PlainAlerts.ofQueries(cluster, SECOND),
-            PlainAlerts.ofThresholds(cluster, SECOND),
+            PlainAlerts.ofQueries(cluster, interval),
+            PlainAlerts.ofThresholds(cluster, interval),
             rules)) {
-      List<Double> millis = EvaluationTimes.millis(servers.all(), SECOND, rounds);
+      List<Double> millis = EvaluationTimes.millis(servers.all(), interval, rounds);
       ServerProcess server = servers.all().get(2);
       double taken = millis.get(2);
       results.row("ten packs, each query", inPrometheus(millis.get(0)));

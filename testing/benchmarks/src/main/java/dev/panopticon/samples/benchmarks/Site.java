@@ -13,34 +13,31 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A healthy Kubernetes site that is rated by ten common packs. */
-final class Site {
-  /** The number of values of each placeholder in the file of samples. */
-  private static final Map<String, Integer> SIZES =
-      Map.of("<host>", 50, "<disk>", 4, "<server>", 3, "<pair>", 2);
-
-  private Site() {}
-
-  /** Writes its cluster file into a folder. */
-  static Path write(Path folder) throws IOException {
-    return Files.writeString(folder.resolve("site.yaml"), read("cluster.yaml"));
+record Site(int hosts) {
+  /** Writes its cluster file into a folder. The original has 50 hosts. */
+  Path write(Path folder) throws IOException {
+    return Files.writeString(
+        folder.resolve("site.yaml"), read("cluster.yaml").replace(": 50\n", ": " + hosts + "\n"));
   }
 
   /** Returns the samples that its rules query, without times. */
-  static List<String> samples() throws IOException {
+  List<String> samples() throws IOException {
     return read("samples.txt")
         .lines()
         .filter(line -> !line.startsWith("#"))
-        .flatMap(Site::expand)
+        .flatMap(this::expand)
         .sorted()
         .toList();
   }
 
-  private static Stream<String> expand(String line) {
-    for (Map.Entry<String, Integer> size : SIZES.entrySet()) {
+  /** Repeats a line for each value of each placeholder. */
+  private Stream<String> expand(String line) {
+    Map<String, Integer> sizes = Map.of("<host>", hosts, "<disk>", 4, "<server>", 3, "<pair>", 2);
+    for (Map.Entry<String, Integer> size : sizes.entrySet()) {
       if (line.contains(size.getKey())) {
         return IntStream.range(0, size.getValue())
             .mapToObj(value -> line.replace(size.getKey(), Integer.toString(value)))
-            .flatMap(Site::expand);
+            .flatMap(this::expand);
       }
     }
     return Stream.of(line);

@@ -12,7 +12,7 @@ class ExportCostIT {
   void measure_smallSizes_hasEveryRow() throws Exception {
     Programs.require("prometheus");
 
-    assertThat(ExportCost.measure(1, List.of(50), 21))
+    assertThat(ExportCost.measure(1, List.of(10), List.of(50), 21))
         .contains("| 50 nodes in the library | ", "; 1300 series asked", "| 50 nodes exported | ")
         .contains("| 50 nodes, exported rules to each query | ")
         .contains("| ten packs, exported rules to plain alerts | ")
