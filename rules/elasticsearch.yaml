@@ -128,7 +128,6 @@ checks:
     runbook: &space >-
       First: `GET _cat/allocation?v`, then delete or move indices, or enlarge the disk. At the flood stage, indices
       become read-only.
-    # Exported rules need an override for this check and the next one: see docs/rules/shipped-rules.md.
     queries:
       free: elasticsearch_filesystem_data_available_bytes{job="${elasticsearch_job}"}
       total: elasticsearch_filesystem_data_size_bytes{job="${elasticsearch_job}"}

@@ -10,7 +10,6 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.export.ExportOptions;
 import dev.panopticon.rules.export.RuleExport;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,23 +44,12 @@ class ExportSizeTest {
           .forEach(check -> general.add(pack + ": " + check));
     }
 
-    // docs/rules/shipped-rules.md explains why, and has the override of the next test.
+    // docs/rules/shipped-rules.md explains why.
     assertThat(general)
         .containsExactly(
             "elasticsearch.yaml: disk",
             "elasticsearch.yaml: disk-before-8-5",
             "kube-proxy.yaml: sync");
-  }
-
-  @Test
-  void export_elasticsearchAsInTheDocs_doesNotNeedTheGeneralForm(@TempDir Path folder)
-      throws IOException {
-    String docs = Files.readString(Path.of("../docs/rules/shipped-rules.md"));
-    int begin = docs.indexOf("# my-search.yaml\n");
-    Path file = folder.resolve("my-search.yaml");
-    Files.writeString(file, docs.substring(begin, docs.indexOf("```", begin)));
-
-    assertThat(generalChecks(file, Map.of(), "")).isEmpty();
   }
 
   private static boolean hasUnnamedJoin(Pack pack) {

@@ -6,13 +6,18 @@ import static dev.panopticon.rules.export.Promql.union;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question;
+import dev.panopticon.core.check.Question.Input;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.export.Promql.Matching;
+import dev.panopticon.rules.internal.loader.VoterFacts;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * The rows of a check that has several queries, and names no labels to join them on. One rule
@@ -33,7 +38,8 @@ record PairedRows(Check check, CheckLabels labels, Pairing pairing, NumberSeries
       return Optional.empty();
     }
     List<InputSamples> inputs =
-        question.inputs().stream()
+        IntStream.range(0, question.inputs().size())
+            .mapToObj(place -> withFactsAggregated(check, place))
             .map(input -> InputSamples.of(input, labels, labels.voter(), numbers.ruler()))
             .toList();
     if (!Pairing.isNeeded(inputs, labels)) {
@@ -42,6 +48,18 @@ record PairedRows(Check check, CheckLabels labels, Pairing pairing, NumberSeries
     List<String> names = question.names().subList(0, inputs.size());
     return Optional.of(
         new PairedRows(check, labels, new Pairing(numbers.raw(), names, inputs, labels), numbers));
+  }
+
+  private static Input withFactsAggregated(Check check, int place) {
+    Input input = check.question().inputs().get(place);
+    List<Query> alternatives = new ArrayList<>(input.alternatives());
+    alternatives.replaceAll(
+        query ->
+            VoterFacts.grouping(check, place, query)
+                .map(by -> UserQuery.of(query.text(), "").operand().by("max", by))
+                .map(maximum -> Query.of(PromqlPrinter.oneLine(maximum)))
+                .orElse(query));
+    return new Input(input.name(), alternatives, input.split(), input.maxAge());
   }
 
   @Override

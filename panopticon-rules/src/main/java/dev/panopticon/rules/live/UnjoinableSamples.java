@@ -11,11 +11,14 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
+import dev.panopticon.rules.internal.loader.VoterFacts;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.suppress.SuppressionScope;
 import dev.panopticon.rules.problem.Code;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -58,7 +62,7 @@ record UnjoinableSamples(Snapshot snapshot, String hostLabel, Findings findings)
       return Optional.empty();
     }
     List<String> group = Stream.concat(check.voters().by().stream(), join.stream()).toList();
-    List<Sample> first = samples(question.inputs().get(0), check.voters().by());
+    List<Sample> first = samples(check, 0, check.voters().by());
     if (isSplit) {
       Question.Split split = question.inputs().get(0).split().orElseThrow();
       List<String> key = Stream.concat(group.stream(), Stream.of(split.label())).toList();
@@ -70,7 +74,9 @@ record UnjoinableSamples(Snapshot snapshot, String hostLabel, Findings findings)
           : Optional.empty();
     }
     List<Map<List<String>, List<Sample>>> others =
-        later.stream().map(input -> by(samples(input, join), join)).toList();
+        IntStream.rangeClosed(1, later.size())
+            .mapToObj(place -> by(samples(check, place, join), join))
+            .toList();
     if (isJoined) {
       return others.stream()
               .flatMap(keys -> keys.values().stream())
@@ -162,14 +168,27 @@ record UnjoinableSamples(Snapshot snapshot, String hostLabel, Findings findings)
   }
 
   /** Returns for each key the samples of the first alternative that has any. */
-  private List<Sample> samples(Input input, List<String> key) {
+  private List<Sample> samples(Check check, int place, List<String> key) {
     Map<List<String>, List<Sample>> chosen = new HashMap<>();
-    for (Query query : input.alternatives()) {
+    for (Query query : check.question().inputs().get(place).alternatives()) {
       if (snapshot.answer(query) instanceof Answer.Samples answer) {
-        by(answer.samples(), key).forEach(chosen::putIfAbsent);
+        List<Sample> samples =
+            VoterFacts.grouping(check, place, query)
+                .map(labels -> maxima(answer.samples(), labels))
+                .orElse(answer.samples());
+        by(samples, key).forEach(chosen::putIfAbsent);
       }
     }
     return chosen.values().stream().flatMap(List::stream).toList();
+  }
+
+  private List<Sample> maxima(List<Sample> samples, List<String> labels) {
+    List<String> kept =
+        Stream.concat(labels.stream(), snapshot.replicas().labels().stream()).toList();
+    return by(samples, labels).values().stream()
+        .map(alike -> Collections.max(alike, Comparator.comparingDouble(Sample::value)))
+        .map(greatest -> Sample.of(greatest.labels().only(kept), greatest.value()))
+        .toList();
   }
 
   /**

@@ -28,11 +28,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,10 +46,6 @@ import org.yaml.snakeyaml.Yaml;
 class PackExportIT {
   private static final Path RULES = Path.of("..", "rules");
   private static final int CASES = Integer.getInteger("export.cases", 2);
-
-  /** These need the override in docs/rules/shipped-rules.md, which has a test of its own below. */
-  private static final Set<String> NOT_JOINABLE =
-      Set.of("elasticsearch/disk", "elasticsearch/disk-before-8-5");
 
   @TempDir private Path folder;
 
@@ -183,29 +177,6 @@ class PackExportIT {
     Differences differences = compare(cluster, promtool, rules, snapshots, standIns);
 
     assertThat(differences.found()).as("%s", testFile).isEmpty();
-    assertThat(differences.ambiguous()).as("checks that vote several").isSubsetOf(NOT_JOINABLE);
-  }
-
-  @Test
-  void rules_elasticsearchWithTheOverrideOfTheDocs_giveTheVerdictsOfThePack() throws Exception {
-    String docs = Files.readString(Path.of("..", "docs", "rules", "shipped-rules.md"));
-    int begin = docs.indexOf("# my-search.yaml\n");
-    String text = docs.substring(begin, docs.indexOf("```", begin)).replace("classpath:", "");
-    Path pack =
-        Files.copy(RULES.resolve("elasticsearch.yaml"), folder.resolve("elasticsearch.yaml"));
-    Path file = Files.writeString(folder.resolve("my-search.yaml"), text);
-    String rules =
-        RuleExport.of(List.of(file), Map.of(), ExportOptions.defaults())
-            .files()
-            .get("my-search.rules.yml");
-    Cluster cluster = RuleFiles.load(pack, Map.of("elasticsearch_nodes", 3));
-    List<RuleTest> tests = RuleTests.load(RULES.resolve("tests/elasticsearch.yaml")).tests();
-    List<Snapshot> snapshots = snapshots(tests, cluster).toList();
-    assertThat(snapshots).isNotEmpty();
-
-    Differences differences = compare(cluster, new Promtool(folder), rules, snapshots, Map.of());
-
-    assertThat(differences.found()).isEmpty();
     assertThat(differences.ambiguous()).as("checks that vote several").isEmpty();
   }
 
