@@ -75,7 +75,7 @@ final class ComponentChecks {
         warnings,
         rules -> rules.votes().rows() instanceof PairedRows,
         "the rules of %s pair only samples with the same labels, so they may be unknown or miss a bad pair;"
-            + " run 'check --prometheus' to test your samples, or set 'join-on', which also makes the rules shorter");
+            + " run 'check --prometheus' to test your samples, and set 'join-on' in your own checks");
     if (ruler.options().engine() == Engine.VICTORIA) {
       warn(
           warnings,

@@ -169,6 +169,6 @@ public final class RuleExport {
    * says what to do.
    */
   public List<String> warnings() {
-    return List.copyOf(warnings);
+    return warnings.stream().distinct().toList();
   }
 }

@@ -68,6 +68,9 @@ class ExportedShapesIT {
         | a{@,name="n",p="x"} 1; a{@,name="n",p="y"} 7; elasticsearch_nodes_roles{@,name="n",role="d"} 0; elasticsearch_nodes_roles{@,name="n",role="m"} 1
       a missing role is bad | critical | several | queries: { a: a$, b: elasticsearch_nodes_roles$ }; by: name; healthy: a < 5; warning: b == 1 \
         | a{@,name="n",p="x"} 1; a{@,name="n",p="y"} 7; elasticsearch_nodes_roles{@,name="n",role="d"} 0; elasticsearch_nodes_roles{@,name="n",role="m"} 1
+      two exporters of one version | critical | | queries: { v: elasticsearch_version$, a: a$ }; by: [cluster, instance]; healthy: a < 5 \
+        | elasticsearch_version{@,cluster="c",version="7"} 1; a{@,cluster="c",p="x"} 6; a{@,cluster="c",p="y"} 1; \
+          elasticsearch_version{instance="n2",cluster="c",version="7"} 1; a{instance="n2",cluster="c",p="x"} 7
       no data | critical | | queries: { a: a$, b: b$ }; healthy: a < b | c{@} 1
       no data, and none expected | healthy | | query: a$; voters: 0; healthy: value > 0 | c{@} 1
       """;

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  * exported rules take their maximum for each voter.
  */
 public final class VoterFacts {
+  private static final String INSTANCE = "instance";
+
   /** For each metric, the label of the voter that it describes. */
   private static final Map<String, String> VOTERS =
       Map.of("elasticsearch_nodes_roles", "name", "elasticsearch_version", "cluster");
@@ -39,12 +41,16 @@ public final class VoterFacts {
     Question question = check.question();
     return VOTERS.entrySet().stream()
         .filter(fact -> selects(query, fact.getKey()))
-        .filter(fact -> check.voters().by().equals(List.of(fact.getValue())))
+        .filter(fact -> isBy(check.voters().by(), fact.getValue()))
         .filter(fact -> question.joinOn().isEmpty() && question.fold().isEmpty())
         .filter(
             fact -> question.inputs().get(place).maxAge().isEmpty() && isMaximumWorst(check, place))
-        .map(fact -> List.of("instance", fact.getValue()))
+        .map(fact -> List.of(INSTANCE, fact.getValue()))
         .findFirst();
+  }
+
+  private static boolean isBy(List<String> by, String label) {
+    return by.contains(label) && List.of(INSTANCE, label).containsAll(by);
   }
 
   private static boolean selects(Query query, String metric) {
