@@ -70,10 +70,12 @@ tests:
         eval_time: 10m
         exp_samples:
           - { labels: '{job="pgbouncer",instance="b1",database="shop"}', value: 5 }
-      - expr: 'count without (database) ((rate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="pgbouncer",database!="pgbouncer"}[1m]) or irate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="pgbouncer",database!="pgbouncer"}[5m])) == 0 and rate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="pgbouncer",database!="pgbouncer"}[1h]) > 0)'
+      - expr: 'count without (database) ((rate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="pgbouncer",database!="pgbouncer"}[1m]) or irate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="pgbouncer",database!="pgbouncer"}[5m])) == 0 and rate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="pgbouncer",database!="pgbouncer"}[1h]) > 0) + ignoring (database) group_right () 0 * pgbouncer_stats_totals_server_in_transaction_seconds_total{job="pgbouncer",database!="pgbouncer"}'
         eval_time: 10m
         exp_samples:
-          - { labels: '{job="pgbouncer",instance="b1"}', value: 1 }
+          - { labels: '{job="pgbouncer",instance="b1",database="shop"}', value: 1 }
+          - { labels: '{job="pgbouncer",instance="b1",database="reads"}', value: 1 }
+          - { labels: '{job="pgbouncer",instance="b1",database="unused"}', value: 1 }
   # Scrapes are further apart than the short window.
   - interval: 2m
     input_series:
