@@ -2,7 +2,6 @@ package dev.panopticon.rules.live;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
-import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.check.Question.Split;
 import dev.panopticon.core.promql.TotalQuery;
@@ -124,9 +123,13 @@ final class SampleInspector {
 
   /** The first query names the voters; the others are joined with it. */
   private void labels(QueryLocation location, List<Sample> samples) {
-    Question question = check.question();
     List<String> by =
-        location.isFirst() ? check.voters().by() : question.joinOn().orElse(check.voters().by());
+        check
+            .question()
+            .joinOn()
+            .filter(any -> !location.isFirst())
+            .map(this::withoutOptional)
+            .orElse(check.voters().by());
     String outcome = location.isFirst() ? "their voter is unknown" : "they cannot be joined";
     labels
         .complaint(samples, by, outcome)
@@ -135,6 +138,24 @@ final class SampleInspector {
               isExplained = true;
               findings.add(Code.VOTER_LABEL, scope, location.place(), missing);
             });
+  }
+
+  /**
+   * Drops the join labels that no query has, unless they look misspelt. Such a label keeps no
+   * samples apart, and another version or setup of the exporter may have it.
+   */
+  private List<String> withoutOptional(List<String> joinOn) {
+    SortedSet<String> seen = new TreeSet<>();
+    samples(check.queries()).forEach(sample -> seen.addAll(sample.labels().asMap().keySet()));
+    List<String> needed =
+        joinOn.stream()
+            .filter(
+                label ->
+                    label.equals("host")
+                        || seen.contains(label)
+                        || Suggestion.nearest(label, seen).isPresent())
+            .toList();
+    return needed.isEmpty() ? joinOn : needed;
   }
 
   /** A label that one sample has may be absent from others; one that none has is misspelt. */
