@@ -45,7 +45,7 @@ final class ExportCost {
     this.rounds = rounds;
   }
 
-  /** Prints the results, after about six minutes. */
+  /** Prints the results, after about ten minutes. */
   public static void main(String[] args) throws IOException, InterruptedException {
     run(System.out);
   }
