@@ -81,6 +81,9 @@
     <!-- The JVMs of tests are short-lived, and the optimizing compiler would cost more than it saves. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m</tests.jvm>
 
+    <!-- JVMs for the quick tests of a module. Each takes seconds to warm up, so most samples use one. -->
+    <tests.forks>2</tests.forks>
+
     <!-- A module is published unless this is true, as it is below samples. -->
     <maven.deploy.skip>false</maven.deploy.skip>
   </properties>
@@ -422,7 +425,7 @@
         <version>${surefire.version}</version>
         <configuration>
           <useModulePath>false</useModulePath>
-          <forkCount>2</forkCount>
+          <forkCount>${tests.forks}</forkCount>
           <argLine>${tests.jvm}</argLine>
           <systemPropertyVariables>
             <tests.size>${tests.size}</tests.size>

@@ -17,6 +17,7 @@
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.1.2</spring-boot-4.version>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <tests.forks>1</tests.forks>
   </properties>
 
   <dependencyManagement>

@@ -25,5 +25,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <tests.forks>1</tests.forks>
   </properties>
 </project>

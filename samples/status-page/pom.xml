@@ -13,6 +13,7 @@
   <description>The page on the wall: a cluster seen at one glance, and down to the number that is to blame.</description>
 
   <properties>
+    <tests.forks>2</tests.forks>
     <javalin.version>7.2.3</javalin.version>
     <!-- 2.5.250 and 2.5.252 lose committed rows when the process is killed: see ArchiveTest. -->
     <h2.version>2.4.240</h2.version>

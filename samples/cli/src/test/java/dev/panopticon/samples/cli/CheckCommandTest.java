@@ -26,11 +26,6 @@ class CheckCommandTest {
   }
 
   @Test
-  void check_shippedFolderWithItsTests_silent() {
-    assertThat(CommandRun.panopticon("check", "../../rules")).isEqualTo(new CommandRun(0, "", ""));
-  }
-
-  @Test
   void check_shippedComponentsAlone_silent() {
     assertThat(
             CommandRun.panopticon("check", "../../rules/consul.yaml", "../../rules/weave-net.yaml"))

@@ -100,6 +100,11 @@ class RunnableJarIT {
   }
 
   @Test
+  void check_shippedFolderWithItsTests_silent() throws Exception {
+    assertThat(panopticon("check", "rules")).isEqualTo(new CommandRun(0, "", ""));
+  }
+
+  @Test
   void check_wrongRules_65OnStandardOutput() throws Exception {
     Path rules = Files.writeString(folder.resolve("c.yaml"), "panopticon: 1\nclutser: c\n");
     CommandRun ran = panopticon("check", rules.toString(), "--format", "sarif");

@@ -4,17 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Given;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.watch.Round;
-import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.samples.statuspage.archive.MaintenanceRepository.Period;
 import dev.panopticon.samples.statuspage.archive.MaintenanceRepository.Window;
 import dev.panopticon.samples.statuspage.summary.Summary;
-import dev.panopticon.testing.TestSize;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
@@ -25,11 +21,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -38,43 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ArchiveTest {
-  private static final Cluster CLUSTER = Given.cluster(Given.rated("disk"));
-  private static final Subject DISK = Subject.component("disk");
-  private static final Instant NOON = Given.NOON;
-  private static final Duration SPEAKS = Duration.ofSeconds(30);
-  private static final Clock LATER = Clock.fixed(NOON.plus(Duration.ofDays(100)), ZoneOffset.UTC);
-
-  @TempDir Path folder;
-  private StatusTracker tracker = StatusTracker.create();
-
-  private Archive open() {
-    return Archive.open(folder, "test", SPEAKS, LATER);
-  }
-
-  private static Instant at(long seconds) {
-    return NOON.plusSeconds(seconds);
-  }
-
-  private void take(Archive archive, long seconds, String rating) {
-    ClusterStatus measured = Given.evaluate(CLUSTER, "disk: " + rating);
-    Snapshot snapshot = new Snapshot(at(seconds), measured.scenario().snapshot().answers());
-    Round round = tracker.track(CLUSTER, snapshot).orElseThrow();
-    archive.accept(new Summary(round, "the source"));
-  }
-
-  private static List<String> spans(Archive archive, Subject subject, long from, long to) {
-    return archive.ratings().spans(subject, at(from), at(to)).stream()
-        .map(
-            span ->
-                "%d-%d %s"
-                    .formatted(
-                        Duration.between(NOON, span.from()).toSeconds(),
-                        Duration.between(NOON, span.to()).toSeconds(),
-                        span.rating()))
-        .toList();
-  }
-
+class ArchiveTest extends ArchiveFixture {
   @Test
   void spans_ofRatings_haveNoGap() {
     try (Archive archive = open()) {
@@ -207,26 +163,6 @@ class ArchiveTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 401, 403, 1199})
-  void oneCriticalRound_amongMany_isNotThinnedAway(long spike) {
-    TestSize.skipUnlessFullOr(Long.toString(spike), "403");
-    try (Archive archive = open()) {
-      for (long second = 0; second < 1200; second++) {
-        String steady = second % 2 == 0 ? "healthy" : "warning";
-        take(archive, second, second == spike ? "critical" : steady);
-      }
-      assertThat(archive.numbers().lines(Subject.check("disk", "c"), at(0), at(1200)).values())
-          .singleElement()
-          .satisfies(
-              points ->
-                  assertThat(points)
-                      .hasSizeLessThanOrEqualTo(501)
-                      .isSortedAccordingTo(Comparator.comparing(VoterValueRepository.Point::at))
-                      .contains(new VoterValueRepository.Point(at(spike), 0)));
-    }
-  }
-
   @Test
   void unseen_isWhatNobodyLookedAt() {
     try (Archive archive = open()) {
@@ -300,23 +236,6 @@ class ArchiveTest {
           assertThat(left.maintenance().all()).hasSize(added);
         }
       }
-    }
-  }
-
-  @Test
-  void file_afterThousandsOfRounds_hasReusedItsSpace() throws Exception {
-    try (Connection first =
-            DriverManager.getConnection("jdbc:h2:" + folder.resolve("test"), "sa", "");
-        Statement statement = first.createStatement()) {
-      statement.execute("set retention_time 0");
-    }
-    try (Archive archive = open()) {
-      for (int round = 0; round < 2_000; round++) {
-        take(archive, 10L * round, round % 2 == 0 ? "healthy" : "critical");
-      }
-
-      assertThat(Files.size(folder.resolve("test.mv.db"))).isLessThan(20_000_000);
-      assertThat(spans(archive, DISK, 0, 19_990)).hasSize(1_999);
     }
   }
 

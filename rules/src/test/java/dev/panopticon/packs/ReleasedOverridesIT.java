@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters that override a check of a shipped pack keep working when the pack asks differently. */
-class ReleasedOverridesTest {
+class ReleasedOverridesIT {
   private static final Path CHECKS =
       Path.of("src", "test", "resources", "released", "overrides.txt");
 

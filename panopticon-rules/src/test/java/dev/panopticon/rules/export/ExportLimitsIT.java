@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** Exported files fit the limits of the systems that load them, or the export warns. */
-class ExportLimitsTest {
+class ExportLimitsIT {
   private static final ExportOptions PLAIN = ExportOptions.defaults();
   private static final ExportOptions MIMIR = PLAIN.withEngine(Engine.MIMIR);
   private static final ExportOptions OPERATOR = PLAIN.withPrometheusRule();

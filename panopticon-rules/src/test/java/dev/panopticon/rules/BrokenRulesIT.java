@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * What somebody is told who breaks one thing in the rules of a cluster, and whether it mends them.
  */
-class BrokenRulesTest {
+class BrokenRulesIT {
   private static final Path TABLES = Path.of("src", "test", "resources", "broken");
   private static final LocalDate TODAY = LocalDate.of(2027, 1, 1);
 
@@ -105,7 +105,7 @@ class BrokenRulesTest {
     }
 
     assertThat(check())
-        .as(BrokenRulesTest::told)
+        .as(BrokenRulesIT::told)
         .extracting(Problem::code)
         .allMatch(code -> code == Code.ALERT_AS_QUERY); // some repaired queries only compare
   }

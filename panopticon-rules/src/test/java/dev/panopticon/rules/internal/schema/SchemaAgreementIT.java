@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Editors that know the schema say of a file what loading says of it. The excerpts in {@code
  * format/*.txt} are those on which both agree, and, with the reason, those on which they cannot.
  */
-class SchemaAgreementTest {
+class SchemaAgreementIT {
   private static final Path RULES = Path.of("..", "rules");
   private static final Path CASES = Path.of("src", "test", "resources");
 

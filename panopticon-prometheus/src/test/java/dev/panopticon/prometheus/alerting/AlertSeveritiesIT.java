@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class AlertSeveritiesTest {
+class AlertSeveritiesIT {
   private static final Cluster SHOP =
       Cluster.of(
           "shop",

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-class LargeClusterTest {
+class LargeClusterIT {
   @TempDir private Path temp;
 
   @Test

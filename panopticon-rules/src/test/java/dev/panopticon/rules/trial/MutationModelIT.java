@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the tests that {@link MutatedRules} selects with all tests, run on the whole rules. */
-class MutationModelTest {
+class MutationModelIT {
   /** With every third test alone, many mistakes survive. */
   @ParameterizedTest
   @CsvSource({

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Generated snapshots and properties of rules whose ratings depend on traffic. */
-class TrafficPropertiesTest {
+class TrafficPropertiesIT {
   private static final String RULES =
       """
       panopticon: 1

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** One {@link Alertmanager} for many clusters with the same rules and different ids. */
-class ManyClustersAlertsTest {
+class ManyClustersAlertsIT {
   private static final int TENANTS = 1_000;
   private static final Pattern ALERT =
       Pattern.compile("\"cluster\":\"([^\"]+)\".*?\"endsAt\":\"2026-01-01T(\\d\\d)");

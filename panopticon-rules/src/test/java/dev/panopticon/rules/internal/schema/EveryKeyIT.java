@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Files that use every key of the format load, and whatever is put in the place of any of their
  * values, an editor never complains of a file that loads.
  */
-class EveryKeyTest {
+class EveryKeyIT {
   private static final Path FOLDER = Path.of("src", "test", "resources", "format");
   private static final Map<String, String> KINDS =
       Map.of(

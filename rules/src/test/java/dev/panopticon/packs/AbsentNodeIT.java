@@ -32,7 +32,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 
 /** The healthy samples of each pack without one node, which restarts or is in maintenance. */
-class AbsentNodeTest {
+class AbsentNodeIT {
   private static final Instant NOW = Instant.parse("2026-12-21T15:00:00Z");
 
   @TempDir Path folder = Path.of("");
@@ -52,7 +52,7 @@ class AbsentNodeTest {
     Stream<Check> troubledByMaintenance() {
       return Stream.of(scraped, supposed)
           .map(snapshot -> cluster.evaluate(snapshot, List.of(maintenance(node, snapshot.at()))))
-          .flatMap(AbsentNodeTest::unhealthy);
+          .flatMap(AbsentNodeIT::unhealthy);
     }
   }
 
@@ -149,7 +149,7 @@ class AbsentNodeTest {
         .filter(Answer.Samples.class::isInstance)
         .flatMap(answer -> ((Answer.Samples) answer).samples().stream())
         .filter(sample -> sample.labels().metric().equals("up"))
-        .map(AbsentNodeTest::host)
+        .map(AbsentNodeIT::host)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What no exporter sends, byte for byte: right where nothing is lost, else up 0 with a reason. */
-class HostileScrapesTest {
+class HostileScrapesIT {
   private static final String SECRET = "open-sesame";
   private static final String M = "m{a=\"b\"} 1\n";
   private static final String OK = "HTTP/1.1 200 OK\r\n";

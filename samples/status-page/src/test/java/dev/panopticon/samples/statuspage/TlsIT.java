@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** TLS with certificates of a CA that is made here. */
-class TlsTest {
+class TlsIT {
   @TempDir Path folder;
   private TestAuthority authority;
   private Path certificate;

@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class EventStreamTest {
+class EventStreamIT {
   private static final int READERS = 100;
 
   @TempDir Path data;
