@@ -3,7 +3,9 @@ package dev.panopticon.rules.problem;
 import dev.panopticon.core.text.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -25,18 +27,29 @@ public final class ProblemText {
    */
   public static String print(List<Problem> problems) {
     List<String> lines = new ArrayList<>();
-    // Errors must not disappear behind warnings.
-    IntStream.range(0, problems.size())
-        .boxed()
-        .sorted(Comparator.comparing(index -> problems.get(index).severity() != Severity.ERROR))
-        .limit(MAX_SHOWN)
-        .sorted()
-        .forEach(index -> add(problems.get(index), lines));
+    shown(problems).forEach(problem -> add(problem, lines));
     int rest = problems.size() - MAX_SHOWN;
     if (rest > 0) {
       lines.add("and " + Text.count(rest, "more problem"));
     }
     return String.join("\n", lines);
+  }
+
+  /** Errors must not disappear behind warnings, nor a rare code behind a frequent one. */
+  private static List<Problem> shown(List<Problem> problems) {
+    Map<Code, Integer> counts = new EnumMap<>(Code.class);
+    List<Integer> placesInCode = new ArrayList<>();
+    problems.forEach(problem -> placesInCode.add(counts.merge(problem.code(), 1, Integer::sum)));
+    return IntStream.range(0, problems.size())
+        .boxed()
+        .sorted(
+            Comparator.comparing(
+                    (Integer index) -> problems.get(index).severity() != Severity.ERROR)
+                .thenComparing(placesInCode::get))
+        .limit(MAX_SHOWN)
+        .sorted()
+        .map(problems::get)
+        .toList();
   }
 
   private static void add(Problem problem, List<String> lines) {

@@ -92,6 +92,20 @@ class BadInputTest {
   }
 
   @Test
+  void rules_rareProblemAfterManyOthers_isShown() throws IOException {
+    StringBuilder text = new StringBuilder("panopticon: 1\ncluster: c\n");
+    for (int i = 0; i < 150; i++) {
+      text.append("key").append(i).append(": 1\n");
+    }
+    text.append("components: { a: { depends-on: nowhere } }\n");
+    Path rules = Files.writeString(folder.resolve("many.yaml"), text);
+
+    assertThat(CommandRun.panopticon("status", rules.toString(), "--samples", GOOD).err())
+        .contains("'nowhere'")
+        .endsWith("and 51 more problems\n");
+  }
+
+  @Test
   void rules_charactersThatAct_escapedAndTheCaretStillPoints() throws IOException {
     Path rules =
         Files.writeString(
