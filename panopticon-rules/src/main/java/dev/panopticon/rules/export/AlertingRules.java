@@ -113,7 +113,8 @@ final class AlertingRules {
         + labels(RootCause.SOURCE, "unknown")
         + annotations(
             "source is unknown",
-            "A recording rule fails, or no query returned a usable sample.",
+            "A recording rule fails, no query returned a sample that the rules can use, or a job is stored"
+                + " twice or pushes its samples. Check the ruler's errors, and run 'panopticon check --prometheus'.",
             "",
             "");
   }

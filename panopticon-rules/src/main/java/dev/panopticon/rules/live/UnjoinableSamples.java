@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -92,6 +91,13 @@ record UnjoinableSamples(Snapshot snapshot, String hostLabel, Findings findings)
               .map(samples -> samples.getOrDefault(ofKey.getKey(), List.of()))
               .filter(samples -> !samples.isEmpty())
               .toList();
+      if (ofVoter.stream()
+          .flatMap(samples -> byPart(samples).values().stream())
+          .anyMatch(UnjoinableSamples::differ)) {
+        return Optional.of(
+            "several exporters of one voter report different values; add 'instance' to 'by' or 'join-on',"
+                + " or set 'fold'");
+      }
       if (!arePaired(ofKey.getValue(), ofVoter, join)) {
         return Optional.of(
             "the samples of its queries do not have the same labels; set 'join-on' or 'fold'");
@@ -123,19 +129,8 @@ record UnjoinableSamples(Snapshot snapshot, String hostLabel, Findings findings)
 
   /** Returns whether the samples of a voter have the same labels, or hold for the whole voter. */
   private boolean arePaired(List<Sample> first, List<List<Sample>> later, List<String> voter) {
-    List<String> apart = new ArrayList<>(List.of(Labels.NAME, "job", "instance", hostLabel));
-    Function<List<Sample>, Map<Labels, List<Sample>>> byPart =
-        samples ->
-            samples.stream().collect(Collectors.groupingBy(one -> one.labels().without(apart)));
-    List<Set<Labels>> parts = new ArrayList<>();
-    for (List<Sample> samples : later) {
-      Map<Labels, List<Sample>> ofQuery = byPart.apply(samples);
-      if (ofQuery.values().stream().anyMatch(UnjoinableSamples::differ)) {
-        return false;
-      }
-      parts.add(ofQuery.keySet());
-    }
-    Set<Labels> ofFirst = byPart.apply(first).keySet();
+    List<Set<Labels>> parts = later.stream().map(samples -> byPart(samples).keySet()).toList();
+    Set<Labels> ofFirst = byPart(first).keySet();
     Set<Labels> several = new HashSet<>();
     parts.stream().filter(of -> of.size() > 1).forEach(several::addAll);
     boolean arePartsRows = ofFirst.size() == 1 && !differ(first) && !several.isEmpty();
@@ -157,6 +152,12 @@ record UnjoinableSamples(Snapshot snapshot, String hostLabel, Findings findings)
                         ? haveSameNames
                             && (!arePartsRows || of == ofFirst || of.size() == rows.size())
                         : of.size() == 1 && holdsForAll(of.iterator().next().without(voter), rows));
+  }
+
+  /** Groups samples by their labels, apart from those of the target. */
+  private Map<Labels, List<Sample>> byPart(List<Sample> samples) {
+    List<String> apart = List.of(Labels.NAME, "job", "instance", hostLabel);
+    return samples.stream().collect(Collectors.groupingBy(one -> one.labels().without(apart)));
   }
 
   private static boolean holdsForAll(Labels sample, Collection<Labels> rows) {
