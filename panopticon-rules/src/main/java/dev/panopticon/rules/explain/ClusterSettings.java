@@ -3,7 +3,7 @@ package dev.panopticon.rules.explain;
 import dev.panopticon.core.check.About;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
-import dev.panopticon.rules.internal.loader.parameter.ParameterScopes.ParameterScope;
+import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;

@@ -2,7 +2,7 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.rules.internal.expression.ExpressionCompiler;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
-import dev.panopticon.rules.internal.loader.parameter.ParameterScopes.ParameterScope;
+import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.loader.source.SizeBudget;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Place;

@@ -15,7 +15,7 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
-import dev.panopticon.rules.internal.loader.parameter.ParameterScopes.ParameterScope;
+import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.rules.internal.loader.parameter.ParameterScopes.ParameterScope;
+import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.loader.source.ClusterSource;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.mapping.MappingReader;

@@ -1,8 +1,8 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScopes;
-import dev.panopticon.rules.internal.loader.parameter.ParameterScopes.ParameterScope;
 import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.loader.source.RuleFileKind;
