@@ -4,6 +4,7 @@ import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import dev.panopticon.rules.internal.yaml.YamlValues;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Notes;
 import dev.panopticon.rules.problem.Problems;
@@ -99,7 +100,7 @@ final class AlarmKeyHint {
   /** A plain scalar must not begin with the sign of a YAML tag, nor hold one of a comment. */
   private static String quoted(String condition) {
     boolean isPlain = !condition.startsWith("!") && !condition.matches("(?s).*(: | #).*");
-    return isPlain ? condition : "'" + condition.replace("'", "''") + "'";
+    return isPlain ? condition : YamlValues.quoted(condition);
   }
 
   /** Returns the condition that holds exactly where this one does not. */

@@ -179,9 +179,7 @@ public final class PlainScalarHint {
     boolean isQuoted = text.length() > 1 && text.charAt(text.length() - 1) == quote;
     String inner = isQuoted ? text.substring(1, text.length() - 1) : text;
     boolean isPlain = inner.indexOf('"') < 0 && inner.indexOf('\\') < 0;
-    return isQuoted && isPlain
-        ? '"' + inner + '"'
-        : "'" + inner.replace("''", "'").replace("'", "''") + "'";
+    return isQuoted && isPlain ? '"' + inner + '"' : YamlValues.quoted(inner.replace("''", "'"));
   }
 
   /** A bracket too many is the one that meets no partner, or the one behind the last. */

@@ -67,7 +67,7 @@ final class RawText {
 
   /** Returns a replacement that puts the whole value in quotes. */
   Replacement quoted() {
-    return replacedBy("'" + text.replace("'", "''") + "'");
+    return replacedBy(YamlValues.quoted(text));
   }
 
   Replacement replacedBy(String other) {

@@ -136,7 +136,7 @@ final class SyntaxErrorHint {
             new YamlHint(
                 at.withLength(text.codePointCount(0, text.length())),
                 "YAML reads the '{' of a series as the start of a map here; put the series in quotes",
-                Replacement.of(at, text, "'" + text.replace("'", "''") + "'")));
+                Replacement.of(at, text, YamlValues.quoted(text))));
       }
     }
     return Optional.empty();
