@@ -6,7 +6,7 @@ title: Alertmanager (trends)
 description: Groups alerts and sends them to people. How reliably it does that.
 runbook: >-
   First: search the log of an instance for `notify` and `retry`: it names the receiver and its answer. Then check
-  tokens, addresses and the route out of your network. Until this is fixed, nobody is told about problems.
+  tokens, addresses and the route out of your network. Until this is fixed, no notifications are sent.
 parameters:
   alertmanagers: { type: number, default: 1, min: 1, description: number of instances }
   alertmanager_job:

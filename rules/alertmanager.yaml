@@ -6,7 +6,7 @@ title: Alertmanager
 description: Groups alerts and sends them to people. Its instances tell each other what was sent.
 runbook: >-
   First: `amtool cluster show --alertmanager.url=http://localhost:9093`, then read the log of an instance that does not
-  answer. Without any instance, nobody is told about problems.
+  answer. Without any instance, no notifications are sent.
 parameters:
   alertmanagers: { type: number, default: 1, min: 1, description: number of instances }
   alertmanager_job:

@@ -54,7 +54,7 @@ checks:
     title: Exporter connection
     fault: does not answer its exporters
     runbook: >-
-      First: `mysqladmin ping` on the node, then read its error log. An exporter is also refused where no connection
+      First: `mysqladmin ping` on the node, then read its error log. An exporter is also refused if no connection
       is free.
     exporter: connection
     query: mysql_up{job="${galera_job}"}

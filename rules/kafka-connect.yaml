@@ -8,7 +8,7 @@ title: Kafka Connect
 description: Copies data between Kafka and other systems. Each connector splits its work into tasks.
 runbook: >-
   First: `curl -s 'http://localhost:8083/connectors?expand=status'` on a worker shows which connectors and tasks
-  failed, and why. Mend the cause before you restart them.
+  failed, and why. Fix the cause before you restart them.
 parameters:
   kafka_connect_workers: { type: number, min: 1, description: number of workers }
   kafka_connect_tasks:
@@ -83,7 +83,7 @@ checks:
     fault: has failed tasks
     unit: tasks
     runbook: >-
-      First: `curl -s http://localhost:8083/connectors/NAME/status` shows the error. Once it is mended,
+      First: `curl -s http://localhost:8083/connectors/NAME/status` shows the error. Once it is fixed,
       `curl -X POST 'http://localhost:8083/connectors/NAME/restart?includeTasks=true&onlyFailed=true'`.
     queries:
       failed: kafka_connect_worker_connector_failed_task_count{job="${kafka_connect_job}"}

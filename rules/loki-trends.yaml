@@ -5,7 +5,7 @@ title: Loki (requests)
 description: "Storage for logs. How reliably it takes lines, stores them and answers queries."
 runbook: >-
   First: `curl -s http://localhost:3100/ready` on each instance, then search the logs for "level=error". Agents send
-  lines again for a while, so mend it before they give up.
+  lines again for a while, so fix it before they give up.
 parameters:
   loki_errors:
     type: number
@@ -96,7 +96,7 @@ checks:
     symptom: true
     runbook: >-
       First: `sum by (reason, tenant) (rate(loki_discarded_samples_total[5m]))` in Prometheus shows why. Refused lines
-      are lost: raise the limit, or mend what sends them.
+      are lost: raise the limit, or fix the sender.
     queries:
       itself: max(up{job=~"${loki_job}"})
       taken: sum(rate(loki_distributor_lines_received_total{job=~"${loki_job}"}[5m]))

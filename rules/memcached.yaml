@@ -39,7 +39,7 @@ checks:
     title: Exporter connection
     fault: does not answer its exporters
     runbook: >-
-      First: `systemctl status memcached` on the server. An exporter is also refused where no connection is free.
+      First: `systemctl status memcached` on the server. An exporter is also refused if no connection is free.
     exporter: connection
     query: memcached_up{job="${memcached_job}"}
     healthy: value == 1

@@ -95,7 +95,7 @@ checks:
     unit: ratio
     runbook: >-
       First: `sum by (reason, user) (rate(cortex_discarded_samples_total[5m]))` in Prometheus shows why. Raise the limit
-      of the tenant, or mend what sends the samples.
+      of the tenant, or fix the sender.
     # Mimir answers these writes with 4xx, so `requests` does not count them. Distributors limit the rate. Ingesters
     # limit the series, and reject samples that are too old or out of order.
     queries:

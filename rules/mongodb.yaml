@@ -46,7 +46,7 @@ checks:
     title: Exporter connection
     fault: does not answer its exporters
     runbook: >-
-      First: `mongosh --eval 'db.hello()'` on the member, then read its log. An exporter is also refused where no
+      First: `mongosh --eval 'db.hello()'` on the member, then read its log. An exporter is also refused if no
       connection is free.
     exporter: connection
     query: mongodb_up{job="${mongodb_job}"}

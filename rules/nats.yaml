@@ -1,6 +1,6 @@
 # NATS through prometheus-nats-exporter, one next to each server, with the flags -varz and -connz as in the Helm
 # chart. Its metrics begin with gnatsd_, or with nats_ after -prefix=nats; both work. Plain selectors only. If a
-# server is dead, the exporter repeats the last numbers of -varz for ever. Only the others disappear, so `answers` and
+# server is dead, the exporter repeats the last numbers of -varz forever. Only the others disappear, so `answers` and
 # `connections` ask for them. JetStream is in nats-jetstream.yaml.
 # A split cluster is only a warning unless most of its servers run without any peer.
 panopticon: 1

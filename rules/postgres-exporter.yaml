@@ -48,7 +48,7 @@ checks:
     title: Exporter connection
     fault: does not answer its exporters
     runbook: >-
-      First: `pg_isready` on the server, then read its log. An exporter is also refused where no connection is free.
+      First: `pg_isready` on the server, then read its log. An exporter is also refused if no connection is free.
     exporter: connection
     query: pg_up{job="${postgres_job}"}
     healthy: value == 1

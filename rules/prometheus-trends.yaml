@@ -68,7 +68,7 @@ checks:
     unit: ratio
     runbook: >-
       First: read the log of the server, which shows the Alertmanager and its answer; then open /#/status of that
-      Alertmanager. Until this is fixed, nobody is told about problems.
+      Alertmanager. Until this is fixed, no notifications are sent.
     queries:
       appended: rate(prometheus_tsdb_head_samples_appended_total{job="${prometheus_job}"}[5m])
       # Since 3.10 only what arrives counts as sent: where all fails, the quotient is infinite.

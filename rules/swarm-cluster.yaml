@@ -15,7 +15,7 @@ include:
   - glusterfs.yaml
   - application.yaml
 links: { wiki: https://docs.docker.com/engine/swarm/admin_guide/ }
-override:                 # the lab shows each fault at once; without these lines, a restart or an election is no alarm
+override:                 # the lab shows each fault at once; without these lines, a restart or an election raises no alarm
   host: { for: 0s }
   consul: { for: 0s }
   weave-net: { for: 0s }

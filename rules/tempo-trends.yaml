@@ -74,7 +74,7 @@ checks:
     symptom: true
     runbook: >-
       First: `sum by (reason, tenant) (rate(tempo_discarded_spans_total[5m]))` in Prometheus shows why. Raise the limit,
-      or mend the application that sends them.
+      or fix the application that sends them.
     # Tempo accepts these spans and drops them later, so their senders see no error.
     queries:
       itself: *itself

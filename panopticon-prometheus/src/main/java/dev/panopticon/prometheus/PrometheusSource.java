@@ -470,9 +470,8 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
    * return failed answers. The threads and connections of the HTTP client end unless another source
    * or an {@link Alertmanager} still uses it.
    *
-   * <p>If this source is itself a copy, the source that it was made from is closed too. The
-   * exception is a copy for another tenant, made by {@link #withHeader} or {@link #withAccess}:
-   * closing it leaves the original open.
+   * <p>Closing a copy also closes the original, unless the copy is for another tenant: those are
+   * made by {@link #withHeader} or {@link #withAccess}.
    */
   @Override
   public void close() {

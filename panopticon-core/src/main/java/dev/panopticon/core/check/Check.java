@@ -455,9 +455,9 @@ public final class Check {
     }
 
     /**
-     * Sets the condition for counts that a failed {@linkplain #exporter exporter} could explain. A
-     * count that meets it is rated as usual, but is not taken as proof that the monitored system
-     * has failed.
+     * Sets the condition under which a count may be too low only because an {@linkplain #exporter
+     * exporter} is down. Such a count is rated as usual, but does not prove that the monitored
+     * system has failed.
      *
      * <p>For example, use {@code value == 0} for a check that expects one database primary. A
      * primary whose exporter is down is not counted, so the database may work although the count is

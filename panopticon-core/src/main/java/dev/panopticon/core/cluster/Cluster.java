@@ -218,10 +218,9 @@ public final class Cluster {
   }
 
   /**
-   * Returns a copy whose components are generated from the labels in the data, such as one for each
-   * service. The copy takes its current components from the given {@link Discovery}, and {@link
-   * #discover(SampleSource)} asks that object for updates. Applications rarely need this method,
-   * because loading the rule files calls it.
+   * Returns a copy whose components come from the given {@link Discovery}, which generates them
+   * from label values, such as one component for each service. {@link #discover(SampleSource)}
+   * refreshes them. The rule loader calls this method, so applications rarely need to.
    */
   public Cluster withDiscovery(Discovery families) {
     return new Cluster(

@@ -99,9 +99,9 @@ public final class StatusSummary {
   }
 
   /**
-   * Returns what else is wrong with a root cause, one sentence for each further problem. The main
-   * problem is left out, because {@link #fault} describes it. Checks that fail only because an
-   * instance is gone are left out, too.
+   * Returns the further problems of a root cause, with one sentence for each. The main problem is
+   * left out, because {@link #fault} describes it. Checks that fail only because an instance is
+   * gone are left out, too.
    */
   public List<String> otherFaults(RootCause cause) {
     return faults(cause).map(ComponentFaults::others).orElse(List.of()).stream()
@@ -110,8 +110,8 @@ public final class StatusSummary {
   }
 
   /**
-   * Returns what an operator should do first about a root cause. The text usually comes from the
-   * runbook in the rules:
+   * Returns the first step that an operator should take about a root cause. The text usually comes
+   * from the runbook in the rules:
    *
    * <ul>
    *   <li>If the runbook starts with {@code First:}, the result is its first sentence, such as

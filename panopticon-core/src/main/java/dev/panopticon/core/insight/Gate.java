@@ -104,10 +104,10 @@ public final class Gate {
    *   <li>One of the names matches no node, or is ambiguous.
    *   <li>A component is currently rated unknown.
    *   <li>The cluster would be critical or unknown {@linkplain WhatIf#without without the nodes}.
-   *   <li>The cluster would be critical if a total that may count nodes, such as {@code count(up ==
-   *       1)}, were lower by these nodes.
-   *   <li>A target is not scraped again {@linkplain #withMaxWait in time}, or the thread is
-   *       interrupted.
+   *   <li>A query such as {@code count(up == 1)} appears to count nodes, and subtracting these
+   *       nodes from its result would make the cluster critical.
+   *   <li>A fresh scrape of every target does not arrive within the {@linkplain #withMaxWait
+   *       maximum wait}, or the thread is interrupted.
    * </ul>
    *
    * @param nodes the names of the nodes. A port and the letter case are ignored

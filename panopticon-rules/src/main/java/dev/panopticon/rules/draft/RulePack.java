@@ -32,9 +32,9 @@ import java.util.TreeSet;
  * @param voters how many instances the pack expects, as written under its key {@code voters}. This
  *     is normally the name of a parameter. It is empty if the pack has no such key
  * @param parameters the parameters, in the order in which the file declares them
- * @param roles placeholders for the components that the pack depends on, such as {@code host} for
- *     the machines that the software runs on. Each placeholder is mapped to the names of the packs
- *     whose components can fill it
+ * @param roles the dependencies of the pack that a cluster file can assign to its own components,
+ *     such as {@code host} for the machines that the software runs on. Each is mapped to the names
+ *     of the packs that can provide it
  */
 public record RulePack(
     String file,

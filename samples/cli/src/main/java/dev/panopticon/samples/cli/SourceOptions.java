@@ -30,7 +30,7 @@ final class SourceOptions {
       paramLabel = "TIME",
       converter = DurationConverter.class,
       description =
-          "Rates older data as unknown. Default: no limit for recorded samples, 2m for verdicts.")
+          "Rates older data as unknown. At most 24h. Default: no limit for recorded samples, 2m for verdicts.")
   private @Nullable Duration maxAge;
 
   @Mixin private QueryOptions queries = new QueryOptions();
