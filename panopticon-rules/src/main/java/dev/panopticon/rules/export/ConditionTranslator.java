@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Translates a condition to the rows in which it holds, or to those in which it fails. A row in
@@ -210,6 +211,36 @@ record ConditionTranslator(NumberTranslator numbers, boolean isForUsableRows) {
     return right instanceof Text.Label
         ? sameText(/* left= */ right, /* right= */ left)
         : constant(left.equals(right));
+  }
+
+  /**
+   * Returns whether two comparisons in these tests may read different samples of one query for the
+   * same row. A comparison with a constant reads all samples, and any other reads the greatest. A
+   * row could then fail although it passes with each single sample.
+   */
+  boolean mayMixSamples(List<Test> tests) {
+    List<Comparison> all = tests.stream().flatMap(this::comparisons).toList();
+    for (Comparison one : all) {
+      if (numbers.resolved(one.left()) instanceof Numeric.Column column
+          && one.right() instanceof Numeric.Constant
+          && rows().samples(column.index()).vector().key().isPresent()
+          && all.stream().filter(other -> reads(other, column.index())).count() > 1) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Stream<Comparison> comparisons(Test test) {
+    if (test instanceof Chain chain) {
+      return chain.parts().stream().flatMap(this::comparisons);
+    }
+    return test instanceof Not not ? comparisons(not.test()) : asWritten(test).stream();
+  }
+
+  private boolean reads(Comparison comparison, int place) {
+    return numbers.places(comparison.left()).contains(place)
+        || numbers.places(comparison.right()).contains(place);
   }
 
   /** Returns whether it is certain that a test holds or fails in each row that counts. */

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The vote of each row of a check, as a number. The expression is a list of alternatives, joined by
@@ -63,8 +64,17 @@ final class RowVotes {
   double ambiguous() {
     // With 'exactly', it matters whether a voter that is not healthy is also silent.
     boolean isCriticalCertain =
-        rows.areAllReal() && !(check.combination() instanceof Combination.Exactly);
+        rows.areAllReal()
+            && !conditions.mayMixSamples(tests())
+            && !(check.combination() instanceof Combination.Exactly);
     return isCriticalCertain ? 2.9 : 9;
+  }
+
+  private List<Test> tests() {
+    return Stream.of(bands.valid(), check.idle(), Optional.of(bands.healthy()), bands.warning())
+        .flatMap(Optional::stream)
+        .map(Condition::test)
+        .toList();
   }
 
   Promql expression() {

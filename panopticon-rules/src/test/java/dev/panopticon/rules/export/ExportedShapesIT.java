@@ -63,6 +63,8 @@ class ExportedShapesIT {
         | a{@,d="x"} 1; b{@} 0
       partners without a host differ | critical | several | queries: { a: a$, b: b$ }; join-on: [d]; combine: best; healthy: a < b \
         | a{@,d="x"} 1; a{d="x"} 1; b{d="x",e="1"} 0; b{d="x",e="2"} 5
+      partners that pass different tests | healthy | several | queries: { a: a$, b: b$ }; join-on: [d]; healthy: '!(b <= 2 && a <= b)' \
+        | a{@,d="x"} 5; b{@,d="x",e="1"} 1; b{@,d="x",e="2"} 9
       a split query has no samples | critical | | query: a$; by: whole-cluster; split-by: { s: [x, y] }; absent: 1; healthy: x <= y | c{@} 1
       the roles of a node | critical | | queries: { a: a$, b: elasticsearch_nodes_roles$ }; by: name; healthy: a < 5; warning: b == 0 \
         | a{@,name="n",p="x"} 1; a{@,name="n",p="y"} 7; elasticsearch_nodes_roles{@,name="n",role="d"} 0; elasticsearch_nodes_roles{@,name="n",role="m"} 1
