@@ -233,11 +233,12 @@ final class SampleInspector {
     if (!isUsable && !isExplained) {
       Node node =
           loaded.map().get("value").or(() -> loaded.map().get("healthy")).orElse(loaded.map());
+      String reason =
+          status.voters().isEmpty()
+              ? "all samples are older than 'max-age'"
+              : status.voters().get(0).toString();
       findings.add(
-          Code.NEVER_USABLE,
-          scope,
-          node.place(),
-          "no voter has usable numbers: " + status.voters().get(0));
+          Code.NEVER_USABLE, scope, node.place(), "no voter has usable numbers: " + reason);
     }
   }
 }
