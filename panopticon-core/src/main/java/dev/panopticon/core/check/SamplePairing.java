@@ -1,12 +1,10 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.check.PairingIndex.Partial;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +15,12 @@ import java.util.Set;
  * The samples of several queries that belong together, within one voter.
  *
  * <p>Two samples belong together if they agree in every label that both have. A row takes one
- * sample of each query, all of which belong together. Samples are found by the labels that queries
- * share, so the time grows with the samples and the rows, not with the combinations.
+ * sample of each query, all of which belong together. There is one exception, for metrics that have
+ * both a total and its parts: two samples with different labels stay apart if each has an <em>exact
+ * partner</em> in the query of the other, that is, a sample with the same shared labels.
+ *
+ * <p>Samples are found by the labels that queries share, so the time grows with the samples and the
+ * rows, not with the combinations.
  */
 final class SamplePairing {
   /** The place of a query in a row that has no sample of it. */
@@ -40,7 +42,11 @@ final class SamplePairing {
   /** The labels that two or more queries have. */
   private final List<String> shared;
 
-  private final List<Column> indexed = new ArrayList<>();
+  private final List<PairingIndex> indexed = new ArrayList<>();
+
+  /** For each query the samples that are in a row. */
+  private final List<BitSet> paired = new ArrayList<>();
+
   private final List<int[]> rows = new ArrayList<>();
   private final List<Unpaired> unpaired = new ArrayList<>();
   private boolean hasTooManyRows;
@@ -102,7 +108,9 @@ final class SamplePairing {
   }
 
   private boolean pair(boolean hasAbsent) {
-    columns.forEach(samples -> indexed.add(new Column(samples)));
+    columns.forEach(samples -> indexed.add(new PairingIndex(samples, shared, indexed.size())));
+    indexed.forEach(index -> index.findExactPartners(indexed));
+    columns.forEach(samples -> paired.add(new BitSet()));
     List<Partial> first = new ArrayList<>();
     for (int i = 0; i < columns.get(0).size(); i++) {
       first.add(indexed.get(0).begin(i, columns.size()));
@@ -112,7 +120,7 @@ final class SamplePairing {
       return false;
     }
     if (hasAbsent) {
-      join(first.stream().filter(begun -> !isPaired(0, begun.picks[0])).toList(), true);
+      join(first.stream().filter(begun -> !isPaired(0, begun.picks()[0])).toList(), true);
     }
     for (int column = 0; column < columns.size(); column++) {
       for (int i = 0; i < columns.get(column).size(); i++) {
@@ -125,8 +133,7 @@ final class SamplePairing {
   }
 
   private boolean isPaired(int column, int sample) {
-    Column of = indexed.get(column);
-    return of.paired.get(column == 0 ? sample : of.equals[sample]);
+    return paired.get(column).get(column == 0 ? sample : indexed.get(column).firstEqual(sample));
   }
 
   /** Adds the rows that begin so; with absence, a query without a sample that fits is left out. */
@@ -137,7 +144,7 @@ final class SamplePairing {
       List<Partial> longer = new ArrayList<>();
       for (Partial row : partial) {
         int before = longer.size();
-        indexed.get(column).extend(row, column, longer);
+        indexed.get(column).extend(row, indexed, longer);
         if (longer.size() == before && (hasAbsent || columns.get(column).isEmpty())) {
           longer.add(row);
         }
@@ -149,10 +156,10 @@ final class SamplePairing {
       partial = longer;
     }
     for (Partial row : partial) {
-      rows.add(row.picks);
-      for (int column = 0; column < row.picks.length; column++) {
-        if (row.picks[column] != ABSENT) {
-          indexed.get(column).paired.set(row.picks[column]);
+      rows.add(row.picks());
+      for (int column = 0; column < row.picks().length; column++) {
+        if (row.picks()[column] != ABSENT) {
+          paired.get(column).set(row.picks()[column]);
         }
       }
     }
@@ -191,100 +198,5 @@ final class SamplePairing {
                 one.value(name).isEmpty()
                     || other.value(name).isEmpty()
                     || one.value(name).equals(other.value(name)));
-  }
-
-  /**
-   * A row that has samples of the first queries only.
-   *
-   * @param picks the samples that it has
-   * @param values the values of the shared labels that any of them has, else an empty string
-   */
-  @SuppressWarnings("ArrayRecordComponent") // never compared, and made in large numbers
-  private record Partial(int[] picks, String[] values) {
-    Partial with(int column, int sample, String[] more) {
-      int[] longer = picks.clone();
-      longer[column] = sample;
-      String[] merged = values.clone();
-      for (int i = 0; i < merged.length; i++) {
-        merged[i] = merged[i].isEmpty() ? more[i] : merged[i];
-      }
-      return new Partial(longer, merged);
-    }
-  }
-
-  /** The samples of one query, found by the labels that it shares with others. */
-  private final class Column {
-    private final List<String[]> values = new ArrayList<>();
-
-    /** For each sample the first that is equal in its number and in the shared labels. */
-    private final int[] equals;
-
-    /** The samples by the shared labels that they have. */
-    private final Map<BitSet, List<Integer>> byNames = new HashMap<>();
-
-    /** The samples that have some labels, by the values of those that a row has too. */
-    private final Map<List<BitSet>, Map<List<String>, List<Integer>>> byValues = new HashMap<>();
-
-    private final BitSet paired = new BitSet();
-
-    Column(List<Sample> samples) {
-      equals = new int[samples.size()];
-      Map<List<Object>, Integer> known = new HashMap<>();
-      for (int i = 0; i < equals.length; i++) {
-        Sample sample = samples.get(i);
-        String[] own = shared.stream().map(sample.labels()::value).toArray(String[]::new);
-        values.add(own);
-        List<Object> same = new ArrayList<>(Arrays.asList(own));
-        same.add(sample.value());
-        Integer first = known.putIfAbsent(same, i);
-        equals[i] = first == null ? i : first;
-        if (first == null) {
-          byNames.computeIfAbsent(names(own), names -> new ArrayList<>()).add(i);
-        }
-      }
-    }
-
-    private static BitSet names(String[] values) {
-      BitSet names = new BitSet();
-      for (int i = 0; i < values.length; i++) {
-        names.set(i, !values[i].isEmpty());
-      }
-      return names;
-    }
-
-    Partial begin(int sample, int size) {
-      int[] picks = new int[size];
-      Arrays.fill(picks, ABSENT);
-      picks[0] = sample;
-      return new Partial(picks, values.get(sample));
-    }
-
-    /** Adds the row once for each sample that belongs to it. */
-    void extend(Partial row, int column, Collection<Partial> longer) {
-      BitSet names = names(row.values());
-      byNames.forEach(
-          (own, samples) -> {
-            BitSet common = (BitSet) own.clone();
-            common.and(names);
-            byValues
-                .computeIfAbsent(List.of(own, common), key -> index(samples, common))
-                .getOrDefault(values(row.values(), common), List.of())
-                .forEach(i -> longer.add(row.with(column, i, values.get(i))));
-          });
-    }
-
-    private Map<List<String>, List<Integer>> index(List<Integer> samples, BitSet common) {
-      Map<List<String>, List<Integer>> index = new HashMap<>();
-      for (int sample : samples) {
-        index
-            .computeIfAbsent(values(values.get(sample), common), key -> new ArrayList<>(1))
-            .add(sample);
-      }
-      return index;
-    }
-
-    private static List<String> values(String[] values, BitSet common) {
-      return common.stream().mapToObj(i -> values[i]).toList();
-    }
   }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -37,6 +38,12 @@ class SamplePairingTest {
           m="/",d="1"; m="/v",d="2" | d="2"; m="/"              |              | 12 21
           m="/"; m="/v"             | instance="x:1"            |              | every combination
           m="/"; m="/v"             | instance="x:1"; m="/"     |              | 11 12 21
+          instance="x:1"; m="/"     | instance="x:1"; m="/"     |              | 11 22
+          cpu="0"; m="/"            | cpu="0"; m="/"            |              | 11 22
+          d="1"; d="1",m="/"        | d="1"; d="1",m="/"        |              | 11 22
+          d="1"; d="1",m="/"        | d="1"                     |              | 11 21
+          d="1"; m="/"; m="/v"      | d="1"; m="/"              |              | 11 22 31
+          instance="x:1"            | cpu="0"; m="/"            | cpu="0"; m="/" | 111 122
           s="up"; s="down"          | s="in"; s="out"           |              | every combination
           s="up"                    | s="in"                    |              | every combination
           m="/"; m="/v"; m="/data"  | m="/"; m="/v"             |              | 11 22, no b for m="/data"
@@ -90,6 +97,63 @@ class SamplePairingTest {
                       lone ->
                           assertThat(pairing.problem(lone, NAMES)).matches("no .+ for .+=\".+\""));
             });
+  }
+
+  @Property(tries = 3000)
+  void rows_ofAnyLabels_areTheCombinationsThatBelongTogether(@ForAll long seed) {
+    Random random = new Random(seed);
+    List<List<Sample>> columns =
+        Stream.generate(() -> random(random)).limit(2 + random.nextInt(2)).toList();
+    // The samples have different numbers, so that none stands for another.
+    List<int[]> expected = List.of(new int[0]);
+    for (List<Sample> samples : columns) {
+      expected =
+          expected.stream()
+              .flatMap(row -> IntStream.range(0, samples.size()).mapToObj(i -> plus(row, i)))
+              .filter(row -> lastBelongsToOthers(columns, row))
+              .toList();
+    }
+
+    Optional<SamplePairing> pairing = SamplePairing.of(columns, APART, false);
+
+    if (pairing.isPresent()) {
+      assertThat(pairing.get().rows()).containsExactlyInAnyOrderElementsOf(expected);
+    } else {
+      int all = columns.stream().mapToInt(List::size).reduce(1, Math::multiplyExact);
+      assertThat(expected.size()).isIn(0, all);
+    }
+  }
+
+  private static int[] plus(int[] row, int pick) {
+    return IntStream.concat(IntStream.of(row), IntStream.of(pick)).toArray();
+  }
+
+  /** The slow and obvious definition of a row. */
+  private static boolean lastBelongsToOthers(List<List<Sample>> columns, int[] row) {
+    List<String> shared =
+        Stream.of("x", "y")
+            .filter(name -> columns.stream().filter(samples -> have(samples, name)).count() > 1)
+            .toList();
+    List<List<Labels>> labels =
+        columns.stream()
+            .map(samples -> samples.stream().map(one -> one.labels().only(shared)).toList())
+            .toList();
+    int last = row.length - 1;
+    Labels added = labels.get(last).get(row[last]);
+    for (int earlier = 0; earlier < last; earlier++) {
+      Labels other = labels.get(earlier).get(row[earlier]);
+      boolean agree = added.only(other.asMap().keySet()).equals(other.only(added.asMap().keySet()));
+      boolean haveExactPartners =
+          labels.get(earlier).contains(added) && labels.get(last).contains(other);
+      if (!agree || (haveExactPartners && !added.equals(other))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean have(List<Sample> samples, String label) {
+    return samples.stream().anyMatch(sample -> !sample.labels().value(label).isEmpty());
   }
 
   /** Equal samples of a further query stand for each other. */
