@@ -48,6 +48,7 @@ public final class LiveCheck {
   private final SampleSource source;
   private final RawCounters counters = new RawCounters();
   private final UnmeasuredChecks unmeasured;
+  private final UnpairedSamples unpaired;
 
   /** The unanswered queries, by cause. */
   private final Map<String, Set<Query>> unanswered = new LinkedHashMap<>();
@@ -65,6 +66,9 @@ public final class LiveCheck {
             queries -> withEmptyAnswers(source.fetch(queries)), findings, loaded.written());
     this.otherJobs = new OtherJobs(source, snapshot);
     this.unmeasured = new UnmeasuredChecks(loaded, source, snapshot);
+    this.unpaired =
+        new UnpairedSamples(
+            loaded.cluster().hostLabel(), queries -> withEmptyAnswers(source.fetch(queries)));
   }
 
   /** Turns "no data" failures into empty answers, so that each query is reported separately. */
@@ -198,7 +202,7 @@ public final class LiveCheck {
       new SampleInspector(check, snapshot, hostLabel, findings, ofCheck).inspect(missing);
       counters.add(check, snapshot, ofCheck);
       new SourceHints(snapshot, findings).report(check, ofCheck);
-      new UnjoinableSamples(snapshot, hostLabel, findings).report(check, ofCheck);
+      new UnjoinableSamples(snapshot, hostLabel, unpaired, findings).report(check, ofCheck);
       unmeasured.addTo(missing, check, ofCheck);
     }
   }

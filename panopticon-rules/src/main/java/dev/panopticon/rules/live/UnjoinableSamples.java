@@ -6,7 +6,6 @@ import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.promql.TotalQuery;
 import dev.panopticon.core.sample.Answer;
-import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
@@ -16,15 +15,12 @@ import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.suppress.SuppressionScope;
 import dev.panopticon.rules.problem.Code;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,7 +29,8 @@ import java.util.stream.Stream;
  * Reports the checks whose samples the library can join, but PromQL cannot. Exported rules give
  * their voters the vote {@code several}.
  */
-record UnjoinableSamples(Snapshot snapshot, String hostLabel, Findings findings) {
+record UnjoinableSamples(
+    Snapshot snapshot, String hostLabel, UnpairedSamples unpaired, Findings findings) {
   void report(LoadedCheck loaded, SuppressionScope scope) {
     problem(loaded.check())
         .ifPresent(
@@ -67,7 +64,7 @@ record UnjoinableSamples(Snapshot snapshot, String hostLabel, Findings findings)
       List<String> key = Stream.concat(group.stream(), Stream.of(split.label())).toList();
       List<Sample> listed =
           first.stream().filter(one -> split.values().contains(value(one, split.label()))).toList();
-      return by(listed, key).values().stream().anyMatch(UnjoinableSamples::differ)
+      return by(listed, key).values().stream().anyMatch(UnpairedSamples::differ)
           ? Optional.of(
               "an instance has different samples for one '%s'; set 'fold'".formatted(split.label()))
           : Optional.empty();
@@ -79,7 +76,7 @@ record UnjoinableSamples(Snapshot snapshot, String hostLabel, Findings findings)
     if (isJoined) {
       return others.stream()
               .flatMap(keys -> keys.values().stream())
-              .anyMatch(UnjoinableSamples::differ)
+              .anyMatch(UnpairedSamples::differ)
           ? Optional.of(
               "a query other than the first has different samples for the same 'join-on' labels;"
                   + " add a label, or set 'fold'")
@@ -91,16 +88,9 @@ record UnjoinableSamples(Snapshot snapshot, String hostLabel, Findings findings)
               .map(samples -> samples.getOrDefault(ofKey.getKey(), List.of()))
               .filter(samples -> !samples.isEmpty())
               .toList();
-      if (ofVoter.stream()
-          .flatMap(samples -> byPart(samples).values().stream())
-          .anyMatch(UnjoinableSamples::differ)) {
-        return Optional.of(
-            "several exporters of one voter report different values; add 'instance' to 'by' or 'join-on',"
-                + " or set 'fold'");
-      }
-      if (!arePaired(ofKey.getValue(), ofVoter, join)) {
-        return Optional.of(
-            "the samples of its queries do not have the same labels; set 'join-on' or 'fold'");
+      Optional<String> problem = unpaired.problem(ofKey.getValue(), ofVoter, join);
+      if (problem.isPresent()) {
+        return problem;
       }
     }
     return Optional.empty();
@@ -125,47 +115,6 @@ record UnjoinableSamples(Snapshot snapshot, String hostLabel, Findings findings)
       }
     }
     return Optional.empty();
-  }
-
-  /** Returns whether the samples of a voter have the same labels, or hold for the whole voter. */
-  private boolean arePaired(List<Sample> first, List<List<Sample>> later, List<String> voter) {
-    List<Set<Labels>> parts = later.stream().map(samples -> byPart(samples).keySet()).toList();
-    Set<Labels> ofFirst = byPart(first).keySet();
-    Set<Labels> several = new HashSet<>();
-    parts.stream().filter(of -> of.size() > 1).forEach(several::addAll);
-    boolean arePartsRows = ofFirst.size() == 1 && !differ(first) && !several.isEmpty();
-    Set<Labels> rows = arePartsRows ? several : ofFirst;
-    if (rows.size() == 1 && several.isEmpty()) {
-      return true;
-    }
-    // If no row has a sample of every query, the library rates all combinations.
-    boolean hasCompleteRow =
-        rows.stream()
-            .anyMatch(
-                row -> parts.stream().allMatch(of -> of.contains(row) || !rows.containsAll(of)));
-    boolean haveSameNames = rows.stream().map(row -> row.asMap().keySet()).distinct().count() == 1;
-    return hasCompleteRow
-        && Stream.concat(parts.stream(), arePartsRows ? Stream.of(ofFirst) : Stream.empty())
-            .allMatch(
-                of ->
-                    rows.containsAll(of)
-                        ? haveSameNames
-                            && (!arePartsRows || of == ofFirst || of.size() == rows.size())
-                        : of.size() == 1 && holdsForAll(of.iterator().next().without(voter), rows));
-  }
-
-  /** Groups samples by their labels, apart from those of the target. */
-  private Map<Labels, List<Sample>> byPart(List<Sample> samples) {
-    List<String> apart = List.of(Labels.NAME, "job", "instance", hostLabel);
-    return samples.stream().collect(Collectors.groupingBy(one -> one.labels().without(apart)));
-  }
-
-  private static boolean holdsForAll(Labels sample, Collection<Labels> rows) {
-    return rows.stream().allMatch(row -> row.only(sample.asMap().keySet()).equals(sample));
-  }
-
-  private static boolean differ(List<Sample> samples) {
-    return samples.stream().map(Sample::value).distinct().count() > 1;
   }
 
   /** Returns for each key the samples of the first alternative that has any. */

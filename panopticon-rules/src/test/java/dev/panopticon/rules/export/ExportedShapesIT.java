@@ -7,13 +7,10 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.rules.RuleFiles;
-import dev.panopticon.rules.live.LiveCheck;
-import dev.panopticon.rules.problem.Code;
 import dev.panopticon.testing.Generation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,14 +46,26 @@ class ExportedShapesIT {
         | a{pod="p",c="x",id="1"} 1; a{pod="p",c="y",id="2"} 7; b{pod="p",c="x",uid="u"} 9; b{pod="p",c="y",uid="u"} 5
       a container has no limit | critical | several | queries: { a: a$, b: b$ }; by: pod; healthy: a < b \
         | a{pod="p",c="x",id="1"} 1; a{pod="p",c="y",id="2"} 2; b{pod="p",c="x",uid="u"} 9
-      different label names | critical | several | queries: { a: a$, b: b$ }; healthy: a < b \
+      different label names | healthy | | queries: { a: a$, b: b$ }; healthy: a < b \
+        | a{@,c="0"} 7; a{@,d="x"} 1; b{@,c="0"} 9; b{@,d="x"} 5
+      different label names, and a bad pair | critical | | queries: { a: a$, b: b$ }; healthy: a < b \
+        | a{@,c="0"} 1; a{@,d="x"} 7; b{@,c="0"} 9; b{@,d="x"} 5
+      different label names in later queries | healthy | | queries: { v: v$, a: a$, b: b$ }; healthy: a < b && v == 1 \
+        | v{@} 1; a{@,c="0"} 7; a{@,d="x"} 1; b{@,c="0"} 9; b{@,d="x"} 5
+      sums by topic, and their partitions | healthy | | queries: { a: a$, b: b$ }; healthy: a < b \
+        | a{@,t="x"} 7; a{@,t="x",p="0"} 1; a{@,t="y"} 1; b{@,t="x"} 9; b{@,t="x",p="0"} 5; b{@,t="y"} 2
+      totals and parts | healthy | several | queries: { a: a$, b: b$ }; healthy: a < b \
         | a{@} 7; a{@,d="x"} 1; b{@} 9; b{@,d="x"} 5
+      a limit for the total and the parts | critical | several | queries: { a: a$, b: b$ }; healthy: a < b \
+        | a{@} 1; a{@,d="x"} 7; b{@} 5
       a voter spans zones | critical | several | queries: { a: a$, b: b$ }; by: whole-cluster; healthy: a < b \
         | up{@,z="e"} 1; up{instance="n2",z="w"} 1; a{@,z="e",d="x"} 1; a{instance="n2",z="w",d="x"} 1; b{@,z="e"} 5
       no complete row | critical | several | queries: { a: a$, b: b$, c: c$ }; absent: 0; healthy: b + c < 9 && a > 0 \
         | a{@,d="x"} 1; a{@,d="y"} 1; b{@,d="x"} 5; c{@,d="y"} 5
       a limit for all parts | healthy | | queries: { a: a$, b: b$ }; healthy: a < b \
         | up{@,env="p"} 1; a{@,env="p",d="x"} 1; a{@,env="p",d="y"} 2; b{@,env="p"} 5
+      a limit for the only database | healthy | several | queries: { a: a$, b: b$ }; healthy: a < b \
+        | up{@} 1; a{@,db="x",s="idle"} 1; a{@,db="x",s="busy"} 2; b{@,db="x"} 5
       a label of the only first sample | healthy | | queries: { a: a$, b: b$ }; healthy: a < b && labels.d == "" \
         | a{@} 1; b{@,d="x"} 2; b{@,d="y"} 3
       a partner lacks a join label | critical | several | queries: { a: a$, b: b$ }; join-on: [d]; absent: 9; healthy: a < b \
@@ -170,9 +179,7 @@ class ExportedShapesIT {
       each.assertThat(recorded.votes(shape.id(), "works").containsKey(VotesRule.SEVERAL))
           .as("vote of %s", shape.name())
           .isEqualTo(isSeveral);
-      each.assertThat(
-              LiveCheck.of(file, Map.of(), LocalDate.EPOCH, queries -> snapshot).stream()
-                  .anyMatch(problem -> problem.code() == Code.NOT_JOINABLE))
+      each.assertThat(RandomCluster.warnsOfJoins(file, shape.parsed().toList()))
           .as("warning of %s", shape.name())
           .isEqualTo(isSeveral);
     }

@@ -5,10 +5,16 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Selector;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.rules.live.LiveCheck;
+import dev.panopticon.rules.problem.Code;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -331,8 +337,24 @@ final class RandomCluster {
 
   /** Returns the answers of a server that has these samples, to queries that are selectors. */
   static Snapshot snapshot(Cluster cluster, List<Sample> samples, Instant at) {
+    return snapshot(cluster.queries(), samples, at);
+  }
+
+  /** Returns whether {@code check} warns that exported rules cannot join these samples. */
+  static boolean warnsOfJoins(Path file, List<Sample> samples) {
+    SampleSource source =
+        queries ->
+            snapshot(
+                queries.stream().filter(query -> !query.text().contains("(")).toList(),
+                samples,
+                Instant.EPOCH);
+    return LiveCheck.of(file, Map.of(), LocalDate.EPOCH, source).stream()
+        .anyMatch(problem -> problem.code() == Code.NOT_JOINABLE);
+  }
+
+  private static Snapshot snapshot(Collection<Query> queries, List<Sample> samples, Instant at) {
     Map<Query, Answer> answers = new HashMap<>();
-    for (Query query : cluster.queries()) {
+    for (Query query : queries) {
       Selector selector = Selector.parse(query.text());
       answers.put(
           query,
