@@ -93,10 +93,14 @@ class TwoServersIT {
         assertThat(status(cluster, store).remarks())
             .anyMatch(remark -> remark.contains("replica: a, b"));
         assertThat(ratings(cluster, store)).containsExactly(Rating.HEALTHY, Rating.WARNING);
+        // In an orderly stop, Prometheus 3 records 'up' as 0 for a scrape that it interrupts.
+        other.kill();
       }
       try (ServerProcess restarted = scraping("b", store, reachable)) {
         List<Rating> same = List.of(Rating.HEALTHY, Rating.WARNING);
-        assertThat(Await.until(RESTART, () -> !ratings(cluster, store).equals(same))).isFalse();
+        assertThat(Await.until(RESTART, () -> !ratings(cluster, store).equals(same)))
+            .as(() -> status(cluster, store).explain())
+            .isFalse();
       }
       try (ServerProcess cutOff = scraping("b", store, ServerProcess.freePort())) {
         List<Rating> expected = List.of(Rating.WARNING, Rating.WARNING);
