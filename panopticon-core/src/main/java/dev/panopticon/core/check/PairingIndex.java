@@ -44,7 +44,12 @@ final class PairingIndex {
    * @param partners the queries in which it has an exact partner. This only matters if the samples
    *     of both queries differ in their label names, and is not looked up otherwise
    */
-  private record Kind(BitSet names, BitSet partners) {}
+  private record Kind(BitSet names, BitSet partners) {
+    /** A sample with an exact partner accepts only that one, and defaults. */
+    boolean accepts(Kind other, boolean isOtherTaken) {
+      return isOtherTaken ? names.equals(other.names) : other.names.stream().allMatch(names::get);
+    }
+  }
 
   /** The place of the query in a row. */
   private final int column;
@@ -124,15 +129,19 @@ final class PairingIndex {
         });
   }
 
-  /** Returns whether these samples and a sample of the row both have another, exact partner. */
+  /** Returns whether exact partners keep samples of this kind out of a row. */
   private boolean staysApart(Kind kind, Partial row, List<PairingIndex> all) {
     for (int earlier = 0; earlier < column; earlier++) {
       int pick = row.picks()[earlier];
-      if (pick != ABSENT && kind.partners().get(earlier)) {
-        Kind picked = all.get(earlier).kinds.get(pick);
-        if (picked.partners().get(column) && !picked.names().equals(kind.names())) {
-          return true;
-        }
+      if (pick == ABSENT) {
+        continue;
+      }
+      Kind picked = all.get(earlier).kinds.get(pick);
+      boolean isTaken = kind.partners().get(earlier);
+      boolean isPickedTaken = picked.partners().get(column);
+      if ((isTaken && !kind.accepts(picked, isPickedTaken))
+          || (isPickedTaken && !picked.accepts(kind, isTaken))) {
+        return true;
       }
     }
     return false;

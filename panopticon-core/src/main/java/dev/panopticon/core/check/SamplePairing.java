@@ -15,9 +15,12 @@ import java.util.Set;
  * The samples of several queries that belong together, within one voter.
  *
  * <p>Two samples belong together if they agree in every label that both have. A row takes one
- * sample of each query, all of which belong together. There is one exception, for metrics that have
- * both a total and its parts: two samples with different labels stay apart if each has an <em>exact
- * partner</em> in the query of the other, that is, a sample with the same shared labels.
+ * sample of each query, all of which belong together.
+ *
+ * <p>There is one exception, for two queries that each have samples with different label names,
+ * such as a total and its parts. A sample with an <em>exact partner</em>, one with the same shared
+ * labels, is paired with no other sample of that query. Only a default still applies to it: a
+ * sample with fewer labels and no exact partner of its own.
  *
  * <p>Samples are found by the labels that queries share, so the time grows with the samples and the
  * rows, not with the combinations.

@@ -16,6 +16,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The rating of a check, read off the design one loop at a time: slow and obvious. */
 final class ReferenceCheck {
@@ -117,7 +119,8 @@ final class ReferenceCheck {
       columns.add(column);
     }
     List<List<Sample>> rows = combinations(columns);
-    List<List<Sample>> together = rows.stream().filter(ReferenceCheck::belongTogether).toList();
+    List<List<Sample>> together =
+        rows.stream().filter(row -> belongTogether(row, columns)).toList();
     boolean isPaired =
         question.inputs().size() > 1
             && question.joinOn().isEmpty()
@@ -157,19 +160,44 @@ final class ReferenceCheck {
     return rows.stream().anyMatch(row -> row.get(place).equals(sample));
   }
 
-  private static boolean belongTogether(List<Sample> row) {
-    for (Sample one : row) {
-      for (Sample other : row) {
-        for (String label : List.of("x", "y", "i")) {
-          String value = one.labels().value(label);
-          String theirs = other.labels().value(label);
-          if (!value.isEmpty() && !theirs.isEmpty() && !value.equals(theirs)) {
-            return false;
-          }
+  private static boolean belongTogether(List<Sample> row, List<List<Sample>> columns) {
+    List<String> shared =
+        Stream.of("x", "y", "i")
+            .filter(label -> columns.stream().filter(column -> have(column, label)).count() > 1)
+            .toList();
+    for (int i = 0; i < row.size(); i++) {
+      for (int k = 0; k < row.size(); k++) {
+        Labels one = row.get(i).labels().only(shared);
+        Labels other = row.get(k).labels().only(shared);
+        if (!one.only(other.asMap().keySet()).equals(other.only(one.asMap().keySet()))) {
+          return false;
+        }
+        boolean areSamples =
+            columns.get(i).contains(row.get(i)) && columns.get(k).contains(row.get(k));
+        if (areSamples
+            && isTaken(one, only(columns.get(i), shared), other, only(columns.get(k), shared))) {
+          return false;
         }
       }
     }
     return true;
+  }
+
+  /** Among totals and parts, a sample with an exact partner takes only that one, and defaults. */
+  private static boolean isTaken(Labels one, Set<Labels> own, Labels other, Set<Labels> others) {
+    boolean areMixed =
+        Stream.of(own, others)
+            .allMatch(all -> all.stream().map(of -> of.asMap().keySet()).distinct().count() > 1);
+    boolean isDefault = !own.contains(other) && one.only(other.asMap().keySet()).equals(other);
+    return areMixed && others.contains(one) && !one.equals(other) && !isDefault;
+  }
+
+  private static boolean have(List<Sample> samples, String label) {
+    return samples.stream().anyMatch(sample -> !sample.labels().value(label).isEmpty());
+  }
+
+  private static Set<Labels> only(List<Sample> samples, List<String> labels) {
+    return samples.stream().map(one -> one.labels().only(labels)).collect(Collectors.toSet());
   }
 
   /** Completes a row by the samples that belong to it, or by what stands in where there is none. */
@@ -179,7 +207,7 @@ final class ReferenceCheck {
     }
     List<List<Sample>> rows = new ArrayList<>();
     for (Sample sample : columns.get(begun.size())) {
-      if (belongTogether(and(begun, sample))) {
+      if (belongTogether(and(begun, sample), columns)) {
         rows.addAll(withAbsent(and(begun, sample), columns));
       }
     }
