@@ -65,11 +65,15 @@ record SourceGuards(UntrustedJobs jobs, boolean isOfOneSite) {
       guards.add(copies(own, declared));
     }
     // Exporters use the well-known labels too, so they only count if 'up' has copies.
-    if (isOfOneSite || own.stream().anyMatch(one -> one.job().isEmpty())) {
+    boolean haveJobs = own.stream().allMatch(one -> one.job().isPresent());
+    if (isOfOneSite || !haveJobs) {
       guards.add(jobs.replicated(own, names).when(copies(own, names)));
       guards.addAll(jobs.pushing(own));
     } else {
       guards.addAll(jobs.replicatedOrPushing(own, names));
+    }
+    if (haveJobs) {
+      jobs.maybeReplicated(own, names).ifPresent(any -> guards.add(any.when(copies(own, names))));
     }
     return guards;
   }

@@ -10,6 +10,7 @@ import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.text.Names;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -71,18 +72,37 @@ record UntrustedJobs(Ruler ruler, List<CheckSelector> ups) {
   /** Returns a sample while the job of a selector has replicas. Without a job, any job counts. */
   Promql replicated(List<CheckSelector> selectors, Set<String> labels) {
     boolean haveJobs = selectors.stream().allMatch(one -> one.job().isPresent());
-    List<String> jobs = haveJobs ? matchers(selectors) : List.of("");
+    return replicatedJobs(haveJobs ? matchers(selectors) : List.of(""), labels);
+  }
+
+  private Promql replicatedJobs(List<String> jobs, Set<String> labels) {
     return isRecorded(labels)
         ? union(recorded(ruler.series(Series.UNTRUSTED_JOBS).with(REASON, REPLICAS), jobs))
         : copies(jobs.stream().map(job -> UserQuery.of(UP, job).text()).toList(), labels);
   }
 
+  /**
+   * Returns a sample while any job has replicas, and the job of a selector has no {@code up} to
+   * show whether it is among them. That is normal for the jobs of a Pushgateway or of federation.
+   * If a check expects the {@code up}, it reports its absence instead.
+   */
+  Optional<Promql> maybeReplicated(List<CheckSelector> withJobs, Set<String> labels) {
+    return withJobs.stream()
+        .filter(one -> !expectsUp(one))
+        .flatMap(one -> one.job().stream())
+        .distinct()
+        .map(job -> ruler.scraped(UP, job))
+        .reduce(Promql::when)
+        .map(haveUp -> replicatedJobs(List.of(""), labels).unless(on(), haveUp));
+  }
+
+  private boolean expectsUp(CheckSelector selector) {
+    return ups.stream().anyMatch(up -> up.job().equals(selector.job()));
+  }
+
   /** Returns samples while the job of a selector pushes. */
   List<Promql> pushing(List<CheckSelector> selectors) {
-    List<CheckSelector> expectingUp =
-        selectors.stream()
-            .filter(one -> ups.stream().anyMatch(up -> up.job().equals(one.job())))
-            .toList();
+    List<CheckSelector> expectingUp = selectors.stream().filter(this::expectsUp).toList();
     return ruler.isInOrder()
         ? recorded(ruler.series(Series.UNTRUSTED_JOBS).with(REASON, PUSHES), matchers(expectingUp))
         : pushes(expectingUp);
