@@ -165,7 +165,12 @@ record PairedRows(Check check, CheckLabels labels, Pairing pairing, NumberSeries
   }
 
   @Override
-  public Optional<Promql> ambiguous() {
+  public Optional<Promql> incomplete() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<Promql> doubtful() {
     return Optional.of(rowsOf(numbers.several().written(List.of(AMBIGUOUS))).series());
   }
 
@@ -192,11 +197,6 @@ record PairedRows(Check check, CheckLabels labels, Pairing pairing, NumberSeries
 
   private RowSet rowsOf(Promql series) {
     return RowSet.of(this, RowVector.byKey(labels.voter(), series));
-  }
-
-  @Override
-  public boolean areAllReal() {
-    return false;
   }
 
   @Override

@@ -276,38 +276,33 @@ final class QueriedRows implements Rows {
     return ratable.and(RowSet.of(this, RowVector.byKey(labels.group(), tooMany)).not());
   }
 
-  /**
-   * The library rates every combination of different numbers, which PromQL cannot. And a sample
-   * that lacks a join label could belong to any row that would get the number of {@code absent}.
-   */
+  /** The library rates every combination of different numbers, which PromQL cannot. */
   @Override
-  public Optional<Promql> ambiguous() {
-    List<Promql> ambiguous = new ArrayList<>();
+  public Optional<Promql> incomplete() {
+    List<Promql> voters = new ArrayList<>();
     for (int place = isSplit ? 0 : 1; place < columns.size(); place++) {
       InputSamples input = columns.get(place);
       List<String> key = key(place);
       if (question.fold().isEmpty() && !input.hasOneSampleFor(key)) {
         Promql differing = input.values().distinctBy(key).apply(">", 1);
-        ambiguous.add(key.containsAll(voter()) ? differing : all.series().and(on(key), differing));
+        voters.add(key.containsAll(voter()) ? differing : all.series().and(on(key), differing));
       }
     }
-    nameless().ifPresent(ambiguous::add);
-    return ambiguous.stream().reduce(Promql::or);
+    return voters.stream().reduce(Promql::or);
   }
 
-  /** Returns the samples that lack a join label, of the queries that may be absent. */
-  private Optional<Promql> nameless() {
+  /**
+   * A sample that lacks a join label could belong to any row that would get the number of {@code
+   * absent}.
+   */
+  @Override
+  public Optional<Promql> doubtful() {
     return InputSamples.nameless(
         IntStream.range(0, columns.size())
             .filter(place -> isLaterQuery(place) && absent(place).isPresent())
             .filter(place -> hasTotal(place).isEmpty())
             .mapToObj(columns::get)
             .toList());
-  }
-
-  @Override
-  public boolean areAllReal() {
-    return nameless().isEmpty();
   }
 
   @Override

@@ -90,13 +90,13 @@ record RecordedColumns(Rows queried, int size, NumberSeries numbers) implements 
   }
 
   @Override
-  public Optional<Promql> ambiguous() {
-    return queried.ambiguous();
+  public Optional<Promql> incomplete() {
+    return queried.incomplete();
   }
 
   @Override
-  public boolean areAllReal() {
-    return queried.areAllReal();
+  public Optional<Promql> doubtful() {
+    return queried.doubtful();
   }
 
   @Override

@@ -15,8 +15,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -58,16 +61,17 @@ final class RowVotes {
   }
 
   /**
-   * Returns the number of a voter that PromQL cannot rate. If the rows that it does rate are real,
-   * a critical one is certain to be the worst, and so has a greater number.
+   * Returns the voters that PromQL cannot rate, by their numbers. If the rows that it does rate are
+   * real, a critical one is certain to be the worst, and so has a greater number.
    */
-  double ambiguous() {
+  SortedMap<Double, Promql> several() {
     // With 'exactly', it matters whether a voter that is not healthy is also silent.
     boolean isCriticalCertain =
-        rows.areAllReal()
-            && !conditions.mayMixSamples(tests())
-            && !(check.combination() instanceof Combination.Exactly);
-    return isCriticalCertain ? 2.9 : 9;
+        !conditions.mayMixSamples(tests()) && !(check.combination() instanceof Combination.Exactly);
+    SortedMap<Double, Promql> voters = new TreeMap<>();
+    rows.incomplete().ifPresent(series -> voters.put(isCriticalCertain ? 2.9 : 9, series));
+    rows.doubtful().ifPresent(series -> voters.merge(9.0, series, Promql::or));
+    return voters;
   }
 
   private List<Test> tests() {
@@ -84,9 +88,10 @@ final class RowVotes {
             ? rated(rows.ratable())
             : rows.ratable().filter(first(List.of(voting(0, idle), rated(RowSet.all(rows)))));
     Promql votes = rows.ofVoters(first(List.of(rated, voting(silent(), RowSet.all(rows)))));
-    return rows.ambiguous()
-        .map(series -> series.by("group", rows.voter()).times(ambiguous()).or(votes))
-        .orElse(votes);
+    for (Map.Entry<Double, Promql> voters : several().entrySet()) {
+      votes = voters.getValue().by("group", rows.voter()).times(voters.getKey()).or(votes);
+    }
+    return votes;
   }
 
   /** Returns a series for each row that is neither healthy nor idle. */

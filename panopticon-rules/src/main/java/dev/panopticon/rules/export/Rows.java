@@ -58,13 +58,13 @@ interface Rows {
   RowSet ratable();
 
   /**
-   * Returns series with the labels of the voters whose samples PromQL cannot join as the library
-   * does, if that can happen. They may also have the labels of no voter.
+   * Returns series with the labels of the voters for which the library rates further rows, if that
+   * can happen. They may also have the labels of no voter.
    */
-  Optional<Promql> ambiguous();
+  Optional<Promql> incomplete();
 
-  /** Returns whether the library rates each row, even those that are {@link #ambiguous}. */
-  boolean areAllReal();
+  /** Returns such series of the voters whose rows may not be the library's at all. */
+  Optional<Promql> doubtful();
 
   /** Returns the labels of rows that tell voters apart, before {@link #withVoter}. */
   List<String> voter();

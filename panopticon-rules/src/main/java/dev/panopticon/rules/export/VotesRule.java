@@ -42,7 +42,7 @@ record VotesRule(Ruler ruler, Check check, CheckLabels labels, Rows rows) {
         new TreeSet<>(
             List.of(kind(Rating.HEALTHY), kind(check.bands().otherwise()), SILENT, UNHEARD));
     check.bands().warning().ifPresent(warning -> kinds.add(kind(Rating.WARNING)));
-    if (rows.ambiguous().isPresent()) {
+    if (rows.incomplete().isPresent() || rows.doubtful().isPresent()) {
       kinds.add(SEVERAL);
     }
     return kinds;
@@ -57,10 +57,11 @@ record VotesRule(Ruler ruler, Check check, CheckLabels labels, Rows rows) {
     RowVotes votes = new RowVotes(check, rows);
     Promql ofRows = rows.withVoter(new Promql.Block(votes.expression()));
     Promql ofVoters = rows.areVoters() ? ofRows : ofRows.by("max", labels.voter());
-    Promql counts = renamed(call("count_values", text(VOTE), ofVoters), votes.silent(), SILENT);
+    Promql counts =
+        renamed(call("count_values", text(VOTE), ofVoters), List.of(votes.silent()), SILENT);
     Set<String> zeros = kinds();
     if (zeros.contains(SEVERAL)) {
-      counts = renamed(counts, votes.ambiguous(), SEVERAL);
+      counts = renamed(counts, List.copyOf(votes.several().keySet()), SEVERAL);
     }
     if (check.voters().expected() > 0) {
       zeros.remove(UNHEARD);
@@ -83,9 +84,18 @@ record VotesRule(Ruler ruler, Check check, CheckLabels labels, Rows rows) {
     return Series.shortest(all.with(VOTE, List.copyOf(kinds)), all.except(VOTE, others)).select();
   }
 
-  private static Promql renamed(Promql counts, double number, String kind) {
+  /** Gives the counts of one or two numbers the name of their kind of vote. */
+  private static Promql renamed(Promql counts, List<Double> numbers, String kind) {
     // The dot of a number needs no escape, because no other number differs from it only there.
-    return counts.replaceLabel(VOTE, kind, VOTE, SampleText.number(number));
+    List<String> texts = numbers.stream().map(SampleText::number).toList();
+    if (texts.size() == 1) {
+      return counts.replaceLabel(VOTE, kind, VOTE, texts.get(0));
+    }
+    // Two series must not have the same labels, so one keeps its number until they are added up.
+    return counts
+        .replaceLabel(Promql.VALUE, texts.get(1), VOTE, texts.get(1))
+        .replaceLabel(VOTE, kind, VOTE, String.join("|", texts))
+        .by("sum", List.of(VOTE));
   }
 
   private Promql unheard() {
