@@ -29,11 +29,14 @@ final class CheckComment {
       - worst: the worst vote, and at least unknown if half or more are missing. 'of N' is the number of expected voters.
       How to read the votes of a check, from the inside out:
       - Each series gets a vote. Of alternatives that are joined by 'or', the first that has the series decides.
+        A comparison keeps the series for which it holds, so they can be chained; with 'bool' it gives 1 or 0 instead.
+        '(x or N * group by(...)(y))' is x, or the value of 'absent' where x has no sample.
         'group without()' turns any value into 1. '<= +Inf' drops NaN, and '<= bool +Inf == 0' finds it.
         'unless on(x) vector(1)' drops the series that lack the label x. What is dropped is left to the last alternative.
       - A vote that ends in .5 is 'silent': the samples are unusable. It counts as the rating before the .5, and so does an
         expected voter without samples ('unheard'). 2.9 and 9 are 'several': PromQL cannot join the samples, because a
-        query has different values for the same labels, or a sample lacks one of these labels.
+        query has different values for the same labels, or a sample lacks one of these labels. 2.9 gives way to a
+        critical series (3); 9 is used where that series may be wrongly joined.
       - 'max by' takes the worst vote of each voter (a host is an instance without its port), and 'count_values' counts them.
       - A last 'unless on()' drops all votes while the samples cannot be trusted. The check is then unknown.\
       """;
@@ -59,6 +62,10 @@ final class CheckComment {
     if (parts.stream().anyMatch(part -> VALUE.matcher(part).find())) {
       check.question().value().ifPresent(value -> parts.add(0, "value: " + value.text()));
     }
+    check
+        .question()
+        .absent()
+        .ifPresent(number -> parts.add("absent: " + SampleText.number(number)));
     if (!check.voters().by().isEmpty()) {
       int expected = check.voters().expected();
       parts.add("combine: " + text(check.combination()) + (expected > 0 ? " of " + expected : ""));
