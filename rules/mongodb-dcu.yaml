@@ -78,6 +78,7 @@ checks:
     join-on: [set]        # not on name, which differs between two primaries
     value: one - another
     healthy: value == 0
+    suppress: { PAN-100: 'if the times differ, one differs from the latest, which exported rules compare with' }
   members:
     title: Healthy members seen by each member
     fault: has lost members

@@ -39,7 +39,8 @@ record UnjoinableSamples(
                     Code.NOT_JOINABLE,
                     scope,
                     loaded.id().place(),
-                    "exported rules cannot rate this check, because " + problem));
+                    "exported rules may not rate this check as the library does, because "
+                        + problem));
   }
 
   private Optional<String> problem(Check check) {
@@ -64,9 +65,10 @@ record UnjoinableSamples(
       List<String> key = Stream.concat(group.stream(), Stream.of(split.label())).toList();
       List<Sample> listed =
           first.stream().filter(one -> split.values().contains(value(one, split.label()))).toList();
-      return by(listed, key).values().stream().anyMatch(UnpairedSamples::differ)
+      return by(listed, key).values().stream().anyMatch(unpaired::mayDiffer)
           ? Optional.of(
-              "an instance has different samples for one '%s'; set 'fold'".formatted(split.label()))
+              "an instance has several samples for one '%s'; add a label to 'by', or set 'fold'"
+                  .formatted(split.label()))
           : Optional.empty();
     }
     List<Map<List<String>, List<Sample>>> others =
@@ -74,12 +76,10 @@ record UnjoinableSamples(
             .mapToObj(place -> by(samples(check, place, join), join))
             .toList();
     if (isJoined) {
-      return others.stream()
-              .flatMap(keys -> keys.values().stream())
-              .anyMatch(UnpairedSamples::differ)
+      return others.stream().flatMap(keys -> keys.values().stream()).anyMatch(unpaired::mayDiffer)
           ? Optional.of(
-              "a query other than the first has different samples for the same 'join-on' labels;"
-                  + " add a label, or set 'fold'")
+              "a query other than the first has several samples for the same 'join-on' labels;"
+                  + " put that query first, add a label, or set 'fold'")
           : Optional.empty();
     }
     for (Map.Entry<List<String>, List<Sample>> ofKey : by(first, join).entrySet()) {

@@ -124,6 +124,14 @@ final class UnpairedSamples {
         : Optional.empty();
   }
 
+  /**
+   * Returns whether samples differ, or may do so during a fault because they are of several parts,
+   * as the error counts of two topics are. Exporters that report on the same part usually agree.
+   */
+  boolean mayDiffer(List<Sample> samples) {
+    return differ(samples) || byPart(samples).size() > 1;
+  }
+
   private Map<Labels, List<Sample>> byPart(List<Sample> samples) {
     return samples.stream().collect(Collectors.groupingBy(one -> one.labels().without(apart())));
   }
@@ -132,7 +140,7 @@ final class UnpairedSamples {
     return List.of(Labels.NAME, "job", "instance", hostLabel);
   }
 
-  static boolean differ(List<Sample> samples) {
+  private static boolean differ(List<Sample> samples) {
     return samples.stream().map(Sample::value).distinct().count() > 1;
   }
 }

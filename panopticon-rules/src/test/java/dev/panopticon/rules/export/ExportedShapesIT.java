@@ -25,7 +25,11 @@ import org.junit.jupiter.params.provider.EnumSource;
  * job, so that one run of promtool rates them all.
  */
 class ExportedShapesIT {
-  /** The rating of the library, the exported rating if it differs, the keys and the samples. */
+  /**
+   * The rating of the library, the exported vote if it is {@code several}, the keys and the
+   * samples. With {@code warned}, the ratings are equal but {@code check} warns, as it does for
+   * that vote.
+   */
   private static final String JOINS =
       """
       lag by topic and group | critical | several | queries: { a: a$, b: b$ }; healthy: a - b < 10 \
@@ -70,6 +74,16 @@ class ExportedShapesIT {
         | a{@} 1; b{@,d="x"} 2; b{@,d="y"} 3
       a partner lacks a join label | critical | several | queries: { a: a$, b: b$ }; join-on: [d]; absent: 9; healthy: a < b \
         | a{@,d="x"} 1; b{@} 0
+      errors by code appear | critical | warned | queries: { a: a$, b: b$ }; join-on: [instance]; absent: 0; healthy: b < a / 10 \
+        | a{@} 100; b{@,code="500"} 50; b{@,code="503"} 1
+      both reasons for several | critical | several | queries: { a: a$, b: b$ }; join-on: [instance, d]; absent: 9; combine: best; healthy: a < b \
+        | a{@,d="x"} 9; b{@} 0; a{instance="n2",d="x"} 1; b{instance="n2",d="x",e="1"} 0; b{instance="n2",d="x",e="2"} 5
+      equal partners | healthy | warned | queries: { a: a$, b: b$ }; join-on: [instance]; healthy: a <= b \
+        | a{@} 2; b{@,t="x"} 3; b{@,t="y"} 3
+      equal values of a split | healthy | warned | query: a$; split-by: { s: [x, y] }; healthy: x < y \
+        | a{@,s="x",p="1"} 0; a{@,s="x",p="2"} 0; a{@,s="y",p="1"} 5
+      a part of a total loses its partner | critical | several | queries: { a: a$, b: b$ }; healthy: a < b \
+        | a{@} 7; a{@,d="x"} 1; a{@,d="y"} 6; b{@} 9; b{@,d="x"} 5
       partners without a host differ | critical | several | queries: { a: a$, b: b$ }; join-on: [d]; combine: best; healthy: a < b \
         | a{@,d="x"} 1; a{d="x"} 1; b{d="x",e="1"} 0; b{d="x",e="2"} 5
       partners that pass different tests | healthy | several | queries: { a: a$, b: b$ }; join-on: [d]; healthy: '!(b <= 2 && a <= b)' \
@@ -93,6 +107,8 @@ class ExportedShapesIT {
         | a{@,server="1"} 1; a{@,server="2"} 1
       replicas of the check's cluster | | unknown | query: a$; where: { site: w }; fold: sum; healthy: value >= 2 \
         | up{@,site="w",replica="1"} 1; up{@,site="w",replica="2"} 1; a{@,site="w",replica="1"} 1; a{@,site="w",replica="2"} 1
+      replicas of a job without up | | unknown | query: a$; fold: sum; healthy: value >= 2 \
+        | a{@,replica="1"} 1; a{@,replica="2"} 1
       replicas of another cluster | | healthy | query: a$; where: { site: e }; healthy: value == 1 \
         | up{@,site="w",replica="1"} 1; up{@,site="w",replica="2"} 1; a{@,site="w",replica="1"} 0; a{@,site="e"} 1
       replicas of other jobs | | healthy | query: a$; healthy: value == 1 | up{@} 1; a{@} 1
@@ -181,7 +197,7 @@ class ExportedShapesIT {
           .isEqualTo(isSeveral);
       each.assertThat(RandomCluster.warnsOfJoins(file, shape.parsed().toList()))
           .as("warning of %s", shape.name())
-          .isEqualTo(isSeveral);
+          .isEqualTo(!shape.exported().isEmpty());
     }
     each.assertAll();
   }

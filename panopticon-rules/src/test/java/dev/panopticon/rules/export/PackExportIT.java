@@ -16,6 +16,8 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.export.ExportOptions.Engine;
+import dev.panopticon.rules.live.LiveCheck;
+import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.trial.RuleTest;
 import dev.panopticon.rules.trial.RuleTests;
 import dev.panopticon.testing.TestSize;
@@ -23,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -178,6 +181,12 @@ class PackExportIT {
 
     assertThat(differences.found()).as("%s", testFile).isEmpty();
     assertThat(differences.ambiguous()).as("checks that vote several").isEmpty();
+    for (Snapshot snapshot : snapshots) {
+      SampleSource source =
+          queries -> cluster.queries().containsAll(queries) ? snapshot : members.fetch(queries);
+      assertThat(LiveCheck.of(pack, parameters, LocalDate.EPOCH, source))
+          .noneMatch(problem -> problem.code() == Code.NOT_JOINABLE);
+    }
   }
 
   private static Stream<Snapshot> snapshots(List<RuleTest> tests, Cluster cluster) {
