@@ -90,6 +90,7 @@ checks:
         - mysql_slave_status_replica_sql_running{job="${mysql_job}"}      # MySQL 8.4 or newer
     voters: 0
     join-on: [instance]
+    fold: max             # a replica may have several sources
     absent: -1
     value: frozen
     healthy: frozen == 0 || replicas == 0 || follows >= 0
