@@ -23,17 +23,18 @@ final class PairingIndex {
    *
    * @param picks the samples that it has
    * @param values the values of the shared labels that any of them has, else an empty string
+   * @param isBorrowed whether a sample without an exact partner has that of another sample
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared, and made in large numbers
-  record Partial(int[] picks, String[] values) {
-    private Partial with(int column, int sample, String[] more) {
+  record Partial(int[] picks, String[] values, boolean isBorrowed) {
+    private Partial with(int column, int sample, String[] more, Fit fit) {
       int[] longer = picks.clone();
       longer[column] = sample;
       String[] merged = values.clone();
       for (int i = 0; i < merged.length; i++) {
         merged[i] = merged[i].isEmpty() ? more[i] : merged[i];
       }
-      return new Partial(longer, merged);
+      return new Partial(longer, merged, isBorrowed || fit == Fit.BORROWED);
     }
   }
 
@@ -45,10 +46,16 @@ final class PairingIndex {
    *     of both queries differ in their label names, and is not looked up otherwise
    */
   private record Kind(BitSet names, BitSet partners) {
-    /** A sample with an exact partner accepts only that one, and defaults. */
-    boolean accepts(Kind other, boolean isOtherTaken) {
-      return isOtherTaken ? names.equals(other.names) : other.names.stream().allMatch(names::get);
+    boolean hasNamesOf(Kind other) {
+      return other.names.stream().allMatch(names::get);
     }
+  }
+
+  /** How well samples whose labels agree fit into one row. */
+  private enum Fit {
+    PROPER,
+    BORROWED,
+    NONE
   }
 
   /** The place of the query in a row. */
@@ -109,15 +116,16 @@ final class PairingIndex {
     int[] picks = new int[size];
     Arrays.fill(picks, ABSENT);
     picks[0] = sample;
-    return new Partial(picks, values.get(sample));
+    return new Partial(picks, values.get(sample), /* isBorrowed= */ false);
   }
 
   /** Adds the row to {@code longer} once for each sample that belongs to it. */
-  void extend(Partial row, List<PairingIndex> all, Collection<Partial> longer) {
+  void extend(Partial row, List<PairingIndex> all, boolean mayBorrow, Collection<Partial> longer) {
     BitSet names = names(row.values());
     byKind.forEach(
         (kind, samples) -> {
-          if (staysApart(kind, row, all)) {
+          Fit fit = fit(kind, row, all);
+          if (fit == Fit.NONE || (fit == Fit.BORROWED && !mayBorrow)) {
             return;
           }
           BitSet common = (BitSet) kind.names().clone();
@@ -125,12 +133,12 @@ final class PairingIndex {
           byValues
               .computeIfAbsent(List.of(kind, common), key -> index(samples, common))
               .getOrDefault(values(row.values(), common), List.of())
-              .forEach(i -> longer.add(row.with(column, i, values.get(i))));
+              .forEach(i -> longer.add(row.with(column, i, values.get(i), fit)));
         });
   }
 
-  /** Returns whether exact partners keep samples of this kind out of a row. */
-  private boolean staysApart(Kind kind, Partial row, List<PairingIndex> all) {
+  private Fit fit(Kind kind, Partial row, List<PairingIndex> all) {
+    Fit fit = Fit.PROPER;
     for (int earlier = 0; earlier < column; earlier++) {
       int pick = row.picks()[earlier];
       if (pick == ABSENT) {
@@ -139,12 +147,14 @@ final class PairingIndex {
       Kind picked = all.get(earlier).kinds.get(pick);
       boolean isTaken = kind.partners().get(earlier);
       boolean isPickedTaken = picked.partners().get(column);
-      if ((isTaken && !kind.accepts(picked, isPickedTaken))
-          || (isPickedTaken && !picked.accepts(kind, isTaken))) {
-        return true;
+      if (isTaken && isPickedTaken && !kind.names().equals(picked.names())) {
+        return Fit.NONE;
+      }
+      if ((isTaken && !kind.hasNamesOf(picked)) || (isPickedTaken && !picked.hasNamesOf(kind))) {
+        fit = Fit.BORROWED;
       }
     }
-    return false;
+    return fit;
   }
 
   private Map<List<String>, List<Integer>> index(List<Integer> samples, BitSet common) {

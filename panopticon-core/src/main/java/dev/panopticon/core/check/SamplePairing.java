@@ -17,10 +17,10 @@ import java.util.Set;
  * <p>Two samples belong together if they agree in every label that both have. A row takes one
  * sample of each query, all of which belong together.
  *
- * <p>There is one exception, for two queries that each have samples with different label names,
- * such as a total and its parts. A sample with an <em>exact partner</em>, one with the same shared
- * labels, is paired with no other sample of that query. Only a default still applies to it: a
- * sample with fewer labels and no exact partner of its own.
+ * <p>Two queries may each have samples with different label names, such as a total and its parts.
+ * Samples that both have an <em>exact partner</em>, one with the same shared labels, are then not
+ * paired with each other. A part without one <em>borrows</em> the sample with fewer labels, which
+ * may be a default. But that may also be a total, so the part still counts as unpaired.
  *
  * <p>Samples are found by the labels that queries share, so the time grows with the samples and the
  * rows, not with the combinations.
@@ -33,7 +33,7 @@ final class SamplePairing {
   private static final int MAX_EXTRA_ROWS = 10_000;
 
   /**
-   * A sample that is in no row.
+   * A sample that is in no row, or only in rows that borrow.
    *
    * @param column the place of its query
    * @param sample its index among the samples of the query
@@ -47,7 +47,7 @@ final class SamplePairing {
 
   private final List<PairingIndex> indexed = new ArrayList<>();
 
-  /** For each query the samples that are in a row. */
+  /** For each query the samples that are in a row that borrows none. */
   private final List<BitSet> paired = new ArrayList<>();
 
   private final List<int[]> rows = new ArrayList<>();
@@ -147,7 +147,7 @@ final class SamplePairing {
       List<Partial> longer = new ArrayList<>();
       for (Partial row : partial) {
         int before = longer.size();
-        indexed.get(column).extend(row, indexed, longer);
+        indexed.get(column).extend(row, indexed, /* mayBorrow= */ !hasAbsent, longer);
         if (longer.size() == before && (hasAbsent || columns.get(column).isEmpty())) {
           longer.add(row);
         }
@@ -161,7 +161,7 @@ final class SamplePairing {
     for (Partial row : partial) {
       rows.add(row.picks());
       for (int column = 0; column < row.picks().length; column++) {
-        if (row.picks()[column] != ABSENT) {
+        if (row.picks()[column] != ABSENT && !row.isBorrowed()) {
           paired.get(column).set(row.picks()[column]);
         }
       }

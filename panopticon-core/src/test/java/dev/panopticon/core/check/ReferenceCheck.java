@@ -120,12 +120,17 @@ final class ReferenceCheck {
     }
     List<List<Sample>> rows = combinations(columns);
     List<List<Sample>> together =
-        rows.stream().filter(row -> belongTogether(row, columns)).toList();
+        rows.stream().filter(row -> belongTogether(row, columns, false)).toList();
+    List<List<Sample>> borrowing =
+        rows.stream()
+            .filter(
+                row -> belongTogether(row, columns, true) && !belongTogether(row, columns, false))
+            .toList();
     boolean isPaired =
         question.inputs().size() > 1
             && question.joinOn().isEmpty()
             && question.fold().isEmpty()
-            && !together.isEmpty()
+            && together.size() + borrowing.size() > 0
             && columns.stream()
                 .noneMatch(column -> column.stream().allMatch(s -> Double.isNaN(s.value())));
     if (isPaired) {
@@ -142,6 +147,7 @@ final class ReferenceCheck {
           }
         }
       }
+      rows.addAll(borrowing);
     }
     boolean isCombined =
         question.inputs().size() > 1 || question.inputs().get(0).split().isPresent();
@@ -160,7 +166,8 @@ final class ReferenceCheck {
     return rows.stream().anyMatch(row -> row.get(place).equals(sample));
   }
 
-  private static boolean belongTogether(List<Sample> row, List<List<Sample>> columns) {
+  private static boolean belongTogether(
+      List<Sample> row, List<List<Sample>> columns, boolean mayBorrow) {
     List<String> shared =
         Stream.of("x", "y", "i")
             .filter(label -> columns.stream().filter(column -> have(column, label)).count() > 1)
@@ -175,7 +182,12 @@ final class ReferenceCheck {
         boolean areSamples =
             columns.get(i).contains(row.get(i)) && columns.get(k).contains(row.get(k));
         if (areSamples
-            && isTaken(one, only(columns.get(i), shared), other, only(columns.get(k), shared))) {
+            && isTaken(
+                one,
+                only(columns.get(i), shared),
+                other,
+                only(columns.get(k), shared),
+                mayBorrow)) {
           return false;
         }
       }
@@ -183,13 +195,18 @@ final class ReferenceCheck {
     return true;
   }
 
-  /** Among totals and parts, a sample with an exact partner takes only that one, and defaults. */
-  private static boolean isTaken(Labels one, Set<Labels> own, Labels other, Set<Labels> others) {
+  /**
+   * Among totals and parts, a sample with an exact partner takes only that one, and defaults. A
+   * sample without one may borrow it.
+   */
+  private static boolean isTaken(
+      Labels one, Set<Labels> own, Labels other, Set<Labels> others, boolean mayBorrow) {
     boolean areMixed =
         Stream.of(own, others)
             .allMatch(all -> all.stream().map(of -> of.asMap().keySet()).distinct().count() > 1);
-    boolean isDefault = !own.contains(other) && one.only(other.asMap().keySet()).equals(other);
-    return areMixed && others.contains(one) && !one.equals(other) && !isDefault;
+    boolean isDefault = one.only(other.asMap().keySet()).equals(other);
+    boolean isAccepted = one.equals(other) || (!own.contains(other) && (isDefault || mayBorrow));
+    return areMixed && others.contains(one) && !isAccepted;
   }
 
   private static boolean have(List<Sample> samples, String label) {
@@ -207,7 +224,7 @@ final class ReferenceCheck {
     }
     List<List<Sample>> rows = new ArrayList<>();
     for (Sample sample : columns.get(begun.size())) {
-      if (belongTogether(and(begun, sample), columns)) {
+      if (belongTogether(and(begun, sample), columns, false)) {
         rows.addAll(withAbsent(and(begun, sample), columns));
       }
     }

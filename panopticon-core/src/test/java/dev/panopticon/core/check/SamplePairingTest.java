@@ -43,9 +43,9 @@ class SamplePairingTest {
           d="1"; d="1",m="/"        | d="1"; d="1",m="/"        |              | 11 22
           d="1"; m="/"              | d="1"; m="/"; instance="x:1" |       | 11 13 22 23
           d="1"; d="1",m="/"        | d="1"                     |              | 11 21
-          d="1"; m="/"; m="/v"      | d="1"; m="/"              |              | 11 22, no b for m="/v"
-          instance="x:1"; m="/"; m="/v" | instance="x:1"; m="/" |              | 11 22, no b for m="/v"
-          instance="x:1"; m="/"     | instance="x:1"; m="/"; m="/v" |          | 11 22, no a for m="/v"
+          d="1"; m="/"; m="/v"      | d="1"; m="/"              |              | 11 22 31, no b for m="/v"
+          instance="x:1"; m="/"; m="/v" | instance="x:1"; m="/" |              | 11 22 31, no b for m="/v"
+          instance="x:1"; m="/"     | instance="x:1"; m="/"; m="/v" |          | 11 13 22, no a for m="/v"
           instance="x:1"            | cpu="0"; m="/"            | cpu="0"; m="/" | 111 122
           s="up"; s="down"          | s="in"; s="out"           |              | every combination
           s="up"                    | s="in"                    |              | every combination
@@ -72,7 +72,7 @@ class SamplePairingTest {
           """
           m="/"; m="/v" | m="/"             | 11 2-
           m="/"         | m="/"; m="/v"     | 11, no a for m="/v"
-          instance="x:1"; m="/"; m="/v" | instance="x:1"; m="/" | 11 22 3-
+          instance="x:1"; m="/"; m="/v" | instance="x:1"; m="/" | 11 22 3- 31
           s="up"        | s="in"; s="out"   | every combination
           """)
   void absent_standsIn_forSamplesOfTheFirstQuery(String a, String b, String expected) {
@@ -91,9 +91,9 @@ class SamplePairingTest {
             pairing -> {
               for (int column = 0; column < columns.size(); column++) {
                 for (int i = 0; i < columns.get(column).size(); i++) {
-                  assertThat(isInARow(pairing, columns, column, i))
-                      .isNotEqualTo(
-                          pairing.unpaired().contains(new SamplePairing.Unpaired(column, i)));
+                  boolean isNamed =
+                      pairing.unpaired().contains(new SamplePairing.Unpaired(column, i));
+                  assertThat(isNamed || isInARow(pairing, columns, column, i)).isTrue();
                 }
               }
               assertThat(pairing.unpaired())
@@ -147,25 +147,13 @@ class SamplePairingTest {
     for (int earlier = 0; earlier < last; earlier++) {
       Labels other = labels.get(earlier).get(row[earlier]);
       boolean agree = added.only(other.asMap().keySet()).equals(other.only(added.asMap().keySet()));
-      boolean areMixed = areMixed(labels.get(earlier)) && areMixed(labels.get(last));
-      boolean areFree =
-          accepts(added, labels.get(last), other, labels.get(earlier))
-              && accepts(other, labels.get(earlier), added, labels.get(last));
-      if (!agree || (areMixed && !areFree)) {
+      boolean haveExactPartners =
+          labels.get(earlier).contains(added) && labels.get(last).contains(other);
+      if (!agree || (haveExactPartners && !added.equals(other))) {
         return false;
       }
     }
     return true;
-  }
-
-  /** A sample with an exact partner accepts only that one, and defaults. */
-  private static boolean accepts(Labels one, List<Labels> own, Labels other, List<Labels> others) {
-    boolean isDefault = !own.contains(other) && one.only(other.asMap().keySet()).equals(other);
-    return !others.contains(one) || one.equals(other) || isDefault;
-  }
-
-  private static boolean areMixed(List<Labels> series) {
-    return series.stream().map(labels -> labels.asMap().keySet()).distinct().count() > 1;
   }
 
   private static boolean have(List<Sample> samples, String label) {
