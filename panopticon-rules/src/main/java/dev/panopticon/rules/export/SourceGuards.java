@@ -62,24 +62,17 @@ record SourceGuards(UntrustedJobs jobs, boolean isOfOneSite) {
     if (!Collections.disjoint(names, replicas.declared())) {
       Set<String> declared = new TreeSet<>(names);
       declared.retainAll(replicas.declared());
-      guards.add(copies(own, declared));
+      guards.add(jobs.copiesOf(own, declared));
     }
     // Exporters use the well-known labels too, so they only count if 'up' has copies.
-    boolean haveJobs = own.stream().allMatch(one -> one.job().isPresent());
-    if (isOfOneSite || !haveJobs) {
-      guards.add(jobs.replicated(own, names).when(copies(own, names)));
+    if (isOfOneSite || own.stream().anyMatch(one -> one.job().isEmpty())) {
+      guards.add(jobs.replicated(own, names).when(jobs.copiesOf(own, names)));
       guards.addAll(jobs.pushing(own));
     } else {
       guards.addAll(jobs.replicatedOrPushing(own, names));
     }
-    if (haveJobs) {
-      jobs.maybeReplicated(own, names).ifPresent(any -> guards.add(any.when(copies(own, names))));
-    }
+    jobs.replicatedWithoutUp(own, names).ifPresent(guards::add);
     return guards;
-  }
-
-  private Promql copies(List<CheckSelector> own, Set<String> labels) {
-    return union(own.stream().map(one -> jobs.copies(List.of(one.text()), labels)).toList());
   }
 
   /** Returns the samples of jobs whose {@code up} the check reads, while they have none. */

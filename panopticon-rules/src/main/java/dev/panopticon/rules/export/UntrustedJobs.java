@@ -82,18 +82,25 @@ record UntrustedJobs(Ruler ruler, List<CheckSelector> ups) {
   }
 
   /**
-   * Returns a sample while any job has replicas, and the job of a selector has no {@code up} to
-   * show whether it is among them. That is normal for the jobs of a Pushgateway or of federation.
-   * If a check expects the {@code up}, it reports its absence instead.
+   * Returns the copies of series whose target has no {@code up} that {@link #replicated} reads,
+   * while any job has replicas. The series of a Pushgateway or of federation have none, and the
+   * matchers of the export may exclude it. If a check expects the {@code up}, it reports its
+   * absence instead.
    */
-  Optional<Promql> maybeReplicated(List<CheckSelector> withJobs, Set<String> labels) {
-    return withJobs.stream()
-        .filter(one -> !expectsUp(one))
-        .flatMap(one -> one.job().stream())
+  Optional<Promql> replicatedWithoutUp(List<CheckSelector> selectors, Set<String> labels) {
+    boolean hasMatch = !ruler.options().match().isEmpty();
+    if (!hasMatch && selectors.stream().anyMatch(one -> one.job().isEmpty())) {
+      return Optional.empty(); // The replicas of any job count already.
+    }
+    List<CheckSelector> others = selectors.stream().filter(one -> !expectsUp(one)).toList();
+    Promql anyReplicas =
+        hasMatch ? copies(List.of(UP), "", labels) : replicatedJobs(List.of(""), labels);
+    return others.stream()
+        .map(one -> one.job().orElse(""))
         .distinct()
         .map(job -> ruler.scraped(UP, job))
-        .reduce(Promql::when)
-        .map(haveUp -> replicatedJobs(List.of(""), labels).unless(on(), haveUp));
+        .reduce(Promql::or)
+        .map(up -> copiesOf(others, labels).unless(on(JOB, "instance"), up).when(anyReplicas));
   }
 
   private boolean expectsUp(CheckSelector selector) {
@@ -158,11 +165,21 @@ record UntrustedJobs(Ruler ruler, List<CheckSelector> ups) {
    * Returns the series that are stored more than once. It selects only series with a replica label,
    * which takes no time while there are none.
    */
-  Promql copies(List<String> selectors, Set<String> replicaLabels) {
+  Promql copiesOf(List<CheckSelector> selectors, Set<String> replicaLabels) {
+    return union(
+        selectors.stream().map(one -> copies(List.of(one.text()), replicaLabels)).toList());
+  }
+
+  private Promql copies(List<String> selectors, Set<String> replicaLabels) {
+    return copies(selectors, ruler.options().match(), replicaLabels);
+  }
+
+  private static Promql copies(List<String> selectors, String match, Set<String> replicaLabels) {
     List<Promql> labelled = new ArrayList<>();
     for (String selector : selectors) {
       for (String label : replicaLabels) {
-        Promql series = ruler.scraped(selector, Names.label(label) + "!=\"\"");
+        String ofReplicas = UserQuery.of(selector, Names.label(label) + "!=\"\"").text();
+        Promql series = UserQuery.of(ofReplicas, match).operand();
         labelled.add(
             UserQuery.of(selector, "").mayMixMetrics() ? CheckLabels.withMetric(series) : series);
       }

@@ -109,6 +109,8 @@ class ExportedShapesIT {
         | up{@,site="w",replica="1"} 1; up{@,site="w",replica="2"} 1; a{@,site="w",replica="1"} 1; a{@,site="w",replica="2"} 1
       replicas of a job without up | | unknown | query: a$; fold: sum; healthy: value >= 2 \
         | a{@,replica="1"} 1; a{@,replica="2"} 1
+      replicas next to a scraped target | | unknown | query: a$; fold: sum; healthy: value >= 2 \
+        | a{@,replica="1"} 1; a{@,replica="2"} 1; up{instance="n2"} 1
       replicas of another cluster | | healthy | query: a$; where: { site: e }; healthy: value == 1 \
         | up{@,site="w",replica="1"} 1; up{@,site="w",replica="2"} 1; a{@,site="w",replica="1"} 0; a{@,site="e"} 1
       replicas of other jobs | | healthy | query: a$; healthy: value == 1 | up{@} 1; a{@} 1

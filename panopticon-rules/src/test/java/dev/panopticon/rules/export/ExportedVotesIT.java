@@ -208,6 +208,18 @@ class ExportedVotesIT {
   }
 
   @Test
+  void replicas_whoseUpTheMatchExcludes_areUnknown() throws Exception {
+    String keys = "query: a; fold: sum; healthy: value >= 2";
+    String series = "a{@,ns=\"shop\",replica=\"a\"} 1; a{@,ns=\"shop\",replica=\"b\"} 1";
+    String up = "; up{@,ns=\"ops\",replica=\"a\"} 1; up{@,ns=\"ops\",replica=\"b\"} 1";
+    ExportOptions options = ExportOptions.defaults().withMatch("ns=\"shop\"");
+
+    assertThat(evaluate(keys, options, series + up).rootCauses())
+        .isEqualTo(Map.of("source", Rating.UNKNOWN));
+    assertThat(evaluate(keys, options, series + "; up{@,ns=\"ops\"} 1").rootCauses()).isEmpty();
+  }
+
+  @Test
   void check_leftOut_isUnknown() throws Exception {
     RecordedVerdicts recorded =
         evaluate(
