@@ -81,7 +81,9 @@ final class RecordedCheck {
   private static CheckStatus withoutVotes(Check check, Rating rating) {
     CheckStatus unanswered =
         CheckStatus.unrecorded(
-            check, "no votes are recorded; the rule fails, or was left out of the export");
+            check,
+            "no votes are recorded; the rule fails, was left out of the export, or reads a job that"
+                + " is stored twice or pushes");
     return rating == unanswered.rating()
         ? unanswered
         : unanswered.held(

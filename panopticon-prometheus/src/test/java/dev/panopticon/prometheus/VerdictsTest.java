@@ -73,8 +73,8 @@ class VerdictsTest {
           3 | unheard=3 | CRITICAL | source db | 0 of 3 healthy, 2 needed (3 silent: no usable sample)
           0 | 3=3 | HEALTHY | '' | recorded as healthy while its votes are critical: 0 of 3 healthy, 2 needed (3 critical, needs value == 1)
           2 | 0=1 several=2 | UNKNOWN | db | 1 of 3 healthy, 2 needed (2 unknown, needs value == 1)
-          2 | '' | UNKNOWN | source | not answered: no votes are recorded; the rule fails, or was left out of the export
-          0 | '' | UNKNOWN | source | recorded as healthy without votes: not answered: no votes are recorded; the rule fails, or was left out of the export
+          2 | '' | UNKNOWN | source | not answered: no votes are recorded; the rule fails, was left out of the export, or reads a job that is stored twice or pushes
+          0 | '' | UNKNOWN | source | recorded as healthy without votes: not answered: no votes are recorded; the rule fails, was left out of the export, or reads a job that is stored twice or pushes
           """)
   void read_ratingAndVotes_areCombinedAndExplained(
       int rating, String counts, Rating expected, String causes, String reason) {

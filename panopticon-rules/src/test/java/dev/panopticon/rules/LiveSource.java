@@ -61,7 +61,7 @@ final class LiveSource implements SampleSource {
     asked.addAll(queries);
     Map<Query, Answer> given = new LinkedHashMap<>();
     queries.forEach(query -> given.put(query, answer(query)));
-    return new Snapshot(Instant.EPOCH, given);
+    return new Snapshot(Instant.EPOCH, given, List.of(), samples.fetch(List.of()).replicas());
   }
 
   private Answer answer(Query query) {

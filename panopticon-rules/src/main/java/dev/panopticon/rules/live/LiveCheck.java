@@ -175,6 +175,10 @@ public final class LiveCheck {
     }
     missing.report();
     counters.report(source, findings);
+    for (String message :
+        new UntrustedSamples(source, snapshot, loaded.cluster().queries()).messages()) {
+      findings.add(Code.NOT_JOINABLE, scope, Place.whole(loaded.root().place().source()), message);
+    }
     unanswered.forEach(this::report);
     if (unanswered.isEmpty()) {
       suppressions.reportStale(Code::isOfSource, problems);

@@ -269,8 +269,9 @@ public enum Code {
   SOURCE_HINT(99, Severity.WARNING),
 
   /**
-   * A check has several queries whose samples PromQL cannot match with each other. The check
-   * therefore cannot be rated by the Prometheus recording rules that are exported from it.
+   * The Prometheus recording rules that are exported from a check cannot rate it. Either the check
+   * has several queries whose samples PromQL cannot match with each other, or its series are stored
+   * by several servers, or its job pushes its samples.
    */
   NOT_JOINABLE(100, Severity.WARNING);
 
