@@ -214,6 +214,11 @@ public final class ReplicaQueries implements FailoverFetch.Plan {
     }
     List<String> remarks = new ArrayList<>(answered.remarks());
     remarks.addAll(found.remarks());
+    if (samples(detected).stream().anyMatch(server -> server.labels().equals(Labels.none()))) {
+      remarks.add(
+          "a server without a replica label stores the same targets as another (%s), so sums may count them twice; give each server its own label"
+              .formatted(Replicas.of(found.all())));
+    }
     return new Snapshot(answered.at(), answers, remarks, found.current());
   }
 

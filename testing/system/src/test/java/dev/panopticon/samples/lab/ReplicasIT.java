@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,21 +40,12 @@ class ReplicasIT {
   void snapshots_ofTwoServers_haveTheAnswersOfEach() throws Exception {
     List<String> samples = new ArrayList<>();
     for (String metric : List.of("up", "x")) {
-      for (String replica : List.of("a", "b")) {
-        int first = replica.equals("a") ? 90 : 60;
-        int last = replica.equals("a") ? 1 : 30;
-        for (int minute = first; minute >= last; minute--) {
-          samples.add(
-              "%s{instance=\"n1:1\",job=\"node\",replica=\"%s\"} 4 %d"
-                  .formatted(metric, replica, before(minute).getEpochSecond()));
-        }
-      }
+      String sample = metric + "{instance=\"n1:1\",job=\"node\",replica=\"%s\"} 4";
+      samples.addAll(stored(sample.formatted("a"), 90, 1));
+      samples.addAll(stored(sample.formatted("b"), 60, 30));
     }
-    Path program = generation.prometheus();
-    Backfill.write(samples, folder);
 
-    try (ServerProcess server =
-        ServerProcess.startPrometheus(program, "scrape_configs: []\n", folder)) {
+    try (ServerProcess server = start(samples)) {
       Snapshot one = at(server, before(80));
       assertThat(one.replicas().all()).isEmpty();
       assertThat(samples(one, SUM)).containsExactly("{instance=\"n1:1\"} 4");
@@ -71,6 +63,35 @@ class ReplicasIT {
       assertThat(samples(late, SUM)).containsExactly("{instance=\"n1:1\",replica=\"a\"} 4");
       assertThat(samples(late, PLAIN)).hasSize(1);
     }
+  }
+
+  @Test
+  void snapshots_ofAServerWithoutALabelAndOneWithIt_haveARemark() throws Exception {
+    List<String> samples = new ArrayList<>();
+    samples.addAll(stored("up{instance=\"n1:1\",job=\"node\"} 1", 60, 30));
+    samples.addAll(stored("up{instance=\"n1:1\",job=\"node\",replica=\"b\"} 1", 90, 1));
+    samples.addAll(stored("x{instance=\"n1:1\",job=\"node\",replica=\"b\"} 1", 90, 1));
+
+    try (ServerProcess server = start(samples)) {
+      assertThat(at(server, before(80)).remarks()).isEmpty();
+      assertThat(at(server, before(45)).remarks())
+          .singleElement()
+          .asString()
+          .startsWith(
+              "a server without a replica label stores the same targets as another (replica: b)");
+    }
+  }
+
+  private List<String> stored(String sample, int firstMinute, int lastMinute) {
+    return IntStream.iterate(firstMinute, minute -> minute >= lastMinute, minute -> minute - 1)
+        .mapToObj(minute -> sample + " " + before(minute).getEpochSecond())
+        .toList();
+  }
+
+  private ServerProcess start(List<String> samples) throws Exception {
+    Path program = generation.prometheus();
+    Backfill.write(samples, folder);
+    return ServerProcess.startPrometheus(program, "scrape_configs: []\n", folder);
   }
 
   private Instant before(int minutes) {
