@@ -1,10 +1,6 @@
 package dev.panopticon.rules.live;
 
 import dev.panopticon.core.promql.MatcherInserter;
-import dev.panopticon.core.promql.PromqlException;
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlExpression.Selector;
-import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -14,6 +10,7 @@ import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.text.Names;
 import dev.panopticon.core.text.Text;
+import dev.panopticon.rules.internal.probe.Selectors;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -71,12 +68,9 @@ record UntrustedSamples(SampleSource source, Snapshot snapshot, Collection<Query
   /** Returns selectors for those series of a query that have a replica label. */
   private List<Query> labelledSeries(Query query) {
     List<Query> selectors = new ArrayList<>();
-    for (PromqlExpression part : parts(query)) {
-      if (part instanceof Selector selector) {
-        String text = query.text().substring(selector.start(), selector.end());
-        for (String label : snapshot.replicas().labels()) {
-          selectors.add(Query.of(MatcherInserter.insert(Names.label(label) + "!=\"\"", text)));
-        }
+    for (String selector : Selectors.in(query.text())) {
+      for (String label : snapshot.replicas().labels()) {
+        selectors.add(Query.of(MatcherInserter.insert(Names.label(label) + "!=\"\"", selector)));
       }
     }
     return selectors;
@@ -110,16 +104,7 @@ record UntrustedSamples(SampleSource source, Snapshot snapshot, Collection<Query
   }
 
   private static boolean isSelector(Query query) {
-    return parts(query).stream().findFirst().filter(Selector.class::isInstance).isPresent();
-  }
-
-  /** Returns the whole query first, or nothing if it is not PromQL. */
-  private static List<PromqlExpression> parts(Query query) {
-    try {
-      return PromqlParser.parse(query.text()).all();
-    } catch (PromqlException unreadable) {
-      return List.of();
-    }
+    return Selectors.in(query.text()).contains(query.text().strip());
   }
 
   private static List<Sample> samples(Answer answer) {
