@@ -1,9 +1,12 @@
 package dev.panopticon.rules.trial;
 
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Change;
 import dev.panopticon.core.cluster.Change.Scenario;
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.insight.WhatIf;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
@@ -34,6 +37,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * Reads the keys of a test that change its samples, and applies them. A change that affects no
@@ -41,6 +45,7 @@ import java.util.function.UnaryOperator;
  */
 final class ChangeReader {
   private static final int MAX_LISTED = 5;
+  private static final Pattern PATH = Pattern.compile("[\\w.-]+/[\\w./-]+");
 
   /**
    * The rules that a test is about.
@@ -61,6 +66,30 @@ final class ChangeReader {
       return cluster.queries().stream()
           .filter(query -> name(query).equals(text) || query.text().equals(text))
           .toList();
+    }
+
+    /**
+     * Returns the queries of all checks by path: {@code component/check/query}, and also {@code
+     * component/check} if the check has only one.
+     */
+    Map<String, Input> inputs() {
+      Map<String, Input> inputs = new LinkedHashMap<>();
+      for (Component component : cluster.components()) {
+        for (Check check : component.checks()) {
+          String path = component.id() + "/" + check.id();
+          List<Input> all = check.question().inputs();
+          if (all.size() == 1) {
+            inputs.put(path, all.get(0));
+          }
+          all.forEach(input -> inputs.put(path + "/" + input.name(), input));
+        }
+      }
+      return inputs;
+    }
+
+    /** Returns whether a key of {@code answer} or {@code fail} is the text or path of a query. */
+    boolean has(String key) {
+      return !named(key).isEmpty() || inputs().containsKey(key);
     }
 
     /** Returns those samples that {@code where} leaves to a query. */
@@ -103,8 +132,8 @@ final class ChangeReader {
   /** Returns the samples with those answers of the whole file that these rules ask for. */
   TestSamples answerShared(Mapping answers) {
     MappingReader fields = new MappingReader(answers, problems);
-    for (String text : answers.entries().keySet()) {
-      fields.scalar(text).ifPresent(value -> rules.named(text).forEach(one -> answer(one, value)));
+    for (String key : answers.entries().keySet()) {
+      fields.scalar(key).ifPresent(value -> read(key, value, this::answer));
     }
     return changed;
   }
@@ -115,6 +144,12 @@ final class ChangeReader {
       return;
     }
     List<String> known = cluster.queries().stream().map(rules::name).toList();
+    if (PATH.matcher(key.text()).matches()) {
+      Set<String> paths = rules.inputs().keySet();
+      List<String> ofCheck =
+          paths.stream().filter(one -> one.startsWith(key.text() + "/")).toList();
+      known = ofCheck.isEmpty() ? List.copyOf(paths) : ofCheck;
+    }
     problems.add(
         Code.TEST_QUERY,
         key.place(),
@@ -306,11 +341,32 @@ final class ChangeReader {
     MappingReader fields = new MappingReader(map, problems);
     for (Entry entry : map.entries().values()) {
       String text = entry.key().text();
-      List<Query> asked = rules.named(text);
-      if (asked.isEmpty()) {
-        reportUnknownQuery(entry.key());
+      if (rules.has(text)) {
+        fields.scalar(text).ifPresent(value -> read(text, value, read));
       } else {
-        fields.scalar(text).ifPresent(value -> asked.forEach(one -> read.accept(one, value)));
+        reportUnknownQuery(entry.key());
+      }
+    }
+  }
+
+  /** A path stands for the first alternative that samples do not answer. The others are empty. */
+  private void read(String key, Scalar value, BiConsumer<Query, Scalar> read) {
+    List<Query> named = rules.named(key);
+    named.forEach(query -> read.accept(query, value));
+    Map<String, Input> inputs = named.isEmpty() ? rules.inputs() : Map.of();
+    Input input = inputs.get(key);
+    if (input == null) {
+      return;
+    }
+    List<Query> computed =
+        input.alternatives().stream().filter(one -> QueriedSeries.plain(one).isEmpty()).toList();
+    read.accept((computed.isEmpty() ? input.alternatives() : computed).get(0), value);
+    for (Query other : computed.stream().skip(1).toList()) {
+      boolean hasOwnAnswer =
+          scenario.snapshot().answer(other) instanceof Answer.Samples
+              && inputs.values().stream().anyMatch(one -> one.alternatives().get(0).equals(other));
+      if (!hasOwnAnswer) {
+        apply(AnswerChanges.answer(other, Answer.of()));
       }
     }
   }

@@ -111,8 +111,7 @@ final class TestFileReader {
   /** Parameters can change a query, so it is enough that the rules of one test have it. */
   private void requireAsked(Mapping answers) {
     for (Entry answer : answers.entries().values()) {
-      if (!tested.isEmpty()
-          && tested.stream().allMatch(rules -> rules.named(answer.key().text()).isEmpty())) {
+      if (!tested.isEmpty() && tested.stream().noneMatch(rules -> rules.has(answer.key().text()))) {
         new ChangeReader(tested.get(0), TestSamples.of(List.of()), problems)
             .reportUnknownQuery(answer.key());
       }

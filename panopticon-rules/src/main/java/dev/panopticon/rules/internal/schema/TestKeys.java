@@ -110,12 +110,13 @@ final class TestKeys {
             "answer",
             Named.of(Notation.ANY_NAME, Notation.TEXT),
             "Results for queries that cannot be answered from the samples, such as "
-                + "`rate(m[5m])`. The key is the query, and the value is its result in the "
-                + "Prometheus text format."),
+                + "`rate(m[5m])`. The key is `component/check/query`, `component/check` for a "
+                + "check with one query, or the text of the query. The value is its result in "
+                + "the Prometheus text format."),
         Key.optional(
             "fail",
             Named.of(Notation.ANY_NAME, Notation.TEXT),
-            "Queries that are made to fail, each with its error message."));
+            "Queries that are made to fail, named as in `answer`, each with its error message."));
   }
 
   private static List<Key> expectations() {
