@@ -1,7 +1,8 @@
 # Kafka Connect, distributed or standalone, through the JMX exporter with Strimzi's metric names (its example
 # kafka-connect-metrics). Plain selectors only. A task that a worker cannot create has no metrics: see
 # `unstarted-tasks`. Nor do the tasks of a lost worker until others take them over, by default after 5 minutes
-# (scheduled.rebalance.max.delay.ms): see `tasks`.
+# (scheduled.rebalance.max.delay.ms): see `tasks`. Workers do not report a backlog: kafka-exporter.yaml and its trends
+# rate that of each sink connector, as the consumer group connect-NAME.
 panopticon: 1
 component: kafka-connect
 title: Kafka Connect

@@ -20,6 +20,10 @@ parameters:
     default: 10000        # the catalogue of awesome-prometheus-alerts; only you know how much is too much
     min: 0
     description: messages that a consumer group may be behind in one partition
+  kafka_ignored_groups:
+    type: list
+    default: []
+    description: consumer groups that may leave messages waiting, such as nightly jobs
   kafka_exporter_job:
     type: text
     default: kafka-exporter
@@ -143,3 +147,23 @@ checks:
     healthy: lag <= kafka_lag
     else: warning
     for: 1m               # as in the catalogue
+  unconsumed:
+    title: Messages for a group without members
+    fault: has messages that nobody consumes
+    unit: messages
+    runbook: >-
+      First: `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP`, then start its consumers.
+      Remove an abandoned group with `--delete`. Consumers that assign partitions themselves, as Flink does, are no
+      members: add their group to `kafka_ignored_groups`.
+    queries:
+      members: kafka_consumergroup_members{job="${kafka_exporter_job}",consumergroup!~"${kafka_ignored_groups}",consumergroup!~"console-consumer-.*"}
+      lag: kafka_consumergroup_lag{job="${kafka_exporter_job}"}
+    by: consumergroup
+    voters: 0             # there may be no group
+    fold: max
+    absent: 0             # the group has no offsets
+    value: lag
+    healthy: members > 0 || lag <= 0
+    else: warning
+    combine: worst
+    for: 5m               # ours: longer than a restart of all consumers takes

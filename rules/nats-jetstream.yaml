@@ -22,6 +22,10 @@ parameters:
     default: 10000        # ours, as in kafka-exporter.yaml; only you know how many are too many
     min: 0
     description: messages that may wait for a consumer
+  nats_ignored_consumers:
+    type: list
+    default: []
+    description: consumers of JetStream that may leave messages waiting, such as nightly jobs
   nats_jetstream_job:
     type: text
     default: nats
@@ -149,3 +153,29 @@ checks:
     else: warning
     combine: worst
     for: 5m               # ours
+  unconsumed:
+    title: Messages for a consumer without clients
+    fault: has messages that nobody consumes
+    unit: messages
+    runbook: >-
+      First: `nats consumer info STREAM CONSUMER`, then start its clients. Remove an abandoned consumer with
+      `nats consumer rm`.
+    queries:
+      pulls:              # requests of clients that wait for messages
+        - jetstream_consumer_num_waiting{job="${nats_jetstream_job}",is_consumer_leader="true",consumer_name!~"${nats_ignored_consumers}"}
+        - nats_consumer_num_waiting{job="${nats_jetstream_job}",is_consumer_leader="true",consumer_name!~"${nats_ignored_consumers}"}
+      unacked:
+        - jetstream_consumer_num_ack_pending{job="${nats_jetstream_job}",is_consumer_leader="true"}
+        - nats_consumer_num_ack_pending{job="${nats_jetstream_job}",is_consumer_leader="true"}
+      pending:
+        - jetstream_consumer_num_pending{job="${nats_jetstream_job}",is_consumer_leader="true"}
+        - nats_consumer_num_pending{job="${nats_jetstream_job}",is_consumer_leader="true"}
+    by: [account, stream_name, consumer_name]
+    voters: 0             # there may be no consumer
+    fold: max
+    absent: 0
+    value: pending
+    healthy: pulls > 0 || unacked > 0 || pending <= 0   # the trends rate clients that hang
+    else: warning
+    combine: worst
+    for: 5m               # ours: longer than a restart of all clients takes

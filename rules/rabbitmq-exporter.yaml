@@ -31,6 +31,10 @@ parameters:
     default: 1000         # the catalogue, for a single queue; only you know how many are too many
     min: 0
     description: ready messages in all queues together up to which the cluster is healthy
+  rabbitmq_ignored_queues:
+    type: list
+    default: []
+    description: queues and streams in which messages may wait; dead-letter, error, retry and delay queues are known by their names
   rabbitmq_exporter_job:
     type: text
     default: rabbitmq-exporter
@@ -167,3 +171,22 @@ checks:
     healthy: ready <= rabbitmq_waiting
     else: warning
     for: 2m
+  unconsumed:
+    title: Messages in a queue without consumers
+    fault: has messages that nobody consumes
+    unit: messages
+    runbook: >-
+      First: `rabbitmqctl list_queues -p VHOST name messages_ready consumers`, then start the consumers. Delete an
+      abandoned queue. If messages are meant to wait, add the queue to `rabbitmq_ignored_queues`.
+    queries:
+      consumers: rabbitmq_queue_consumers{job="${rabbitmq_exporter_job}",queue!~"${rabbitmq_ignored_queues}",queue!~"(?i)(.*[^a-z])?(dlq|dlx|dead|dead.?letters?|errors?|retry|delay(ed)?)([^a-z].*)?"}
+      ready: rabbitmq_queue_messages_ready{job="${rabbitmq_exporter_job}"}
+    by: [vhost, queue]
+    voters: 0             # there may be no queue
+    fold: max
+    absent: 0
+    value: ready
+    healthy: consumers > 0 || ready <= 0
+    else: warning
+    combine: worst
+    for: 5m               # ours: longer than a restart of all consumers takes

@@ -3,10 +3,18 @@
 panopticon: 1
 component: rabbitmq-trends
 title: RabbitMQ (trends)
-description: "Disks that are filling up, and nodes with different versions."
+description: "Disks that are filling up, consumers that make no progress, and nodes with different versions."
 runbook: "First: `rabbitmq-diagnostics status` on the affected node."
 parameters:
   rabbitmq_nodes: { type: number, min: 1, description: number of nodes }
+  rabbitmq_ignored_queues:
+    type: list
+    default: []
+    description: queues and streams in which messages may wait
+  stalled_after:
+    type: duration
+    default: 5m           # ours
+    description: how long a consumer may work on one message
   rabbitmq_job:
     type: text
     default: rabbitmq
@@ -50,3 +58,26 @@ checks:
     healthy: value == 1
     else: warning
     for: 1h               # as in the catalogue: an upgrade takes less
+  stalled:
+    title: Messages held by consumers that acknowledge none
+    fault: has consumers that make no progress
+    unit: messages
+    runbook: >-
+      First: `rabbitmqctl list_channels connection messages_unacknowledged` shows who holds the messages. Read the log
+      of that consumer, then restart it.
+    # Without prometheus.return_per_object_metrics, there is one total for all queues.
+    query: >-
+      label_replace(sum by (queue) ((rabbitmq_queue_messages_unacked{job="${rabbitmq_job}",queue!~"${rabbitmq_ignored_queues}"}
+      or rabbitmq_queue_messages_unacked{job="${rabbitmq_job}",queue=""})
+      and rabbitmq_queue_messages_unacked{job="${rabbitmq_job}"} offset ${stalled_after}
+      and min_over_time(rabbitmq_queue_messages_unacked{job="${rabbitmq_job}"}[${stalled_after}]) > 0)
+      and sum by (queue) (rate(rabbitmq_channel_messages_acked_total{job="${rabbitmq_job}"}[${stalled_after}])
+      or rate(rabbitmq_global_messages_acknowledged_total{job="${rabbitmq_job}"}[${stalled_after}])) == 0
+      or 0 * count(rabbitmq_build_info{job="${rabbitmq_job}"}), "queue", "all queues", "queue", "")
+    by: queue
+    voters: any           # the total, and each stalled queue
+    silent: unknown       # up in rabbitmq.yaml reports why
+    healthy: value <= 0
+    else: warning
+    combine: worst
+    for: 1m               # ours

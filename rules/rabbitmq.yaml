@@ -1,6 +1,7 @@
 # RabbitMQ 3.8 or newer through its own plugin rabbitmq_prometheus; the alarms need 3.8.17. Plain
 # selectors only. Quorum queues need a majority of the nodes. By default, /metrics has no data about
-# single queues, so the nodes and their links are rated instead.
+# single queues, so the nodes and their links are rated instead. To see a single queue without consumers, set
+# prometheus.return_per_object_metrics = true.
 panopticon: 1
 component: rabbitmq
 title: RabbitMQ
@@ -32,6 +33,10 @@ parameters:
     min: 0
     max: 1
     description: share of its file descriptors up to which a node is healthy
+  rabbitmq_ignored_queues:
+    type: list
+    default: []
+    description: queues and streams in which messages may wait; dead-letter, error, retry and delay queues are known by their names
   rabbitmq_job:
     type: text
     default: rabbitmq
@@ -134,6 +139,44 @@ checks:
     healthy: ready <= rabbitmq_ready
     else: warning
     combine: worst
+  unconsumed:
+    title: Messages in a queue without consumers
+    fault: has messages that nobody consumes
+    unit: messages
+    runbook: >-
+      First: `rabbitmqctl list_queues -p VHOST name messages_ready consumers`, then start the consumers. Delete an
+      abandoned queue. If messages are meant to wait, add the queue to `rabbitmq_ignored_queues`.
+    queries:
+      consumers: rabbitmq_queue_consumers{job="${rabbitmq_job}",queue!="",queue!~"${rabbitmq_ignored_queues}",queue!~"(?i)(.*[^a-z])?(dlq|dlx|dead|dead.?letters?|errors?|retry|delay(ed)?)([^a-z].*)?"}
+      ready: rabbitmq_queue_messages_ready{job="${rabbitmq_job}",queue!=""}
+    by: [vhost, queue]
+    voters: 0             # there may be no queue
+    fold: max
+    absent: 0
+    value: ready
+    healthy: consumers > 0 || ready <= 0
+    else: warning
+    combine: worst
+    for: 5m               # ours: longer than a restart of all consumers takes
+  consumers:
+    title: Messages in a cluster without consumers
+    fault: has messages but no consumer at all
+    unit: messages
+    runbook: >-
+      First: `rabbitmqctl list_queues -p VHOST name messages_ready consumers`, then start the consumers. If clients
+      only poll or run now and then, switch this check off.
+    queries:              # the totals of each node, which is all that /metrics has by default
+      itself: rabbitmq_build_info{job="${rabbitmq_job}"}
+      consumers: rabbitmq_queue_consumers{job="${rabbitmq_job}",queue=""}
+      ready: rabbitmq_queue_messages_ready{job="${rabbitmq_job}",queue=""}
+    by: whole-cluster
+    fold: sum
+    silent: unknown       # up reports why
+    absent: -1            # not reported
+    value: max(ready, 0)
+    healthy: consumers != 0 || ready <= 0
+    else: warning
+    for: 5m
   unacked:
     title: Unacknowledged messages
     fault: has many unacknowledged messages

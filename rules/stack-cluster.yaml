@@ -89,12 +89,9 @@ include:
   - { file: redis-sentinel.yaml, bind: { host: host } }
   - { file: redis-cluster.yaml, bind: { host: host } }
   - { file: cassandra-criteo.yaml, bind: { host: host } }
-  - { file: rabbitmq-exporter.yaml, bind: { host: host } }
   - { file: kafka-kraft.yaml, bind: { host: host } }
   - { file: kafka.yaml, bind: { coordinator: kafka-kraft } }
-  - { file: kafka-exporter.yaml, bind: { coordinator: kafka-kraft } }
   - { file: kafka-connect.yaml, bind: { kafka: kafka } }
-  - { file: nats-jetstream.yaml, bind: { nats: nats } }
   - glusterfs.yaml
   - { file: glusterfs-space.yaml, bind: { glusterfs: glusterfs } }
   - file: jvm-service.yaml
@@ -170,9 +167,18 @@ components:
   rabbitmq:
     extends: [rabbitmq.yaml, rabbitmq-trends.yaml]
     bind: { host: host }
+  rabbitmq-exporter:
+    extends: [rabbitmq-exporter.yaml, rabbitmq-exporter-trends.yaml]
+    bind: { host: host }
+  kafka-exporter:
+    extends: [kafka-exporter.yaml, kafka-exporter-trends.yaml]
+    bind: { coordinator: kafka-kraft }
   nats:
     extends: [nats.yaml, nats-trends.yaml]
     bind: { host: host }
+  nats-jetstream:
+    extends: [nats-jetstream.yaml, nats-jetstream-trends.yaml]
+    bind: { nats: nats }
   loki:
     extends: [loki.yaml, loki-trends.yaml]
     bind: { storage: minio }

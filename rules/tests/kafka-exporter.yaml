@@ -17,6 +17,14 @@ samples: |
   kafka_topic_partition_current_offset{job="kafka-exporter",instance="e:9308",topic="orders",partition="1"} 0
   kafka_consumergroup_lag{job="kafka-exporter",instance="e:9308",consumergroup="billing",topic="orders",partition="0"} 12
   kafka_consumergroup_lag{job="kafka-exporter",instance="e:9308",consumergroup="billing",topic="orders",partition="1"} 0
+  kafka_consumergroup_members{job="kafka-exporter",instance="e:9308",consumergroup="billing"} 1
+  kafka_consumergroup_members{job="kafka-exporter",instance="e:9308",consumergroup="new"} 0
+  kafka_consumergroup_members{job="kafka-exporter",instance="e:9308",consumergroup="nightly"} 0
+  kafka_consumergroup_lag{job="kafka-exporter",instance="e:9308",consumergroup="nightly",topic="orders",partition="2"} 0
+  kafka_consumergroup_members{job="kafka-exporter",instance="e:9308",consumergroup="console-consumer-4711"} 0
+  kafka_consumergroup_lag{job="kafka-exporter",instance="e:9308",consumergroup="console-consumer-4711",topic="orders",partition="2"} 70
+  kafka_consumergroup_members{job="something-else",instance="e:9308",consumergroup="billing"} 1
+  kafka_consumergroup_lag{job="something-else",instance="e:9308",consumergroup="nightly",topic="orders",partition="2"} 5
 tests:
   all works:
     parameters: &usual { kafka_brokers: 3, kafka_replicas: 2 }
@@ -170,3 +178,21 @@ tests:
       'kafka_topic_partition_leader{job="kafka-exporter",instance="e:9308",topic="audit",partition="0"}': 0
       'kafka_topic_partition_current_offset{job="kafka-exporter",instance="e:9308",topic="audit",partition="0"}': 9
     expect: { kafka-exporter/answering: critical }
+  outage, messages wait and nobody consumes them:
+    parameters: *usual
+    steps:
+      - { at: 0m, expect: { cluster: healthy } }
+      - { at: 1m, set: &stopped { 'kafka_consumergroup_members{job="kafka-exporter",consumergroup="billing"}': 0, 'kafka_consumergroup_lag{partition="0"}': 1 } }
+      - { at: 5m59s, expect: { cluster: healthy } }
+      - { at: 6m, expect: { cluster: warning, kafka-exporter/unconsumed: warning } }
+  everyday event, all consumers restart:
+    parameters: *usual
+    steps:
+      - { at: 0m, expect: { cluster: healthy } }
+      - { at: 1m, set: *stopped }
+      - { at: 4m, set: { 'kafka_consumergroup_members{job="kafka-exporter",consumergroup="billing"}': 1 } }
+      - { at: 7m, expect: { cluster: healthy } }
+  everyday event, messages wait for a nightly job:
+    parameters: { kafka_brokers: 3, kafka_replicas: 2, kafka_ignored_groups: [nightly] }
+    set: { 'kafka_consumergroup_lag{job="kafka-exporter",consumergroup="nightly"}': 1 }
+    expect: { cluster: healthy }

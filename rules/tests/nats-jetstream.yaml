@@ -27,6 +27,14 @@ samples: |
   gnatsd_varz_jetstream_config_max_memory{job="nats",instance="n3:7777"} 1000
   jetstream_consumer_num_pending{job="nats",instance="n2:7777",account="$G",stream_name="orders",consumer_name="billing",is_consumer_leader="true"} 3
   jetstream_consumer_num_pending{job="nats",instance="n3:7777",account="$G",stream_name="orders",consumer_name="billing",is_consumer_leader="false"} 0
+  jetstream_consumer_num_waiting{job="nats",instance="n2:7777",account="$G",stream_name="orders",consumer_name="billing",is_consumer_leader="true"} 1
+  jetstream_consumer_num_ack_pending{job="nats",instance="n2:7777",account="$G",stream_name="orders",consumer_name="billing",is_consumer_leader="true"} 0
+  jetstream_consumer_num_waiting{job="nats",instance="n3:7777",account="$G",stream_name="orders",consumer_name="billing",is_consumer_leader="false"} 1
+  jetstream_consumer_num_ack_pending{job="nats",instance="n3:7777",account="$G",stream_name="orders",consumer_name="billing",is_consumer_leader="false"} 1
+  jetstream_consumer_num_waiting{job="nats",instance="n2:7777",account="$G",stream_name="orders",consumer_name="nightly",is_consumer_leader="true"} 0
+  jetstream_consumer_num_pending{job="nats",instance="n2:7777",account="$G",stream_name="orders",consumer_name="nightly",is_consumer_leader="true"} 0
+  jetstream_consumer_num_waiting{job="something-else",instance="o1:7777",account="$G",stream_name="orders",consumer_name="billing",is_consumer_leader="true"} 1
+  jetstream_consumer_num_ack_pending{job="something-else",instance="o1:7777",account="$G",stream_name="orders",consumer_name="billing",is_consumer_leader="true"} 1
 tests:
   all servers work:
     parameters: &usual { nats_jetstream_servers: 3 }
@@ -235,3 +243,27 @@ tests:
       gnatsd_varz_jetstream_stats_memory{job="nats",instance="n1:7777",cluster="eu-1"} 0
       gnatsd_varz_jetstream_config_max_memory{job="nats",instance="n1:7777",cluster="eu-1"} 1000
     expect: { cluster: healthy }
+  outage, messages wait and nobody consumes them:
+    parameters: *usual
+    steps:
+      - { at: 0m, expect: { cluster: healthy } }
+      - { at: 1m, set: &stopped { 'jetstream_consumer_num_waiting{instance="n2:7777",consumer_name="billing"}': 0, 'jetstream_consumer_num_pending{instance="n2:7777",consumer_name="billing"}': 1 } }
+      - { at: 5m59s, expect: { cluster: healthy } }
+      - { at: 6m, expect: { cluster: warning, nats-jetstream/unconsumed: warning } }
+  everyday event, all consumers restart:
+    parameters: *usual
+    steps:
+      - { at: 0m, expect: { cluster: healthy } }
+      - { at: 1m, set: *stopped }
+      - { at: 4m, set: { 'jetstream_consumer_num_ack_pending{instance="n2:7777",consumer_name="billing"}': 1 } }
+      - { at: 7m, expect: { cluster: healthy } }
+  everyday event, messages wait for a nightly job:
+    parameters: { nats_jetstream_servers: 3, nats_ignored_consumers: [nightly] }
+    set: { 'jetstream_consumer_num_pending{consumer_name="nightly"}': 1 }
+    expect: { cluster: healthy }
+  no client, and the metrics have the prefix nats:
+    parameters: *usual
+    add:
+      'nats_consumer_num_waiting{job="nats",instance="n2:7777",account="$G",stream_name="orders",consumer_name="mail",is_consumer_leader="true"}': 0
+      'nats_consumer_num_pending{job="nats",instance="n2:7777",account="$G",stream_name="orders",consumer_name="mail",is_consumer_leader="true"}': 1
+    expect: { nats-jetstream/unconsumed: warning }

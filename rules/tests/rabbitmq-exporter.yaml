@@ -57,6 +57,13 @@ samples: |
   rabbitmq_fd_used{job="rabbitmq-exporter",instance="e2:9419",cluster="shop",node="rabbit@r3",self="0"} 40
   rabbitmq_fd_available{job="rabbitmq-exporter",instance="e2:9419",cluster="shop",node="rabbit@r3",self="0"} 1000
   rabbitmq_queue_messages_ready_global{job="rabbitmq-exporter",instance="e2:9419",cluster="shop"} 12
+  rabbitmq_queue_consumers{job="rabbitmq-exporter",instance="e1:9419",vhost="shop",queue="orders"} 1
+  rabbitmq_queue_messages_ready{job="rabbitmq-exporter",instance="e1:9419",vhost="shop",queue="orders"} 0
+  rabbitmq_queue_consumers{job="rabbitmq-exporter",instance="e1:9419",vhost="shop",queue="nightly"} 0
+  rabbitmq_queue_messages_ready{job="rabbitmq-exporter",instance="e1:9419",vhost="shop",queue="nightly"} 0
+  rabbitmq_queue_consumers{job="rabbitmq-exporter",instance="e1:9419",vhost="shop",queue="orders.DLQ"} 0
+  rabbitmq_queue_consumers{job="something-else",instance="e1:9419",vhost="shop",queue="orders"} 1
+  rabbitmq_queue_messages_ready{job="something-else",instance="e1:9419",vhost="shop",queue="nightly"} 5
 tests:
   all nodes work:
     parameters: &usual { rabbitmq_nodes: 3 }
@@ -213,3 +220,25 @@ tests:
       - { at: 3m, set: { rabbitmq_node_mem_alarm: 0 }, expect: { rabbitmq-exporter/memory-alarm: critical } }
       - { at: 3m59s, expect: { rabbitmq-exporter/memory-alarm: critical } }
       - { at: 4m, expect: { rabbitmq-exporter/memory-alarm: healthy } }
+  outage, messages wait and nobody consumes them:
+    parameters: *usual
+    steps:
+      - { at: 0m, expect: { cluster: healthy } }
+      - { at: 1m, set: &stopped { 'rabbitmq_queue_consumers{job="rabbitmq-exporter",queue="orders"}': 0, 'rabbitmq_queue_messages_ready{job="rabbitmq-exporter",queue="orders"}': 1 } }
+      - { at: 5m59s, expect: { cluster: healthy } }
+      - { at: 6m, expect: { cluster: warning, rabbitmq-exporter/unconsumed: warning } }
+  everyday event, all consumers restart:
+    parameters: *usual
+    steps:
+      - { at: 0m, expect: { cluster: healthy } }
+      - { at: 1m, set: *stopped }
+      - { at: 4m, set: { 'rabbitmq_queue_consumers{job="rabbitmq-exporter",queue="orders"}': 1 } }
+      - { at: 7m, expect: { cluster: healthy } }
+  everyday event, messages wait for a nightly job:
+    parameters: { rabbitmq_nodes: 3, rabbitmq_ignored_queues: [nightly] }
+    set: { 'rabbitmq_queue_messages_ready{job="rabbitmq-exporter",queue="nightly"}': 1 }
+    expect: { cluster: healthy }
+  everyday event, messages lie in a dead-letter queue:
+    parameters: *usual
+    add: { 'rabbitmq_queue_messages_ready{job="rabbitmq-exporter",instance="e1:9419",vhost="shop",queue="orders.DLQ"}': 7 }
+    expect: { cluster: healthy }

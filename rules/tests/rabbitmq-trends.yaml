@@ -5,6 +5,7 @@ samples: |
   rabbitmq_disk_space_available_limit_bytes{job="rabbitmq",instance="q1:15692"} 50000000
   rabbitmq_disk_space_available_limit_bytes{job="rabbitmq",instance="q2:15692"} 50000000
   rabbitmq_disk_space_available_limit_bytes{job="rabbitmq",instance="q3:15692"} 50000000
+answer: { rabbitmq-trends/stalled: 'a{queue="all queues"} 0' }
 tests:
   all is well:
     parameters: &usual { rabbitmq_nodes: 3 }
@@ -137,3 +138,15 @@ tests:
       'count(count by (rabbitmq_version) (rabbitmq_build_info{job="rabbitmq"}))': |
         a{} 1
     expect: { cluster: healthy }
+  outage, a consumer hangs:
+    parameters: *usual
+    answer: *well
+    steps:
+      - { at: 0m, expect: { cluster: healthy } }
+      - { at: 1m, answer: { rabbitmq-trends/stalled: "a{queue=\"all queues\"} 0\na{queue=\"mail\"} 1" } }
+      - { at: 1m59s, expect: { cluster: healthy } }
+      - { at: 2m, expect: { rabbitmq-trends/stalled: warning } }
+  no node reports its queues:
+    parameters: *usual
+    answer: { rabbitmq-trends/stalled: '# no sample' }
+    expect: { rabbitmq-trends/stalled: unknown }

@@ -43,6 +43,13 @@ samples: |
   rabbitmq_alarms_file_descriptor_limit{job="rabbitmq",instance="r3:15692"} 0
   rabbitmq_process_open_fds{job="rabbitmq",instance="r3:15692"} 36
   rabbitmq_process_max_fds{job="rabbitmq",instance="r3:15692"} 20000
+  rabbitmq_queue_consumers{job="rabbitmq",instance="r1:15692",vhost="shop",queue="orders"} 1
+  rabbitmq_queue_messages_ready{job="rabbitmq",instance="r1:15692",vhost="shop",queue="orders"} 0
+  rabbitmq_queue_consumers{job="rabbitmq",instance="r1:15692",vhost="shop",queue="nightly"} 0
+  rabbitmq_queue_messages_ready{job="rabbitmq",instance="r1:15692",vhost="shop",queue="nightly"} 0
+  rabbitmq_queue_consumers{job="rabbitmq",instance="r1:15692",vhost="shop",queue="orders.DLQ"} 0
+  rabbitmq_queue_consumers{job="something-else",instance="r1:15692",vhost="shop",queue="orders"} 1
+  rabbitmq_queue_messages_ready{job="something-else",instance="r1:15692",vhost="shop",queue="nightly"} 5
 tests:
   all nodes work:
     parameters: &three { rabbitmq_nodes: 3 }
@@ -130,11 +137,11 @@ tests:
     expect: { rabbitmq/memory/r1: healthy }
   1000 messages wait:
     parameters: *three
-    set: { rabbitmq_queue_messages_ready: 1000 }
+    set: { 'rabbitmq_queue_messages_ready{queue=""}': 1000 }
     expect: { rabbitmq/ready: healthy }
   1001 messages wait on one node:
     parameters: *three
-    set: { 'rabbitmq_queue_messages_ready{instance="r1:15692"}': 1001 }
+    set: { 'rabbitmq_queue_messages_ready{instance="r1:15692",queue=""}': 1001 }
     expect: { rabbitmq/ready: warning }
   a target does not answer:
     parameters: *three
@@ -229,3 +236,41 @@ tests:
       - { at: 3m, set: { rabbitmq_alarms_memory_used_watermark: 0 }, expect: { rabbitmq/memory-alarm: critical } }
       - { at: 3m59s, expect: { rabbitmq/memory-alarm: critical } }
       - { at: 4m, expect: { rabbitmq/memory-alarm: healthy } }
+  outage, messages wait and nobody consumes them:
+    parameters: *three
+    steps:
+      - { at: 0m, expect: { cluster: healthy } }
+      - { at: 1m, set: &stopped { 'rabbitmq_queue_consumers{job="rabbitmq",queue="orders"}': 0, 'rabbitmq_queue_messages_ready{job="rabbitmq",queue="orders"}': 1 } }
+      - { at: 5m59s, expect: { cluster: healthy } }
+      - { at: 6m, expect: { cluster: warning, rabbitmq/unconsumed: warning } }
+  everyday event, all consumers restart:
+    parameters: *three
+    steps:
+      - { at: 0m, expect: { cluster: healthy } }
+      - { at: 1m, set: *stopped }
+      - { at: 4m, set: { 'rabbitmq_queue_consumers{job="rabbitmq",queue="orders"}': 1 } }
+      - { at: 7m, expect: { cluster: healthy } }
+  everyday event, messages wait for a nightly job:
+    parameters: { rabbitmq_nodes: 3, rabbitmq_ignored_queues: [nightly] }
+    set: { 'rabbitmq_queue_messages_ready{job="rabbitmq",queue="nightly"}': 1 }
+    expect: { cluster: healthy }
+  everyday event, messages lie in a dead-letter queue:
+    parameters: *three
+    add: { 'rabbitmq_queue_messages_ready{job="rabbitmq",instance="r1:15692",vhost="shop",queue="orders.DLQ"}': 7 }
+    expect: { cluster: healthy }
+  outage, the totals of the nodes show messages but no consumer:
+    parameters: *three
+    add:
+      'rabbitmq_queue_consumers{job="rabbitmq",instance="r1:15692"}': 0
+      'rabbitmq_queue_consumers{job="rabbitmq",instance="r2:15692"}': 1
+    steps:
+      - { at: 0m, set: { 'rabbitmq_queue_messages_ready{instance="r3:15692"}': 1 }, expect: { cluster: healthy } }
+      - { at: 1m, set: { 'rabbitmq_queue_consumers{instance="r2:15692"}': 0 } }
+      - { at: 5m59s, expect: { cluster: healthy } }
+      - { at: 6m, expect: { rabbitmq/consumers: warning, rabbitmq/unconsumed: healthy } }
+      - { at: 7m, set: { 'rabbitmq_queue_messages_ready{instance="r3:15692"}': 0 }, expect: { cluster: healthy } }
+  the number of consumers is no number:
+    parameters: *three
+    set: { rabbitmq_queue_consumers: NaN }
+    add: { 'rabbitmq_queue_consumers{job="rabbitmq",instance="r1:15692"}': NaN }
+    expect: { rabbitmq/unconsumed: unknown, rabbitmq/consumers: unknown }
