@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * @param each finds the members. Its first label names them, and the others become their labels
  * @param atLeast the smallest plausible number of members
  * @param calls finds pairs of a caller and a callee
+ * @param targets finds the scrape targets that keep members from being forgotten
  * @param holdTimes the hold times of the check that reports a failed discovery
  */
 record Family(
@@ -36,6 +37,7 @@ record Family(
     Lookup each,
     int atLeast,
     Optional<Lookup> calls,
+    Optional<Targets> targets,
     HoldTimes holdTimes) {
   static final String EACH = "each";
   static final String CALLS = "calls";
@@ -74,7 +76,8 @@ record Family(
   }
 
   List<Lookup> lookups() {
-    return Stream.concat(Stream.of(each), calls.stream()).toList();
+    Stream<Lookup> ofTargets = targets.stream().flatMap(of -> Stream.of(of.all(), of.down()));
+    return Stream.of(Stream.of(each), calls.stream(), ofTargets).flatMap(all -> all).toList();
   }
 
   /** Returns the heading under which status pages list the family. */

@@ -4,10 +4,12 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -58,13 +60,51 @@ final class FamilyDiscovery implements Discovery {
       int size = family.size();
       int max = Math.max(0, Math.min(Family.MAX_MEMBERS, room / size));
       FamilyFindings before = last.findings.getOrDefault(family.id(), FamilyFindings.NOTHING_YET);
-      FamilyFindings now = FamilyFindings.of(family, max, results, before);
+      // A changed query may leave members out on purpose.
+      Family earlier = last.rules.families().get(family.id());
+      boolean isSame = earlier != null && earlier.each().equals(family.each());
+      Map<String, Map<String, String>> known = isSame ? before.members() : Map.of();
+      Map<String, Map<String, String>> kept =
+          family
+              .targets()
+              .map(targets -> withTargets(family, targets, known, results, asker, source))
+              .orElse(Map.of());
+      FamilyFindings now = FamilyFindings.of(family, max, results, kept, before);
       found.put(family.id(), now);
       room -= size * now.members().size();
     }
     return ofSameRules.isPresent() && found.equals(last.findings)
         ? last
         : new FamilyDiscovery(rules, found, ofSameRules, Optional.of(asker));
+  }
+
+  /**
+   * Returns the labels of the former members that still have a target. A target that is down may
+   * belong to a member from before this process started, so the source is asked about its past.
+   */
+  private static Map<String, Map<String, String>> withTargets(
+      Family family,
+      Targets targets,
+      Map<String, Map<String, String>> known,
+      Map<Lookup, Lookups.Result> results,
+      Lookups asker,
+      SampleSource source) {
+    Lookups.Result all = Objects.requireNonNull(results.get(targets.all()));
+    Lookups.Result each = Objects.requireNonNull(results.get(family.each()));
+    Map<String, Map<String, String>> kept = new HashMap<>(known);
+    if (all.failure().isEmpty()) {
+      kept.keySet().retainAll(targets.names(all));
+    }
+    Set<String> strangers = targets.names(Objects.requireNonNull(results.get(targets.down())));
+    strangers.removeAll(kept.keySet());
+    each.rows().forEach(row -> strangers.remove(row.get(0)));
+    if (!each.isAsWritten() && each.failure().isEmpty()) {
+      Map<String, Map<String, String>> former =
+          FamilyFindings.members(family, asker.search(family, strangers, each.at(), source));
+      former.keySet().retainAll(strangers);
+      kept.putAll(former);
+    }
+    return kept;
   }
 
   @Override

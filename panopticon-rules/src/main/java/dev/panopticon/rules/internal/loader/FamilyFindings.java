@@ -38,11 +38,17 @@ record FamilyFindings(
    * Returns the findings of a round. Whatever went wrong, no previous member or call is lost.
    *
    * @param max the most members that the family can have
+   * @param kept the members that stay because they still have a target
    */
   static FamilyFindings of(
-      Family family, int max, Map<Lookup, Lookups.Result> results, FamilyFindings previous) {
+      Family family,
+      int max,
+      Map<Lookup, Lookups.Result> results,
+      Map<String, Map<String, String>> kept,
+      FamilyFindings previous) {
     Lookups.Result each = Objects.requireNonNull(results.get(family.each()));
     Map<String, Map<String, String>> members = members(family, each.rows());
+    kept.forEach(members::putIfAbsent);
     boolean hasNameless = members.remove("") != null;
     List<String> problems = new ArrayList<>();
     if (members.keySet().removeIf(name -> name.length() > Family.MAX_NAME_LENGTH)) {
@@ -68,7 +74,7 @@ record FamilyFindings(
   }
 
   /** If the rows of a member disagree on a label, its first value that is not empty is used. */
-  private static Map<String, Map<String, String>> members(Family family, Set<List<String>> rows) {
+  static Map<String, Map<String, String>> members(Family family, Set<List<String>> rows) {
     Map<String, Map<String, String>> members = new TreeMap<>();
     for (List<String> row : rows) {
       Map<String, String> labels = members.computeIfAbsent(row.get(0), name -> new HashMap<>());

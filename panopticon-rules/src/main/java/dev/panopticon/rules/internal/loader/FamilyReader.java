@@ -51,7 +51,18 @@ final class FamilyReader {
     int atLeast = each.map(this::atLeast).orElse(1);
     HoldTimes holdTimes = new CommonKeysReader(fields, context).holdTimes();
     return each.flatMap(this::each)
-        .map(lookup -> new Family(template, lookup, atLeast, calls, holdTimes));
+        .map(
+            lookup ->
+                new Family(template, lookup, atLeast, calls, targets(template, lookup), holdTimes));
+  }
+
+  /** Without {@code remember}, the query alone says who is a member. */
+  private static Optional<Targets> targets(LoadedComponent template, Lookup each) {
+    return template.component().checks().stream()
+        .filter(any -> !each.remember().isZero())
+        .flatMap(check -> check.queries().stream())
+        .flatMap(query -> Targets.of(query).stream())
+        .findFirst();
   }
 
   private void refuse(String key, String message) {

@@ -6,6 +6,7 @@ import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,6 +32,9 @@ final class Lookups {
 
   private final Map<Lookup, Remembered> remembered = new ConcurrentHashMap<>();
 
+  /** When the distant past was last searched for a name, by the id of the family and that name. */
+  private final Map<List<String>, Instant> searched = new ConcurrentHashMap<>();
+
   /** When each row was last seen, for sources that have no past. */
   private final Map<Lookup, Map<List<String>, Instant>> lastSeen = new ConcurrentHashMap<>();
 
@@ -41,7 +45,7 @@ final class Lookups {
    * @param failure why rows may be missing, or an empty string
    * @param isAsWritten whether the source cannot compute, as with saved samples
    */
-  record Result(Set<List<String>> rows, String failure, boolean isAsWritten) {}
+  record Result(Instant at, Set<List<String>> rows, String failure, boolean isAsWritten) {}
 
   /** The rows of the period before an instant, and those that were seen since. */
   private record Remembered(Instant at, Set<List<String>> rows) {
@@ -86,6 +90,23 @@ final class Lookups {
     return results;
   }
 
+  /**
+   * Returns the rows that some names had in the distant past, except for the names that were
+   * searched for recently. A source that refuses to read so far back has none.
+   */
+  Set<List<String>> search(Family family, Set<String> names, Instant now, SampleSource source) {
+    searched.values().removeIf(at -> Duration.between(at, now).abs().compareTo(MAX_REUSE) >= 0);
+    List<String> due = new ArrayList<>();
+    for (String name : names) {
+      if (searched.putIfAbsent(List.of(family.id(), name), now) == null) {
+        due.add(name);
+      }
+    }
+    return Targets.distantPast(family.each(), due)
+        .map(query -> rows(family.each(), source.fetch(List.of(query)).answer(query)))
+        .orElse(Set.of());
+  }
+
   private Result saved(Lookup lookup, Instant at, Answer answer) {
     Set<List<String>> rows = rows(lookup, lookup.saved().filter(answer));
     Map<List<String>, Instant> seen = new LinkedHashMap<>(lastSeen.getOrDefault(lookup, Map.of()));
@@ -94,12 +115,12 @@ final class Lookups {
     rows.forEach(row -> seen.put(row, at));
     lastSeen.put(lookup, seen);
     rows.addAll(seen.keySet());
-    return new Result(rows, failure(answer), answer instanceof Answer.Samples);
+    return new Result(at, rows, failure(answer), answer instanceof Answer.Samples);
   }
 
   private Result result(Lookup lookup, Instant at, Answer current, Optional<Answer> second) {
     if (is(current, Answer.Trouble.REJECTED)) {
-      return new Result(Set.of(), failure(current), false);
+      return new Result(at, Set.of(), failure(current), false);
     }
     Set<List<String>> rows = rows(lookup, current);
     String failure = failure(current);
@@ -113,7 +134,7 @@ final class Lookups {
       rows.addAll(known.rows());
       remembered.put(lookup, new Remembered(known.at(), rows));
     }
-    return new Result(rows, failure, false);
+    return new Result(at, rows, failure, false);
   }
 
   private static Set<List<String>> rows(Lookup lookup, Answer answer) {

@@ -8,6 +8,8 @@ import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Panopticon;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.core.watch.Timeline;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -49,6 +52,18 @@ class FamiliesIT {
             running: { query: 'replicas{app=~"${name}"}', healthy: value > 0 }
       """;
 
+  private static final String SCRAPED =
+      """
+      panopticon: 1
+      cluster: shop
+      voters: any
+      where: { env: scraped }
+      components:
+        services:
+          each: { query: 'requests_total{app!="%s"}', label: app, remember: 10m }
+          jobs: "shop/${name}"
+      """;
+
   private static ServerProcess server;
 
   @BeforeAll
@@ -72,7 +87,20 @@ class FamiliesIT {
         2 * HOUR,
         HOUR,
         age -> 2 * HOUR - age);
+    addScraped(series, "cart", 0, 0);
+    addScraped(series, "down", HOUR, 0);
+    addScraped(series, "removed", HOUR, HOUR);
+    series.add(
+        "up", Map.of("env", "scraped", "job", "shop/db", "instance", "db"), HOUR, 0, age -> 0);
     series.sendTo(server.uri());
+  }
+
+  /** Adds a service that died some seconds ago, and whose target was removed some seconds ago. */
+  private static void addScraped(RemoteWrite series, String app, int died, int removed) {
+    Map<String, String> labels =
+        Map.of("env", "scraped", "app", app, "job", "shop/" + app, "instance", app);
+    series.add("requests_total", labels, 3 * HOUR, died, age -> 1);
+    series.add("up", labels, 3 * HOUR, removed, age -> age < died ? 0 : 1);
   }
 
   @AfterAll
@@ -118,6 +146,65 @@ class FamiliesIT {
 
     assertThat(timeline.time(Subject.component("dead"), Rating.CRITICAL))
         .isBetween(Duration.ofMinutes(24), Duration.ofMinutes(29));
+  }
+
+  private static Cluster scraped(String ignored) {
+    return RuleFiles.parse("shop", SCRAPED.formatted(ignored), Map.of());
+  }
+
+  @Test
+  void evaluate_targetIsDownForLongerThanItIsRemembered_isStillAMember() {
+    ClusterStatus status = scraped("").evaluate(PrometheusSource.at(server.uri()));
+
+    assertThat(status.components())
+        .map(one -> one.component().id() + " " + one.rating().word())
+        .containsExactly("services healthy", "cart healthy", "down critical");
+  }
+
+  @Test
+  void discover_laterRounds_doNotReadThePastAgain() {
+    PrometheusSource source = PrometheusSource.at(server.uri());
+    Cluster rules = scraped("");
+    Cluster first = rules.discover(source);
+    List<Query> asked = new ArrayList<>();
+    Snapshot present = source.fetch(first.discovery().orElseThrow().queries());
+
+    Cluster second =
+        rules.discover(
+            queries -> {
+              asked.addAll(queries);
+              return present;
+            },
+            first);
+
+    assertThat(second.component("down")).isPresent();
+    assertThat(asked).isNotEmpty().noneMatch(query -> query.text().contains("[15d"));
+  }
+
+  @Test
+  void discover_reloadedQueryLeavesAMemberOut_removesItDespiteItsTarget() {
+    PrometheusSource source = PrometheusSource.at(server.uri());
+
+    Cluster reloaded = scraped("down").discover(source, scraped("").discover(source));
+
+    assertThat(reloaded.discovery().orElseThrow().members().get("services"))
+        .containsExactly("cart");
+  }
+
+  @Test
+  void replay_serviceDies_isCriticalForAsLongAsItsTargetExists() {
+    Duration step = Duration.ofMinutes(1);
+    Timeline timeline =
+        Timeline.discovering(
+            scraped(""),
+            PrometheusSource.at(server.uri()).range(NOW.minusSeconds(2 * HOUR), NOW, step)
+                ::snapshots,
+            step);
+
+    assertThat(timeline.time(Subject.component("down"), Rating.CRITICAL))
+        .isGreaterThan(Duration.ofMinutes(57));
+    assertThat(timeline.time(Subject.component("removed"), Rating.CRITICAL))
+        .isLessThan(Duration.ofMinutes(10));
   }
 
   @Test
