@@ -60,64 +60,46 @@ checks:
     fault: cannot be seen
     combine: any          # jvm-service.yaml rates each instance
     for: 2m
+  restarts:
+    title: Restarts in 15 minutes
+    fault: keeps restarting
+    query: changes(process_start_time_seconds{job="${service_job}"}[15m])
+    voters: 0
+    healthy: value < 4    # ours: a release, its rollback and a second release are three
+    else: warning
+    combine: worst
+  requests:
+    # Requests to the management endpoints are no work: probes would hide that all others fail.
+    requests: &requests http_server_requests_seconds_count{job="${service_job}",uri!~"/actuator.*|/q/.*|/health.*|/metrics"}
+    failed: &failed { status: 5.. }
+    by: whole-cluster
+    targets: &any count(up{job="${service_job}"})
+    window: short_window
+    healthy: service_errors_healthy
+    warning: service_errors_warning
+    for: requests_hold
   errors:
     title: Failed requests by instance
     fault: answers requests with errors
-    symptom: true
-    unit: ratio
-    # Requests to the management endpoints are no work: probes would hide that all others fail.
-    queries:
-      running: up{job="${service_job}"}
-      requests: &requests sum by (instance) (rate(http_server_requests_seconds_count{job="${service_job}",uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[5m]))
-      failed: &failed sum by (instance) (rate(http_server_requests_seconds_count{job="${service_job}",status=~"5..",uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[5m]))
-      recent_requests: &recent_requests sum by (instance) (increase(http_server_requests_seconds_count{job="${service_job}",uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[${short_window}]))
-      recent_failed: &recent_failed sum by (instance) (increase(http_server_requests_seconds_count{job="${service_job}",status=~"5..",uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[${short_window}]))
-      scrapes: max(count_over_time(up{job="${service_job}"}[${short_window}]))
-    absent: 0             # no request, or none that failed
-    value: failed / max(requests, 0.01)
-    valid: running == 1
-    # If busy traffic stops, old failures do not count. With fewer than two scrapes, the short window cannot show that.
-    idle: >-
-      (recent_requests <= 0 && failed <= 0.01)
-      || (scrapes >= 2 && requests >= 0.3 && recent_requests < 5 && recent_failed <= 0)
-    # Ours: up to three failed requests in 5 minutes are no trend, however few requests there are.
-    # The short window must be bad too, unless it has fewer than five requests.
-    healthy: >-
-      failed <= 0.01 || value <= service_errors_healthy
-      || (recent_requests >= 5 && recent_failed <= service_errors_healthy * recent_requests)
-    warning: >-
-      value <= service_errors_warning || (recent_requests >= 5 && recent_failed <= service_errors_warning *
-      recent_requests)
+    requests: *requests
+    failed: *failed
+    targets: up{job="${service_job}"}
+    window: short_window
+    healthy: service_errors_healthy
+    warning: service_errors_warning
     combine: { healthy: all, warning: service_needed }
     for: 2m               # as in jvm-service.yaml
-  requests:
-    title: Failed requests
-    fault: fails requests
-    symptom: true
-    unit: ratio
-    queries:
-      targets: count(up{job="${service_job}"})    # `up` rates them; this gives a vote without requests
-      requests: *requests
-      failed: *failed
-      recent_requests: *recent_requests
-      recent_failed: *recent_failed
-      scrapes: max(count_over_time(up{job="${service_job}"}[${short_window}]))
-    by: whole-cluster
-    fold: sum
-    absent: 0             # no request, or none that failed
-    # The share in the short window. If that has fewer than five requests, the share in the long one counts too.
-    value: max(recent_failed / max(5, recent_requests), min(failed / max(requests, 0.001), 5 - recent_requests))
-    # If busy traffic stops, old failures do not count. With fewer than two scrapes, the short window cannot show that.
-    idle: >-
-      (recent_requests <= 0 && failed <= 0.01)
-      || (scrapes >= 2 && requests >= 0.3 && recent_requests < 5 && recent_failed <= 0)
-    # Both windows must be bad. Ours: up to three failures in five minutes are no trend, and fewer than five recent
-    # ones are critical only if the long window is.
-    healthy: value <= service_errors_healthy || failed <= max(0.01, service_errors_healthy * requests)
-    warning: value <= service_errors_warning || (recent_failed < 5 && failed <= service_errors_warning * requests)
-    silent: unknown
-    for: requests_hold
-    recover-for: 30s      # a short window may miss the failures of a quiet service
+  routes:
+    title: Failed requests by route
+    requests: *requests
+    failed: *failed
+    by: uri
+    voters: 0             # no request yet
+    window: short_window
+    healthy: 50%
+    else: warning
+    proves-health: false  # a route may have nothing but health checks
+    for: 2m
   callers:
     title: Failed calls by caller
     fault: fails the calls of other services
@@ -125,59 +107,47 @@ checks:
       First: `curl -sv -m 10 http://SERVICE/PATH` from an instance of the caller that is named. If that hangs or is
       refused, check the network between them. Otherwise read the log of this service.
     # The client metrics of Spring Boot 3 and OpenTelemetry also count calls that time out or never arrive.
-    symptom: true
-    unit: ratio
-    queries:
-      requests: >-
-        sum by (job) (rate(http_client_requests_seconds_count{client_name=~"(${service_job}|${service_names})([.][^.]+[.]svc([.].+)?)?",client_name=~"[^.].*"}[5m]))
-        or sum by (job) (rate(http_client_request_duration_seconds_count{server_address=~"(${service_job}|${service_names})([.][^.]+[.]svc([.].+)?)?",server_address=~"[^.].*"}[5m]))
-      failed: >-
-        sum by (job) (rate(http_client_requests_seconds_count{client_name=~"(${service_job}|${service_names})([.][^.]+[.]svc([.].+)?)?",client_name=~"[^.].*",status=~"5..|CLIENT_ERROR|IO_ERROR"}[5m]))
-        or sum by (job) (rate(http_client_request_duration_seconds_count{server_address=~"(${service_job}|${service_names})([.][^.]+[.]svc([.].+)?)?",server_address=~"[^.].*",error_type!~"|4.."}[5m]))
-      recent_requests: >-
-        sum by (job) (increase(http_client_requests_seconds_count{client_name=~"(${service_job}|${service_names})([.][^.]+[.]svc([.].+)?)?",client_name=~"[^.].*"}[${short_window}]))
-        or sum by (job) (increase(http_client_request_duration_seconds_count{server_address=~"(${service_job}|${service_names})([.][^.]+[.]svc([.].+)?)?",server_address=~"[^.].*"}[${short_window}]))
-      recent_failed: >-
-        sum by (job) (increase(http_client_requests_seconds_count{client_name=~"(${service_job}|${service_names})([.][^.]+[.]svc([.].+)?)?",client_name=~"[^.].*",status=~"5..|CLIENT_ERROR|IO_ERROR"}[${short_window}]))
-        or sum by (job) (increase(http_client_request_duration_seconds_count{server_address=~"(${service_job}|${service_names})([.][^.]+[.]svc([.].+)?)?",server_address=~"[^.].*",error_type!~"|4.."}[${short_window}]))
-      scrapes: max(count_over_time(up{job="${service_job}"}[${short_window}]))
+    requests:
+      - counter: http_client_requests_seconds_count{client_name=~"(${service_job}|${service_names})([.][^.]+[.]svc([.].+)?)?",client_name=~"[^.].*"}
+        failed: { status: 5..|CLIENT_ERROR|IO_ERROR }
+      - counter: http_client_request_duration_seconds_count{server_address=~"(${service_job}|${service_names})([.][^.]+[.]svc([.].+)?)?",server_address=~"[^.].*"}
+        failed: error_type!~"|4.."
+    retried: >-           # by callers whose own requests do not fail
+      count by (job) (up) unless sum by (job) (rate(http_server_requests_seconds_count{status=~"5.."}[${short_window}])
+      or rate(http_server_request_duration_seconds_count{http_response_status_code=~"5.."}[${short_window}])) > 0
     by: job
-    voters: 0             # no request yet
-    absent: 0             # no request, or none that failed
-    # The share in the short window. If that has fewer than five requests, the share in the long one counts too.
-    value: max(recent_failed / max(5, recent_requests), min(failed / max(requests, 0.001), 5 - recent_requests))
-    # If busy traffic stops, old failures do not count. With fewer than two scrapes, the short window cannot show that.
-    idle: >-
-      (recent_requests <= 0 && failed <= 0.01)
-      || (scrapes >= 2 && requests >= 0.3 && recent_requests < 5 && recent_failed <= 0)
-    # Both windows must be bad. Ours: up to three failures in five minutes are no trend, and fewer than five recent
-    # ones are critical only if the long window is.
-    healthy: value <= service_errors_healthy || failed <= max(0.01, service_errors_healthy * requests)
-    warning: value <= service_errors_warning || (recent_failed < 5 && failed <= service_errors_warning * requests)
-    combine: worst
+    voters: 0             # no call yet
+    window: short_window
+    healthy: service_errors_healthy
+    warning: service_errors_warning
     for: short_window     # a brief gap leaves the window before it counts
-    recover-for: 30s      # a short window may miss the failures of a quiet service
   latency:
-    title: Mean response time
-    fault: answers slowly
-    symptom: true
-    unit: seconds
-    runbook: >-
+    runbook: &threads >-
       First: `jstack PID` on an instance shows what its request threads wait for. Then look at the last release of the
       service.
-    # The mean needs no buckets, which many services lack or end at one second.
-    queries:
-      targets: count(up{job="${service_job}"})    # `up` rates them; this gives a vote without requests
-      requests: sum(rate(http_server_requests_seconds_count{job="${service_job}",uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[5m]))
-      seconds: sum(rate(http_server_requests_seconds_sum{job="${service_job}",uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[5m]))
-      recent_requests: sum(increase(http_server_requests_seconds_count{job="${service_job}",uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[${short_window}]))
-      recent_seconds: sum(increase(http_server_requests_seconds_sum{job="${service_job}",uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[${short_window}]))
+    # WebSockets and event streams last as long as their clients stay.
+    durations: http_server_requests_seconds{job="${service_job}",uri!~"/actuator.*|/q/.*|/health.*|/metrics|.*/(events|sse|stream)",status!="101"}
     by: whole-cluster
-    absent: 0             # no request, or no durations
-    # The mean in the short window. If that has fewer than five requests, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= service_latency)    # ours: 30 requests in five minutes
-    healthy: value <= service_latency || seconds <= 0.2 * service_latency * requests    # the long window must show it, too
+    targets: *any
+    window: short_window
+    healthy: service_latency
     else: warning
-    silent: unknown
-    for: 1m
+  traffic:
+    steady: *requests
+    by: whole-cluster
+    targets: *any
+    unless: count(kube_deployment_spec_replicas{deployment="${service_job}"} == 0)
+  hanging:
+    title: Completed requests
+    fault: lets its requests hang
+    runbook: *threads
+    # A request is counted when it ends. So requests hang if none ends while an instance has five in progress.
+    steady: *requests
+    by: whole-cluster
+    targets: *any
+    unless: >-
+      count(up{job="${service_job}"}) unless max(http_server_requests_active_seconds_count{job="${service_job}"}
+      or http_server_requests_active_seconds_gcount{job="${service_job}"}) >= 5
+    window: short_window
+    else: critical
+    for: 30s

@@ -17,5 +17,7 @@ module dev.panopticon.core {
   exports dev.panopticon.core.text to
       dev.panopticon.prometheus,
       dev.panopticon.rules;
+  exports dev.panopticon.core.traffic to
+      dev.panopticon.rules;
   exports dev.panopticon.core.watch;
 }

@@ -102,6 +102,10 @@ final class CheckExplanation {
           ? "the server rejects its query: " + failures + "; correct the rule file"
           : "not answered: " + failures;
     }
+    Optional<String> only = onlyFinding();
+    if (only.isPresent()) {
+      return only.get() + maintenance();
+    }
     Votes votes = status.votes().get();
     List<String> voters = voters();
     String named = voters.isEmpty() ? "" : " (" + String.join("; ", voters) + ")";
@@ -112,8 +116,16 @@ final class CheckExplanation {
   String summary() {
     return status
         .votes()
+        .filter(votes -> onlyFinding().isEmpty())
         .map(votes -> counts(votes) + distance() + maintenance())
         .orElseGet(this::text);
+  }
+
+  /** Returns the finding for the whole cluster, which needs no count of votes. */
+  private Optional<String> onlyFinding() {
+    return check.voters().by().isEmpty()
+        ? status.voters().stream().findFirst().flatMap(VoterStatus::finding)
+        : Optional.empty();
   }
 
   private String maintenance() {
@@ -183,6 +195,9 @@ final class CheckExplanation {
   List<String> voters() {
     if (status.isRecorded()) {
       return countedVoters(status.votes().orElseThrow());
+    }
+    if (onlyFinding().isPresent()) {
+      return List.of();
     }
     List<VoterStatus> troubled =
         status.voters().stream()

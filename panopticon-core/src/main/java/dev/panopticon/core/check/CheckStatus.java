@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -203,6 +204,41 @@ public final class CheckStatus {
    */
   public CheckStatus measured() {
     return notes.hold().map(Hold::measured).orElse(this);
+  }
+
+  /**
+   * Returns this measured status with the votes that follow from the last ones. An idle voter keeps
+   * its vote, and only new requests change the vote in a request check.
+   *
+   * @param last gives the last rating of a voter
+   * @hidden
+   */
+  public CheckStatus after(Function<VoterStatus, Rating> last) {
+    if (check.idle().isEmpty() || votes.isEmpty()) {
+      return this;
+    }
+    List<VoterStatus> kept = voters().stream().map(one -> one.after(last.apply(one))).toList();
+    if (kept.equals(voters())) {
+      return this;
+    }
+    Votes counted = CheckEvaluator.count(kept, votes.get().expected());
+    Rating combined = combination().rate(counted, check.silence());
+    Rating capped = Rating.best(combined, check.atMost().orElse(Rating.CRITICAL));
+    return new CheckStatus(check, capped, Optional.of(counted), () -> kept, notes);
+  }
+
+  /**
+   * Returns whether failed requests decide the rating, and the last scrape has fewer of them.
+   *
+   * @hidden
+   */
+  public boolean isFading() {
+    if (TrafficFormula.of(check).isEmpty()) {
+      return false;
+    }
+    List<VoterStatus> deciding =
+        voters().stream().filter(voter -> !rating.isWorseThan(voter.rating())).toList();
+    return !deciding.isEmpty() && deciding.stream().allMatch(VoterStatus::isFading);
   }
 
   /**

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The input of a {@link Condition}: sample values that belong together, and their labels. For
@@ -50,6 +51,9 @@ public final class Row {
 
   /** The aggregation that produced each number; empty if fewer than two were aggregated. */
   private List<Optional<Fold>> folds = List.of();
+
+  /** The places whose number stands in for a missing sample. */
+  private Set<Integer> absent = Set.of();
 
   private Row(double[] numbers, Labels[] series, HostLabel hosts, boolean hasValue, double now) {
     this.numbers = numbers;
@@ -200,6 +204,15 @@ public final class Row {
   }
 
   /** Sets the labels of the samples that the numbers come from. */
+  /** Returns whether the voter has no sample at all for a place. */
+  boolean isAbsent(int place) {
+    return absent.contains(place);
+  }
+
+  void absent(Set<Integer> places) {
+    absent = places;
+  }
+
   void labels(List<Labels> theirs) {
     labels = theirs;
   }
@@ -230,6 +243,7 @@ public final class Row {
     copy.samples = samples;
     copy.sample = sample;
     copy.folds = folds;
+    copy.absent = absent;
     return copy;
   }
 

@@ -40,6 +40,7 @@ final class RowBuilder {
   private final List<List<Sample>> group;
   private final OptionalDouble absent;
   private final List<Column> columns = new ArrayList<>();
+  private final Set<Integer> absentPlaces = new HashSet<>();
 
   /** The labels of the first query's samples. */
   private final List<Labels> labels;
@@ -95,6 +96,7 @@ final class RowBuilder {
               ? fold(question.fold().get(), samples)
               : numbers(samples, columns.isEmpty()));
     } else if (absent.isPresent()) {
+      absentPlaces.add(columns.size());
       columns.add(Column.of(absent.getAsDouble(), Optional.empty()));
     } else if (missing.isEmpty()) {
       missing = Optional.of(name);
@@ -200,6 +202,7 @@ final class RowBuilder {
   }
 
   void forEachRow(Row row, Runnable rate) {
+    row.absent(absentPlaces);
     row.folds(isOneEach ? List.of() : columns.stream().map(Column::fold).toList());
     if (pairing.isPresent()) {
       pairing.get().rows().forEach(picks -> fill(picks, row, rate));

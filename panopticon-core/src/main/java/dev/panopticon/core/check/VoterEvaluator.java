@@ -335,6 +335,9 @@ final class VoterEvaluator {
                         .formatted(measure.text(), ofFolds(), CheckExplanation.inputs(check, row)));
       }
       Condition valid = bands.valid().orElse(bands.healthy());
+      if (valid() == Truth.FAILS && TrafficFormula.of(check).isPresent()) {
+        return "its target is down";
+      }
       if (valid() == Truth.FAILS) {
         return "%s is not plausible: valid is %s"
             .formatted(CheckExplanation.values(check, row), CheckExplanation.text(check, valid));

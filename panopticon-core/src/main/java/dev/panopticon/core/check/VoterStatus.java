@@ -3,12 +3,15 @@ package dev.panopticon.core.check;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.traffic.TrafficRule;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +37,9 @@ public final class VoterStatus {
     /** It is healthy because there was nothing to measure. */
     IDLE,
     /** It is not healthy, but only because of missing samples or an undercount. */
-    UNSEEN
+    UNSEEN,
+    /** It is not healthy, because nothing has shown that an earlier fault has ended. */
+    KEPT
   }
 
   /**
@@ -77,6 +82,58 @@ public final class VoterStatus {
   /** Returns this status with the labels of the server that stored the samples. */
   VoterStatus storedBy(Labels server) {
     return new VoterStatus(check, voter, vote, row, problem, samples, doubt, server);
+  }
+
+  /** Returns the status of this voter if its last rating is known. Only evidence changes that. */
+  VoterStatus after(Rating last) {
+    if (row == null || vote == Vote.SILENT) {
+      return this;
+    }
+    TrafficFormula formula = TrafficFormula.of(check).orElse(null);
+    Rating ofIdle = isIdle() ? last : rating();
+    Rating next = formula == null ? ofIdle : formula.rule().next(last, formula.numbers(row));
+    Doubt why = next.isHealthy() ? Doubt.IDLE : Doubt.KEPT;
+    return next == rating()
+        ? this
+        : new VoterStatus(check, voter, Vote.of(next), row, problem, samples, why, replica);
+  }
+
+  /** Returns whether this voter is of a request check whose rule finds something in its numbers. */
+  private boolean shows(BiPredicate<TrafficRule, TrafficRule.Numbers> finding) {
+    TrafficFormula formula = TrafficFormula.of(check).orElse(null);
+    return formula != null && row != null && finding.test(formula.rule(), formula.numbers(row));
+  }
+
+  boolean isFading() {
+    return shows(TrafficRule::isFading);
+  }
+
+  /**
+   * Returns whether the vote shows that real requests succeed. A check without an idle condition,
+   * such as a probe, can pass while all of them fail.
+   *
+   * @hidden
+   */
+  public boolean provesWork() {
+    return vote == Vote.HEALTHY
+        && !isIdle()
+        && check.idle().isPresent()
+        && (TrafficFormula.of(check).isEmpty() || shows(TrafficRule::provesWork));
+  }
+
+  /**
+   * Returns the reason for the vote in words, if it is not simply a value that misses a limit.
+   *
+   * @hidden
+   */
+  public Optional<String> finding() {
+    TrafficFormula formula = TrafficFormula.of(check).orElse(null);
+    if (formula != null && row != null) {
+      return Optional.of(formula.describe(rating(), row));
+    }
+    return doubt == Doubt.KEPT
+        ? Optional.of("it has been idle since it failed, so nothing shows a recovery")
+        : Optional.empty();
   }
 
   static VoterStatus withoutSample(Check check, String voter) {
@@ -168,12 +225,14 @@ public final class VoterStatus {
 
   /** Returns the threshold that the voter missed, or an empty string if it is healthy or silent. */
   String limit() {
-    return row == null || vote == Vote.HEALTHY ? "" : CheckExplanation.limit(check, row);
+    return row == null || vote == Vote.HEALTHY || finding().isPresent()
+        ? ""
+        : CheckExplanation.limit(check, row);
   }
 
   /** Returns the voter's name and the numbers that the threshold mentions. */
   String shown(String limit) {
-    return row == null
+    return row == null || finding().isPresent()
         ? toString()
         : voter + ": " + CheckExplanation.values(check, row, limit, labels());
   }
@@ -184,6 +243,10 @@ public final class VoterStatus {
    * that 2 was measured, but at least 3 is required.
    */
   public String reason() {
+    return finding().map(words -> (isIdle() ? "idle: " : "") + words).orElseGet(this::comparison);
+  }
+
+  private String comparison() {
     if (isIdle()) {
       return "idle: " + CheckExplanation.text(check, check.idle().orElseThrow());
     }

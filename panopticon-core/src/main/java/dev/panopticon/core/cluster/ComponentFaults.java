@@ -217,6 +217,10 @@ final class ComponentFaults {
         check
             .fault(name)
             .orElseGet(() -> which + " fails" + (isExact ? "" : on(check, names(bad))));
+    Optional<String> finding = Measurement.finding(check.check(), bad, fault);
+    if (finding.isPresent()) {
+      return fault + ": " + finding.get();
+    }
     String detail = isExact ? counts(check) : Measurement.ofWorst(check.check(), bad, fault);
     return detail.isEmpty() ? fault : "%s (%s)".formatted(fault, detail);
   }

@@ -58,6 +58,20 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
         .orElseGet(() -> whereWorst(check, voters, fault));
   }
 
+  /** Returns the reason of the worst of these voters, if it has one in words. */
+  static Optional<String> finding(Check check, List<VoterStatus> voters, String fault) {
+    return voters.stream()
+        .max(
+            Comparator.comparing(VoterStatus::rating)
+                .thenComparingDouble(voter -> voter.value().orElse(0)))
+        .flatMap(
+            worst -> {
+              boolean isNamed = voters.size() == 1 && fault.endsWith(" " + worst.voter());
+              String place = isNamed ? "" : place(check, worst.voter()).strip();
+              return worst.finding().map(words -> place.isEmpty() ? words : place + ", " + words);
+            });
+  }
+
   /** Names the worst voter of a check that compares several queries, and so has no single value. */
   private static String whereWorst(Check check, List<VoterStatus> voters, String fault) {
     Optional<VoterStatus> worst = voters.stream().max(Comparator.comparing(VoterStatus::rating));

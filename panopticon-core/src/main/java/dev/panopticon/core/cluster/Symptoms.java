@@ -1,8 +1,8 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.rating.Vote;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -23,11 +23,8 @@ final class Symptoms {
     return symptoms(checks).anyMatch(check -> !check.measured().rating().isHealthy());
   }
 
-  /** A check without an idle condition, such as a probe, can pass while all real requests fail. */
   private static boolean seesTraffic(CheckStatus check) {
-    return check.check().idle().isPresent()
-        && check.voters().stream()
-            .anyMatch(voter -> voter.vote() == Vote.HEALTHY && !voter.isIdle());
+    return check.voters().stream().anyMatch(VoterStatus::provesWork);
   }
 
   static ServiceState ofComponent(List<CheckStatus> checks) {

@@ -39,8 +39,24 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
             known(raw, at),
             Map.of(),
             FlappingDetector.none(),
-            voters(List.of(), raw));
+            voters(List.of(), raw),
+            LastVotes.of(raw, Map.of()),
+            List.of(),
+            Optional.empty());
     return new HoldTimeFilter(raw, memory);
+  }
+
+  /** Treats a new check as one that was healthy until now. */
+  static HoldTimeFilter fromHealthy(CheckStatus raw, Instant at) {
+    CheckMemory healthy =
+        new CheckMemory(
+            Rating.HEALTHY,
+            Evidence.UNPROVED,
+            Optional.empty(),
+            Map.of(),
+            FlappingDetector.none(),
+            List.of());
+    return next(Rating.HEALTHY, healthy, raw, at);
   }
 
   /** Applies the hold times to a new measurement of a check whose rating was {@code inEffect}. */
@@ -49,25 +65,32 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     Optional<Known> standIn = raw.isAnswered() ? Optional.empty() : usable(before, raw.check(), at);
     Rating measured = standIn.map(Known::rating).orElse(raw.rating());
     Evidence evidence = standIn.map(Known::evidence).orElse(raw.evidence());
-    Map<Rating, Instant> standing = between(inEffect, measured, before.standing(), at);
-    Rating now =
-        standIn.isPresent() && inEffect.isWorseThan(measured)
-            ? inEffect
-            : reached(inEffect, standing, at, times);
+    Map<Rating, Instant> standing = between(inEffect, measured, Waits.resumed(before, raw), at);
+    boolean mustWait =
+        inEffect.isWorseThan(measured)
+            ? standIn.isPresent()
+            : measured != inEffect && !times.worse().isZero() && raw.isFading();
+    Rating now = mustWait ? inEffect : reached(inEffect, standing, at, times);
+    Waits waits =
+        Waits.next(
+            before, raw, Rating.worst(now, measured), between(now, measured, standing, at), at);
     boolean isHeld = now == inEffect && now != measured;
     CheckMemory memory =
         new CheckMemory(
             measured,
             isHeld ? before.evidence() : evidence,
             raw.isAnswered() ? known(raw, at) : standIn,
-            between(now, measured, standing, at),
+            waits.standing(),
             FlappingDetector.next(
                 before.changes(), measured != before.measured(), at, times.flapping()),
-            voters(before.voters(), raw));
+            voters(before.voters(), raw),
+            LastVotes.of(raw, before.votes()),
+            waits.failing(),
+            waits.interrupted());
     CheckStatus shown =
         now == measured && standIn.isEmpty()
             ? raw
-            : raw.held(now, memory.evidence(), why(now, memory, standIn, times));
+            : raw.held(now, memory.evidence(), why(now, memory, standIn, times, at));
     return new HoldTimeFilter(shown, memory).remarkOnFlapping(at, times.flapping());
   }
 
@@ -88,7 +111,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
   /**
    * Returns the check's queries and thresholds as a string, which must be stable across restarts.
    */
-  private static String rule(Check check) {
+  static String rule(Check check) {
     Question question = check.question();
     Bands bands = check.bands();
     List<Object> parts =
@@ -157,7 +180,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
   }
 
   private static String why(
-      Rating now, CheckMemory memory, Optional<Known> standIn, HoldTimes times) {
+      Rating now, CheckMemory memory, Optional<Known> standIn, HoldTimes times, Instant at) {
     Rating measured = memory.measured();
     String grace =
         standIn
@@ -174,14 +197,17 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     Duration hold = isWorse ? times.worse() : times.better();
     boolean isFarthest = isWorse ? measured.worse().isEmpty() : measured.better().isEmpty();
     String beyond = isFarthest ? "" : isWorse ? " or worse" : " or better";
+    Instant since = memory.standing().getOrDefault(measured, at);
     String held =
-        "held at %s, %s%s since %s and not yet for %s"
+        "held at %s, %s%s since %s %s"
             .formatted(
                 now.word(),
                 measured.word(),
                 beyond,
-                memory.standing().get(measured),
-                Durations.print(hold));
+                since,
+                isWorse && !at.isBefore(since.plus(hold))
+                    ? "but with fewer failures in the last scrape"
+                    : "and not yet for " + Durations.print(hold));
     return grace.isEmpty() ? held : held + ", " + grace;
   }
 

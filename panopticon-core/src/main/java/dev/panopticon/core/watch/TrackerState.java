@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The state that a {@link StatusTracker} keeps from one snapshot to the next. Immutable and
@@ -112,7 +113,8 @@ public record TrackerState(
    * @param standing for each rating that is waiting for a {@code for} or {@code recover-for} delay,
    *     the time at which the wait began. The ratings between the current and the measured one wait
    *     too. For example, a healthy check that now measures critical has entries for warning,
-   *     unknown and critical. If it then measures warning, the other two entries are dropped
+   *     unknown and critical. If it then measures warning for {@code recover-for}, the other two
+   *     entries are dropped
    * @param changes the recent changes of the measured rating, used to detect that it changes too
    *     often
    * @param voters the names of the check's instances, remembered to tell which ones are missing
@@ -120,6 +122,11 @@ public record TrackerState(
    *     instance appears, the list is reset to the instances that have samples at that time. The
    *     list is empty if the rules name the instances. It is also empty if the check rates the
    *     cluster as a whole
+   * @param votes the last rating of each instance that was not healthy, which it keeps while it is
+   *     idle. The map is empty if the check has no idle condition
+   * @param failing the instances that have failed while a worse rating waits for its {@code for}
+   * @param interrupted the time since which the measured rating is better than one that waits. The
+   *     wait ends when that has lasted for {@code recover-for}
    */
   public record CheckMemory(
       Rating measured,
@@ -127,7 +134,29 @@ public record TrackerState(
       Optional<Known> known,
       Map<Rating, Instant> standing,
       Changes changes,
-      List<String> voters) {
+      List<String> voters,
+      Map<String, Rating> votes,
+      List<String> failing,
+      Optional<Instant> interrupted) {
+    /** Creates the record of a check without remembered votes, and without an interrupted wait. */
+    public CheckMemory(
+        Rating measured,
+        Evidence evidence,
+        Optional<Known> known,
+        Map<Rating, Instant> standing,
+        Changes changes,
+        List<String> voters) {
+      this(
+          measured,
+          evidence,
+          known,
+          standing,
+          changes,
+          voters,
+          Map.of(),
+          List.of(),
+          Optional.empty());
+    }
 
     /**
      * Creates the record that a {@link StatusTracker} keeps about one check from one poll to the
@@ -143,13 +172,19 @@ public record TrackerState(
      *     worst
      * @param changes when the measured rating recently changed
      * @param voters the names of the instances that the check has seen, used to name missing ones
+     * @param votes the last rating of each instance that was not healthy
+     * @param failing the instances that have failed while a worse rating waits
+     * @param interrupted the time since which the measured rating is better than one that waits
      */
     public CheckMemory {
       Objects.requireNonNull(measured, "measured");
       Objects.requireNonNull(evidence, "evidence");
       Objects.requireNonNull(known, "known");
       Objects.requireNonNull(changes, "changes");
+      Objects.requireNonNull(interrupted, "interrupted");
       voters = List.copyOf(voters);
+      votes = Collections.unmodifiableMap(new TreeMap<>(votes));
+      failing = List.copyOf(failing);
       Map<Rating, Instant> ordered = new LinkedHashMap<>();
       for (Rating rating : Rating.values()) {
         Instant since = standing.get(rating);
@@ -306,7 +341,10 @@ public record TrackerState(
                     Optional.empty(),
                     Map.of(),
                     new Changes(List.of(), check.changes().flapping()),
-                    check.voters())));
+                    check.voters(),
+                    check.votes(),
+                    List.of(),
+                    Optional.empty())));
     return new TrackerState(
         cluster, Optional.of(to), clamped, fresh, maintenance, FaultHistory.rewound(faults, to));
   }

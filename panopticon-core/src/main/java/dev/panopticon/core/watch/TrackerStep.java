@@ -218,14 +218,17 @@ final class TrackerStep {
     Subject subject = Subject.check(component.id(), raw.check().id());
     CheckMemory memory = before.checks().get(subject);
     Tracked tracked = before.subjects().get(subject);
-    HoldTimeFilter holding =
-        memory == null || tracked == null
-            ? HoldTimeFilter.first(raw, at)
-            : HoldTimeFilter.next(
-                confirmed.contains(subject) ? raw.rating() : tracked.standing().rating(),
-                memory,
-                raw,
-                at);
+    HoldTimeFilter holding;
+    if (memory != null && tracked != null) {
+      CheckStatus measured = LastVotes.apply(raw, memory, at);
+      Rating inEffect =
+          confirmed.contains(subject) ? measured.rating() : tracked.standing().rating();
+      holding = HoldTimeFilter.next(inEffect, memory, measured, at);
+    } else if (isNewMember(component) && !confirmed.contains(subject)) {
+      holding = HoldTimeFilter.fromHealthy(raw, at);
+    } else {
+      holding = HoldTimeFilter.first(raw, at);
+    }
     checks.put(subject, holding.memory());
     boolean isFlapping = holding.memory().changes().flapping();
     if (isFlapping) {
@@ -238,6 +241,20 @@ final class TrackerStep {
       remarks.add(subject + (isFlapping ? " started to flap" : " no longer flaps"));
     }
     return holding.status();
+  }
+
+  /** Returns whether a component has joined a family whose members were all known before. */
+  private boolean isNewMember(Component component) {
+    return !before.subjects().containsKey(Subject.component(component.id()))
+        && cluster.discovery().stream()
+            .flatMap(found -> found.members().entrySet().stream())
+            .filter(family -> wasHealthy(Subject.component(family.getKey())))
+            .anyMatch(family -> family.getValue().contains(component.id()));
+  }
+
+  private boolean wasHealthy(Subject subject) {
+    Tracked tracked = before.subjects().get(subject);
+    return tracked != null && tracked.standing().rating().isHealthy();
   }
 
   /** Returns whether the subject's rating is worse than the last one that was reported. */

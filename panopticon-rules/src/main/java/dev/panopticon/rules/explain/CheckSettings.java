@@ -18,6 +18,7 @@ import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.internal.yaml.Node.Sequence;
 import dev.panopticon.rules.lint.ExactBands;
 import dev.panopticon.rules.problem.Place;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,9 @@ final class CheckSettings {
     map.get("fault").ifPresent(node -> keys.add("fault", SettingText.line(check.fault()), node));
     keys.add("unit", "needs");
     query();
+    if (loaded.isRequestCheck()) {
+      counters();
+    }
     keys.add("where", "split-by", "join-on", "fold", "counts-nodes");
     time("max-age");
     List.of("absent", "value", "valid", "idle", "healthy", "warning").forEach(this::expression);
@@ -114,6 +118,19 @@ final class CheckSettings {
                                             input,
                                             before))
                                 .toList())));
+  }
+
+  /** Shows the queries that the counters of a request check stand for. */
+  private void counters() {
+    List<Setting> queries = new ArrayList<>();
+    for (Input input : check.question().inputs()) {
+      for (Query query : input.alternatives()) {
+        queries.add(Setting.of(input.name(), SettingText.line(query.text()), Origins.COMPUTED));
+      }
+    }
+    keys.settings().add(Setting.group("queries", queries));
+    time("window");
+    keys.add("proves-health");
   }
 
   /** Parameters are in their places; of several the first that has a sample counts. */
@@ -193,6 +210,15 @@ final class CheckSettings {
               String value = parameter == null ? SettingText.of(node) : SettingText.of(parameter);
               keys.add(key, SettingText.computed(value, node), node);
             });
+    Duration builtIn =
+        switch (key) {
+          case "for" -> check.holdTimes().worse();
+          case "recover-for" -> check.holdTimes().better();
+          default -> Duration.ZERO;
+        };
+    if (map.get(key).isEmpty() && !builtIn.isZero()) {
+      keys.settings().add(Setting.of(key, SettingText.of(builtIn), Origins.BUILT_IN));
+    }
   }
 
   /**

@@ -123,6 +123,15 @@ public final class TrackerStateJson {
     texts("changes", memory.changes().at().stream().map(Instant::toString).toList());
     json.writeBooleanProperty("flapping", memory.changes().flapping());
     texts("voters", memory.voters());
+    if (!memory.votes().isEmpty()) {
+      json.writeObjectPropertyStart("votes");
+      memory.votes().forEach(this::rating);
+      json.writeEndObject();
+    }
+    if (!memory.failing().isEmpty()) {
+      texts("failing", memory.failing());
+    }
+    memory.interrupted().ifPresent(since -> instant("interrupted", since));
     json.writeEndObject();
   }
 

@@ -90,7 +90,20 @@ final class TrackerStateReader {
   }
 
   private CheckMemory check(JsonValue json) {
-    json.withKeys("measured", "evidence", "known", "standing", "changes", "flapping", "voters");
+    json.withKeys(
+        "measured",
+        "evidence",
+        "known",
+        "standing",
+        "changes",
+        "flapping",
+        "voters",
+        "votes",
+        "failing",
+        "interrupted");
+    Map<String, Rating> votes = new LinkedHashMap<>();
+    json.find("votes")
+        .ifPresent(all -> all.fields().forEach((voter, vote) -> votes.put(voter, vote.rating())));
     Map<Rating, Instant> standing = new EnumMap<>(Rating.class);
     json.get("standing")
         .withKeys("healthy", "warning", "unknown", "critical")
@@ -102,7 +115,10 @@ final class TrackerStateReader {
         json.find("known").map(this::known),
         standing,
         new Changes(changes(json.get("changes")), json.get("flapping").isTrue()),
-        json.find("voters").map(JsonValue::texts).orElse(List.of()));
+        json.find("voters").map(JsonValue::texts).orElse(List.of()),
+        votes,
+        json.find("failing").map(JsonValue::texts).orElse(List.of()),
+        json.find("interrupted").map(since -> since.instantUntil(at)));
   }
 
   private static Rating rating(String word) {

@@ -86,6 +86,11 @@ public final class Lint {
     for (CheckLint lint : checkLints(cluster)) {
       checks.forEach(check -> lint.inspect(check, findings));
     }
+    for (CheckLint lint : formulaLints()) {
+      checks.stream()
+          .filter(check -> !check.loaded().isRequestCheck())
+          .forEach(check -> lint.inspect(check, findings));
+    }
     new ParameterLint(cluster, findings).inspect();
     new ComponentLint(cluster, findings).inspect();
     new TrendsLint(cluster, findings).inspect();
@@ -105,20 +110,25 @@ public final class Lint {
 
   private static List<CheckLint> checkLints(LintedCluster cluster) {
     return List.of(
+        new QuorumLint(),
+        new QueryLint(cluster.cluster().hostLabel()),
+        new VariableLint(),
+        new ExporterLint(),
+        new DocumentationLint(),
+        new LabelLint());
+  }
+
+  /** Returns the lints of what a request check leaves to the engine. */
+  private static List<CheckLint> formulaLints() {
+    return List.of(
         new BandLint(),
         new ExpressionLint(),
         new ConstantConditionLint(),
-        new QuorumLint(),
-        new QueryLint(cluster.cluster().hostLabel()),
         new AlertQueryLint(),
-        new VariableLint(),
         new UnratedNumberLint(),
         new FoldLint(),
         new DivisorLint(),
         new QuantileLint(),
-        new ExporterLint(),
-        new DocumentationLint(),
-        new LabelLint(),
         new DuplicateQueryLint());
   }
 

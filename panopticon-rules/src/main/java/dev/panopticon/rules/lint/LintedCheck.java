@@ -111,6 +111,7 @@ record LintedCheck(
   Optional<Conditions> conditions() {
     boolean hasWarning = map().get("warning").isPresent();
     return term("healthy")
+        .filter(healthy -> !loaded.isRequestCheck())
         .map(
             healthy ->
                 new Conditions(

@@ -34,12 +34,20 @@ final class ParameterReferences {
           "unknown-grace",
           "flapping",
           "max-age",
+          "window",
           "at-least",
           "remember");
   private static final Set<String> TEXTS =
       Set.of(
           "query",
           "queries",
+          "requests",
+          "durations",
+          "steady",
+          "failed",
+          "targets",
+          "retried",
+          "unless",
           "where",
           "title",
           "description",

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -7,6 +8,7 @@ import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Keeps the meaning of an override when its check gains further queries, a join or a critical band.
@@ -19,6 +21,42 @@ final class CheckOverride {
   private static final String ELSE = "else";
 
   private CheckOverride() {}
+
+  /**
+   * Returns a component that is ready for changes to its checks. A shipped request check gets its
+   * released form if they touch its queries or conditions. One that has no released form gives way
+   * to a check with queries of its own, which had the id first.
+   */
+  static Mapping prepare(Mapping component, Mapping changes) {
+    Entry checks = component.entries().get("checks");
+    if (checks == null || !(checks.value() instanceof Mapping all)) {
+      return component;
+    }
+    Mapping prepared = all;
+    for (Entry change : changes.entries().values()) {
+      Entry old = all.entries().get(change.key().text());
+      if (old != null
+          && old.value() instanceof Mapping check
+          && RequestReader.isRequestCheck(check)
+          && change.value() instanceof Mapping keys
+          && changesFormula(keys)) {
+        boolean hasQuery = keys.get(QUERY).isPresent() || keys.get(QUERIES).isPresent();
+        Mapping otherwise = hasQuery ? new Mapping(Map.of(), keys.place()) : check;
+        prepared =
+            prepared.with(old.key(), ReleasedChecks.of(old.key().text(), check).orElse(otherwise));
+      }
+    }
+    return component.with(checks.key(), prepared);
+  }
+
+  private static boolean changesFormula(Mapping keys) {
+    return Level.OF_FORMULAS.stream().anyMatch(key -> keys.get(key).isPresent())
+        || Stream.of("healthy", WARNING)
+            .anyMatch(
+                key ->
+                    keys.get(key).orElse(null) instanceof Scalar text
+                        && RequestReader.isCondition(text));
+  }
 
   /** Returns the checks after an override, each with one kind of queries. */
   static Mapping apply(Mapping before, Mapping after) {

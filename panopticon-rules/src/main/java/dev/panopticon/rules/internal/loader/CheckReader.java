@@ -49,14 +49,10 @@ final class CheckReader {
   Optional<Check> read() {
     List<String> by = new VotersReader(fields, context).by();
     Optional<Voters> voters = new VotersReader(fields, context).read(by, size);
-    QuestionReader questions = new QuestionReader(fields, context, by);
-    Optional<Question> question = questions.read();
-    Rating otherwise = otherwise();
-    requireHealthy();
-    Optional<Bands> bands = question.flatMap(asked -> bands(questions.scope(asked), otherwise));
-    if (question.isEmpty()) {
-      CONDITIONS.forEach(key -> fields.scalar(key).ifPresent(context.compiler()::syntax));
-    }
+    Optional<Check.Builder> check =
+        RequestReader.COUNTERS.stream().anyMatch(fields::has)
+            ? new RequestReader(fields, context).read(id, voters.orElseGet(Voters::wholeCluster))
+            : withConditions(by, voters.orElseGet(Voters::wholeCluster));
     Optional<Combination> combination =
         new CombinationReader(
                 context,
@@ -70,37 +66,77 @@ final class CheckReader {
     Optional<Unit> unit = about.unit().map(Unit::new);
     HoldTimes holdTimes = about.holdTimes();
     Optional<Rating> atMost = about.atMost();
-    Optional<String> counted = question.flatMap(this::countsNodes);
-    Consumer<Check.Builder> evidence = evidence(question.map(questions::scope));
+    Optional<Check.ExporterSignal> exporter = fields.oneOf("exporter", Choices.EXPORTER);
     boolean isEnabled = about.isEnabled();
-    if (voters.isEmpty() || bands.isEmpty() || combination.isEmpty() || !isEnabled) {
+    if (voters.isEmpty() || check.isEmpty() || combination.isEmpty() || !isEnabled) {
       return Optional.empty();
     }
-    Check.Builder check =
-        Check.builder(id, question.get(), voters.get(), bands.get())
-            .about(documentation)
-            .fault(fault)
-            .combine(combination.get())
-            .holdTimes(holdTimes);
-    unit.ifPresent(check::unit);
-    atMost.ifPresent(check::atMost);
+    // A request check has defaults of its own.
+    Check.Builder builder = check.get();
+    Check defaults = builder.build();
+    builder
+        .about(withTitle(documentation, defaults.about().title()))
+        .fault(fields.has("fault") ? fault : defaults.fault())
+        .combine(fields.has("combine") ? combination.get() : defaults.combination())
+        .holdTimes(
+            new HoldTimes(
+                (fields.has("for") ? holdTimes : defaults.holdTimes()).worse(),
+                (fields.has("recover-for") ? holdTimes : defaults.holdTimes()).better(),
+                holdTimes.unknownGrace(),
+                holdTimes.flapping()));
+    unit.ifPresent(builder::unit);
+    atMost.ifPresent(builder::atMost);
+    exporter.ifPresent(builder::exporter);
+    return Optional.of(builder.build());
+  }
+
+  private static About withTitle(About own, String otherwise) {
+    return own.title().isEmpty()
+        ? new About(otherwise, own.description(), own.runbook(), own.links())
+        : own;
+  }
+
+  /** Reads a check that is written as queries and conditions. */
+  private Optional<Check.Builder> withConditions(List<String> by, Voters voters) {
+    for (String key : Level.OF_COUNTERS) {
+      if (fields.has(key)) {
+        context
+            .problems()
+            .add(
+                Code.CONFLICT,
+                fields.keyPlace(key),
+                "'%s' is for a check with 'requests', 'durations' or 'steady'".formatted(key));
+      }
+    }
+    QuestionReader questions = new QuestionReader(fields, context, by);
+    Optional<Question> question = questions.read();
+    Rating otherwise = otherwise();
+    requireHealthy();
+    Optional<Bands> bands = question.flatMap(asked -> bands(questions.scope(asked), otherwise));
+    if (question.isEmpty()) {
+      CONDITIONS.forEach(key -> fields.scalar(key).ifPresent(context.compiler()::syntax));
+    }
+    Optional<String> counted = question.flatMap(this::countsNodes);
+    Consumer<Check.Builder> evidence = evidence(question.map(questions::scope));
+    if (bands.isEmpty()) {
+      return Optional.empty();
+    }
+    Check.Builder check = Check.builder(id, question.get(), voters, bands.get());
     counted.ifPresent(check::countsNodes);
     evidence.accept(check);
-    return Optional.of(check.build());
+    return Optional.of(check);
   }
 
   /** Reads the keys that say what a result proves, and returns a function that sets them. */
   private Consumer<Check.Builder> evidence(Optional<Scope> scope) {
     boolean isSymptom = fields.flag("symptom", false);
     Optional<Condition> idle = scope.flatMap(names -> condition("idle", names));
-    Optional<Check.ExporterSignal> exporter = fields.oneOf("exporter", Choices.EXPORTER);
     Optional<Condition> undercount = scope.flatMap(names -> condition("undercount", names));
     return check -> {
       if (isSymptom) {
         check.symptom();
       }
       idle.ifPresent(check::idle);
-      exporter.ifPresent(check::exporter);
       undercount.ifPresent(check::undercount);
     };
   }

@@ -10,6 +10,7 @@ import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource
 import dev.panopticon.rules.internal.mapping.KeyIndentationHint;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Level;
+import dev.panopticon.rules.internal.yaml.Layout;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -136,7 +137,8 @@ final class ComponentReader {
                         Includes.idNotes(id, entry.key().place()));
               } else if (entry.value() instanceof Mapping check) {
                 Mapping map = around(id);
-                Mapping whole = inherit(inherit(check, map, INHERITED), map, List.of("runbook"));
+                Mapping whole =
+                    inherit(inherit(withVoters(check), map, INHERITED), map, List.of("runbook"));
                 new CheckReader(entry.key(), whole, ofChecks, size(check, map))
                     .read()
                     .ifPresent(
@@ -160,6 +162,19 @@ final class ComponentReader {
     this.checks.stream()
         .filter(check -> check.check().voters().expected() == 0 && !isExporterExpected(check))
         .forEach(check -> requireExporter(check, checks));
+  }
+
+  /** The voters of a component are its instances, so they say nothing about routes or callers. */
+  private static Mapping withVoters(Mapping check) {
+    Node by = check.get("by").orElse(null);
+    boolean isByOthers =
+        by != null
+            && !UpChecks.isByTarget(by)
+            && !(by instanceof Node.Sequence none && none.items().isEmpty());
+    return RequestReader.isRequestCheck(check) && isByOthers && check.get(VOTERS).isEmpty()
+        ? check.with(
+            new Scalar(VOTERS, true, Layout.at(by.place())), VotersReader.atLeast("1", by.place()))
+        : check;
   }
 
   /** Reads the component as a member of a family. */
@@ -245,7 +260,7 @@ final class ComponentReader {
     Mapping map = around(check.key().text());
     return check.value() instanceof Mapping keys
         && map.get(VOTERS).isEmpty()
-        && keys.get(VOTERS).isEmpty()
+        && withVoters(keys).get(VOTERS).isEmpty()
         && !(keys.get("by").or(() -> map.get("by")).orElse(null) instanceof Node.Sequence by
             && by.items().isEmpty());
   }

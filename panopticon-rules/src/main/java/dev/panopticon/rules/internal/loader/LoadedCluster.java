@@ -141,6 +141,11 @@ public record LoadedCluster(
     private static final List<String> EXPRESSIONS =
         List.of("value", "valid", "healthy", "warning", "expect", "idle", "undercount");
 
+    /** Returns whether it is written as a counter and limits. */
+    public boolean isRequestCheck() {
+      return RequestReader.isRequestCheck(map);
+    }
+
     /** Returns the labels of samples that its expressions read, by where each name stands. */
     public Map<Place, String> readLabels() {
       Map<Place, String> labels = new LinkedHashMap<>();

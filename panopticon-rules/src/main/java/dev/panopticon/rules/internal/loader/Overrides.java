@@ -116,9 +116,13 @@ final class Overrides {
 
   /** Returns a component with an override applied to it and to the files that it extends. */
   static ComponentSource change(ComponentSource component, Mapping changes, Problems problems) {
-    new Removals(problems).check(Level.COMPONENT, component.map(), changes);
+    Mapping keys =
+        map(changes.get(CHECKS))
+            .map(checks -> CheckOverride.prepare(component.map(), checks))
+            .orElse(component.map());
+    new Removals(problems).check(Level.COMPONENT, keys, changes);
     return component
-        .withMap(changed(component.map(), changes))
+        .withMap(changed(keys, changes))
         .withBases(component.bases().stream().map(base -> base.overriddenBy(changes)).toList());
   }
 
@@ -169,9 +173,6 @@ final class Overrides {
     if (target == null) {
       unknown(entry, 1, "check", checks.entries().keySet());
     } else if (entry.value().isNull() || isMap(entry)) {
-      if (entry.value() instanceof Mapping keys && target.value() instanceof Mapping old) {
-        new Removals(problems).check(Level.CHECK, old, keys);
-      }
       changes
           .computeIfAbsent(path[0], id -> new LinkedHashMap<>())
           .put(path[1], new Entry(target.key(), entry.value()));
@@ -209,7 +210,15 @@ final class Overrides {
     if (component != null && old != null) {
       Mapping checks = new Mapping(changes, old.value().place());
       Mapping all = new Mapping(Map.of(CHECKS, new Entry(old.key(), checks)), checks.place());
-      components.put(id, component.withMap(changed(component.map(), all)));
+      Mapping keys = CheckOverride.prepare(component.map(), checks);
+      for (Entry change : changes.values()) {
+        Optional<Mapping> check =
+            map(keys.get(CHECKS)).flatMap(known -> map(known.get(change.key().text())));
+        if (change.value() instanceof Mapping own && check.isPresent()) {
+          new Removals(problems).check(Level.CHECK, check.get(), own);
+        }
+      }
+      components.put(id, component.withMap(changed(keys, all)));
     }
   }
 

@@ -28,6 +28,9 @@ import java.util.Map;
 public record QueryLocation(Query query, Input input, boolean isFirst, Place place) {
   /** Returns the queries of a check, alternatives included, in their order. */
   public static List<QueryLocation> of(LoadedCheck check) {
+    if (check.isRequestCheck()) {
+      return ofRequestCheck(check);
+    }
     List<Node> inputs = new ArrayList<>();
     check.map().get("query").ifPresent(inputs::add);
     check
@@ -48,6 +51,22 @@ public record QueryLocation(Query query, Input input, boolean isFirst, Place pla
         locations.add(
             new QueryLocation(queries.get(j), known.get(i), i == 0, written.get(j).place()));
       }
+    }
+    return locations;
+  }
+
+  /** A query is written in the key of its name, or else it follows from the counter. */
+  private static List<QueryLocation> ofRequestCheck(LoadedCheck check) {
+    Mapping keys = check.map();
+    Node counter =
+        RequestReader.COUNTERS.stream().flatMap(key -> keys.get(key).stream()).toList().get(0);
+    List<QueryLocation> locations = new ArrayList<>();
+    for (Input input : check.check().question().inputs()) {
+      Place place = keys.get(input.name()).orElse(counter).place();
+      boolean isFirst = locations.isEmpty();
+      input
+          .alternatives()
+          .forEach(one -> locations.add(new QueryLocation(one, input, isFirst, place)));
     }
     return locations;
   }

@@ -127,7 +127,7 @@ final class QuestionReader {
 
   private List<Input> inputs() {
     conflict("queries", fields.has("query"), "and 'query' exclude each other; keep one");
-    if (fields.isMissing("query", Level.CHECK) && fields.isMissing("queries", Level.CHECK)) {
+    if (Level.OF_SOURCES.stream().allMatch(key -> fields.isMissing(key, Level.CHECK))) {
       context
           .problems()
           .add(

@@ -11,7 +11,6 @@ import dev.panopticon.rules.problem.Suggestion;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Finds changes to checks that do not exist, in an override or next to {@code extends}. */
 final class UnknownChecks {
@@ -56,7 +55,7 @@ final class UnknownChecks {
 
   private boolean lacksQuery(Node check) {
     return check instanceof Mapping keys
-        && Stream.of("query", "queries")
+        && Level.OF_SOURCES.stream()
             .allMatch(key -> new MappingReader(keys, problems).isMissing(key, Level.CHECK));
   }
 }

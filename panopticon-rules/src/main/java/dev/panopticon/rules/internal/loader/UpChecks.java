@@ -101,7 +101,9 @@ final class UpChecks {
 
   /** Returns whether a check has a query of its own. */
   static boolean asks(Mapping check) {
-    return check.get("query").isPresent() || check.get("queries").isPresent();
+    return check.get("query").isPresent()
+        || check.get("queries").isPresent()
+        || RequestReader.isRequestCheck(check);
   }
 
   private void refuseList(Scalar job) {
@@ -126,7 +128,7 @@ final class UpChecks {
         : check.with(scalar("by", place), scalar("host", place));
   }
 
-  private static boolean isByTarget(Node by) {
+  static boolean isByTarget(Node by) {
     List<Node> labels = by instanceof Sequence list ? list.items() : List.of(by);
     return !labels.isEmpty()
         && labels.stream()

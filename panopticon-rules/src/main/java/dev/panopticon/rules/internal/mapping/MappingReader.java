@@ -118,7 +118,7 @@ public final class MappingReader {
   private static boolean isCheck(Node value) {
     return value instanceof Mapping keys
         && keys.get("healthy").isPresent()
-        && (keys.get("query").isPresent() || keys.get("queries").isPresent());
+        && Level.OF_SOURCES.stream().anyMatch(key -> keys.get(key).isPresent());
   }
 
   private void refuseBehindEmpty(Node.Entry entry, Level level, String empty) {

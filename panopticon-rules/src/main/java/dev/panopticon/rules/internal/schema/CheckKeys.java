@@ -15,6 +15,7 @@ final class CheckKeys {
     List<Key> keys = new ArrayList<>(SharedKeys.about());
     keys.addAll(shown());
     keys.addAll(question());
+    keys.addAll(RequestKeys.ofCheck());
     keys.addAll(bands());
     keys.addAll(evidence());
     keys.add(SharedKeys.combineVotes());
@@ -91,7 +92,7 @@ final class CheckKeys {
         Key.optional(
             "symptom",
             Notation.BOOLEAN,
-            "`false`",
+            "`false`, but `true` in a request check",
             "Whether the check measures what users get, such as failed requests or latency. "
                 + "When it fails, any dependency with a fault that is at least as bad can be "
                 + "named as the cause."),
@@ -100,7 +101,7 @@ final class CheckKeys {
             Notation.CONDITION,
             "The condition under which there is nothing to measure, such as `requests < 0.01`. "
                 + "A valid sample that meets it is healthy even if its value is NaN, but it does "
-                + "not prove that the component works."),
+                + "not prove that the component works. Over time, an idle instance keeps its last vote."),
         Key.optional(
             "exporter",
             Choices.words(Choices.EXPORTER),
@@ -127,13 +128,16 @@ final class CheckKeys {
             "valid",
             Notation.CONDITION,
             "A condition that every plausible sample meets. Samples that fail it are ignored."),
-        Key.required(
-            "healthy", Notation.CONDITION, "The condition that a sample must meet to be healthy."),
+        Key.optional(
+            "healthy",
+            Either.of(Notation.CONDITION, Notation.LIMIT),
+            "The condition that a sample must meet to be healthy, or the limit of a request check. "
+                + "It is required, except with `steady`."),
         Key.optional(
             "warning",
-            Notation.CONDITION,
+            Either.of(Notation.CONDITION, Notation.LIMIT),
             "The condition under which a sample that is not healthy is only a warning. It "
-                + "describes the values that are still acceptable."),
+                + "describes the values that are still acceptable. In a request check, it is a limit."),
         Key.optional(
             "else",
             Choices.words(Choices.ELSE),

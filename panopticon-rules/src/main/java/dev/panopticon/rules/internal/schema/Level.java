@@ -54,6 +54,35 @@ public final class Level {
   public static final Level INCLUDE =
       new Level("include", "an include", ClusterKeys.ofInclude(), List.of());
 
+  /** One of the names that the counter of a request check may have. */
+  public static final Level COUNTER =
+      new Level("counter", "a counter", RequestKeys.ofCounter(), List.of());
+
+  /** The keys that say what a check reads. It needs one of them. */
+  public static final List<String> OF_SOURCES =
+      List.of("query", "queries", "requests", "durations", "steady");
+
+  /** The keys of a check with queries and conditions, which a request check cannot have. */
+  public static final List<String> OF_FORMULAS =
+      List.of(
+          "query",
+          "queries",
+          "join-on",
+          "split-by",
+          "fold",
+          "absent",
+          "counts-nodes",
+          "max-age",
+          "value",
+          "valid",
+          "expect",
+          "idle",
+          "undercount");
+
+  /** The keys that only a request check can have, besides its counter. */
+  public static final List<String> OF_COUNTERS =
+      List.of("failed", "relabel", "window", "targets", "retried", "unless", "proves-health");
+
   /** A check. */
   public static final Level CHECK =
       new Level(
@@ -61,7 +90,12 @@ public final class Level {
           "a check",
           CheckKeys.all(),
           List.of(
-              new Requires(List.of("query", "queries"), true),
+              new Requires(OF_SOURCES, false),
+              new Requires(List.of("healthy", "steady"), false),
+              new Excludes("query", List.of("queries"), false),
+              new Excludes("requests", OF_FORMULAS, false),
+              new Excludes("durations", OF_FORMULAS, false),
+              new Excludes("steady", OF_FORMULAS, false),
               new Excludes("queries", List.of("split-by"), false),
               new Needs("join-on", List.of(new Partner("queries", 2))),
               new Needs("absent", List.of(new Partner("split-by", 0), new Partner("queries", 2))),
@@ -138,8 +172,8 @@ public final class Level {
   /** Returns all of them, a file before its parts. */
   public static List<Level> all() {
     return List.of(
-        CLUSTER, INCLUDE, COMPONENT, CHECK, EACH, CALLS, PARAMETER, ROLE, NEEDS, LADDER, EXACT,
-        VOTERS, TESTS, TEST, STEP);
+        CLUSTER, INCLUDE, COMPONENT, CHECK, COUNTER, EACH, CALLS, PARAMETER, ROLE, NEEDS, LADDER,
+        EXACT, VOTERS, TESTS, TEST, STEP);
   }
 
   /** Returns which of the main maps may have a key. */

@@ -29,6 +29,9 @@ final class Notation {
 
   static final Single NUMBER =
       number("number", line("-?[0-9]+(?:\\.[0-9]+)?(?:[eE][+-]?[0-9]+)?"), Range.ANY);
+  static final Single LIMIT =
+      number(
+          "limit like `1%` or `500ms`", SOMETHING, new Range(0, Double.POSITIVE_INFINITY, false));
   static final Single SAMPLE =
       number("number, `NaN`, `+Inf` or `-Inf`", "^\\s*\\S+\\s*$", Range.ANY);
   static final Single VERSION = number("`1`", line("1"), Range.only(1));

@@ -34,6 +34,8 @@ final class ShortForms {
           "needs",
           "suppress",
           "queries",
+          "failed",
+          "relabel",
           "samples");
 
   private static final Pattern RUNG = Pattern.compile("all|majority|any|[0-9.,]+\\s*%?");

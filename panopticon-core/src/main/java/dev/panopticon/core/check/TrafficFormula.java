@@ -1,0 +1,56 @@
+package dev.panopticon.core.check;
+
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.traffic.TrafficRule;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * The formula for the value of a request check. It applies the check's rule to rows.
+ *
+ * @param names the names of the queries, in the order of a row
+ */
+record TrafficFormula(TrafficRule rule, List<String> names)
+    implements ToDoubleFunction<Row>, TrafficRule.Formula {
+
+  /** Returns the formula of a check, if it is a request check. */
+  static Optional<TrafficFormula> of(Check check) {
+    return check
+        .question()
+        .value()
+        .map(Measure::formula)
+        .filter(TrafficFormula.class::isInstance)
+        .map(TrafficFormula.class::cast);
+  }
+
+  @Override
+  public double applyAsDouble(Row row) {
+    return rule.value(numbers(row));
+  }
+
+  Condition condition(String text, Predicate<TrafficRule.Numbers> holds) {
+    return Condition.of(text, row -> holds.test(numbers(row)));
+  }
+
+  String describe(Rating rating, Row row) {
+    return rule.describe(rating, numbers(row));
+  }
+
+  TrafficRule.Numbers numbers(Row row) {
+    return new TrafficRule.Numbers() {
+      @Override
+      public double get(String name) {
+        int place = names.indexOf(name);
+        return place < 0 ? 0 : row.number(place);
+      }
+
+      @Override
+      public boolean has(String name) {
+        int place = names.indexOf(name);
+        return place >= 0 && !row.isAbsent(place);
+      }
+    };
+  }
+}

@@ -1,0 +1,81 @@
+package dev.panopticon.core.traffic;
+
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.text.Durations;
+import dev.panopticon.core.text.Names;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Writes the queries for one counter of a request check.
+ *
+ * @param alternatives the names that the counter may have; a voter gets the first that it has
+ * @param labels the labels that identify a voter; none for the whole cluster
+ * @param hostLabel the label that names the host of a sample
+ */
+public record CounterQueries(List<Counter> alternatives, List<String> labels, String hostLabel) {
+  /** The voter of the series that lack a label. */
+  private static final String OTHERS = "others";
+
+  /** Copies the lists. */
+  public CounterQueries {
+    alternatives = List.copyOf(alternatives);
+    labels = List.copyOf(labels);
+  }
+
+  /** Returns the query for the increase in a window. */
+  public Query increase(Window window) {
+    return Query.of(sum("increase", window.length(), shared()));
+  }
+
+  /** Returns the query for the rate between the last two scrapes. */
+  public Query pace(Duration window) {
+    return Query.of(sum("irate", window, shared()));
+  }
+
+  /** The whole cluster is counted by host, so that it shares the queries of a check by host. */
+  private List<String> shared() {
+    return labels.isEmpty() ? List.of(hostLabel) : labels;
+  }
+
+  /** Returns the query for the lowest rate in the hour around this time yesterday. */
+  public Query yesterday() {
+    return Query.of(lowest(6, " offset 23h30m"));
+  }
+
+  /** Returns a query that is 1 if the rate was below a limit around this time a week ago. */
+  public Query quietLastWeek(double limit) {
+    return Query.of(lowest(6, " offset 167h30m") + " < bool " + SampleText.number(limit));
+  }
+
+  /** Returns the query for the highest rate that lasted half an hour, in the last three hours. */
+  public Query earlier() {
+    return Query.of("max_over_time((%s)[3h:10m] offset 10m)".formatted(lowest(3, "")));
+  }
+
+  /** Returns the lowest rate of some steps of ten minutes. A step without a series counts as 0. */
+  private String lowest(int steps, String offset) {
+    String rates =
+        "(%s)[%dm:10m]%s"
+            .formatted(sum("rate", Duration.ofMinutes(10), labels), 10 * steps, offset);
+    return "min_over_time(%1$s) * (count_over_time(%1$s) >= bool %2$d)".formatted(rates, steps);
+  }
+
+  private String sum(String function, Duration range, List<String> by) {
+    String sum = by.isEmpty() ? "sum" : "sum by (%s) ".formatted(Names.labels(by));
+    String query =
+        alternatives.stream()
+            .map(counter -> sum + "(" + counter.apply(function, Durations.print(range)) + ")")
+            .collect(Collectors.joining(" or "));
+    for (String label : by) {
+      if (!List.of("job", "instance", hostLabel).contains(label)) {
+        query =
+            "label_replace(%1$s, %2$s, \"%3$s\", %2$s, \"\")"
+                .formatted(query, Names.quoted(label), OTHERS);
+      }
+    }
+    return query;
+  }
+}

@@ -1,0 +1,190 @@
+package dev.panopticon.core.traffic;
+
+import static dev.panopticon.core.traffic.Window.LONG;
+import static dev.panopticon.core.traffic.Window.MEDIUM;
+
+import dev.panopticon.core.rating.Rating;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The rule for failed requests.
+ *
+ * <ol>
+ *   <li>The short window decides. A longer one counts too, unless a shorter one has enough requests
+ *       to contradict it.
+ *   <li>A limit is exceeded when chance cannot explain the failures.
+ *   <li>A rating gets worse only with a new failure, and better only with a new success.
+ * </ol>
+ *
+ * @param limits shares of failed requests, from 0 to 1
+ * @param successesProveWork false if the counter includes probes, or has failures of other kinds
+ */
+public record FailureRule(Duration window, Limits limits, boolean successesProveWork)
+    implements TrafficRule {
+  /** The name of the query for the failures a second between the last two scrapes. */
+  public static final String FAILING = "failing";
+
+  /** The name of the optional query for voters whose failures are retried. */
+  public static final String RETRIED = "retried";
+
+  /** The standard deviations by which failures must exceed the number that a limit allows. */
+  public static final int DEVIATIONS = 2;
+
+  /** The failures that are tolerated in addition, which matters when there are few requests. */
+  public static final int TOLERATED = 2;
+
+  /** The same in the short window, in which Prometheus extrapolates counts by up to a half. */
+  public static final int TOLERATED_RECENTLY = 3;
+
+  /** A count below this is a rounding error, and no request. */
+  public static final double NOTHING = 0.5;
+
+  /** The share of the usual requests that must succeed to prove that a service works. */
+  private static final double FAIR_SHARE = 0.25;
+
+  /** Failures are fading if the last scrape has less than this share of their recent pace. */
+  private static final double FADING = 0.8;
+
+  @Override
+  public Rating rate(Numbers numbers) {
+    return unlessRetried(limits.rate(limit -> proof(limit, numbers).isPresent()), numbers);
+  }
+
+  /** Returns the window that proves a limit to be exceeded. */
+  private Optional<Window> proof(double limit, Numbers numbers) {
+    Window recent = Window.recent(window);
+    if (isBeyondChance(recent, limit, TOLERATED_RECENTLY, numbers)) {
+      return Optional.of(recent);
+    }
+    if (recent.hasEnough(numbers) && share(recent, numbers) <= limit) {
+      return Optional.empty();
+    }
+    if (isBeyondChance(MEDIUM, limit, TOLERATED, numbers)) {
+      return Optional.of(MEDIUM);
+    }
+    return !MEDIUM.hasEnough(numbers) && isBeyondChance(LONG, limit, TOLERATED, numbers)
+        ? Optional.of(LONG)
+        : Optional.empty();
+  }
+
+  private static boolean isBeyondChance(Window in, double limit, int tolerated, Numbers numbers) {
+    double allowed = limit * in.requests(numbers);
+    double deviation = Math.sqrt(allowed * (1 - limit));
+    return in.failed(numbers) > allowed + DEVIATIONS * deviation + tolerated * (1 - limit);
+  }
+
+  /** Retries only help while some of them succeed. */
+  private Rating unlessRetried(Rating rating, Numbers numbers) {
+    return numbers.get(RETRIED) > 0 && succeeded(Window.recent(window), numbers) > NOTHING
+        ? Rating.best(rating, Rating.WARNING)
+        : rating;
+  }
+
+  @Override
+  public Rating next(Rating last, Numbers numbers) {
+    Rating proved = rate(numbers);
+    if (proved.isWorseThan(last)) {
+      return isNew(Window::failed, FailureRule::succeeded, numbers) ? proved : last;
+    }
+    if (!isNew(FailureRule::succeeded, Window::failed, numbers)) {
+      return last;
+    }
+    Rating possible = unlessRetried(limits.rate(limit -> !isClearlyMet(limit, numbers)), numbers);
+    return Rating.best(last, Rating.worst(proved, possible));
+  }
+
+  /** Counts requests of one kind in a window. */
+  private interface Kind {
+    double in(Window window, Numbers numbers);
+  }
+
+  /**
+   * Returns whether there is a new request of one kind. Rounds can be too far apart to see it in
+   * the short window, so it also counts if the last requests were all of that kind.
+   */
+  private boolean isNew(Kind wanted, Kind other, Numbers numbers) {
+    Window newest = Window.newest(window, numbers);
+    for (Window in : List.of(newest, MEDIUM, LONG)) {
+      if (in.requests(numbers) > 0) {
+        return wanted.in(in, numbers) > NOTHING
+            && (in.equals(newest) || other.in(in, numbers) <= NOTHING);
+      }
+    }
+    return false;
+  }
+
+  /** A share just below the limit may be luck, unless it has lasted for five minutes. */
+  private boolean isClearlyMet(double limit, Numbers numbers) {
+    double share = share(latest(numbers), numbers);
+    return share <= limit / 2 || (share <= limit && share(MEDIUM, numbers) <= limit);
+  }
+
+  /** Returns the shortest window that has enough requests, or else the longest. */
+  private Window latest(Numbers numbers) {
+    Window recent = Window.recent(window);
+    if (recent.hasEnough(numbers)) {
+      return recent;
+    }
+    return MEDIUM.hasEnough(numbers) ? MEDIUM : LONG;
+  }
+
+  private static double share(Window in, Numbers numbers) {
+    return in.requests(numbers) > 0 ? in.failed(numbers) / in.requests(numbers) : 0;
+  }
+
+  private static double succeeded(Window in, Numbers numbers) {
+    return in.requests(numbers) - in.failed(numbers);
+  }
+
+  @Override
+  public boolean provesWork(Numbers numbers) {
+    Window newest = Window.newest(window, numbers);
+    double succeeded = succeeded(newest, numbers);
+    return successesProveWork
+        && succeeded > Math.max(NOTHING, newest.failed(numbers))
+        && newest.perSecond(succeeded) >= FAIR_SHARE * LONG.perSecond(LONG.requests(numbers));
+  }
+
+  @Override
+  public boolean isFading(Numbers numbers) {
+    Window recent = Window.recent(window);
+    return numbers.get(FAILING) < FADING * recent.perSecond(recent.failed(numbers));
+  }
+
+  @Override
+  public double value(Numbers numbers) {
+    return share(shown(numbers), numbers);
+  }
+
+  /** Returns the window that explains the rating. */
+  private Window shown(Numbers numbers) {
+    return proof(limits.warning().orElse(limits.healthy()), numbers)
+        .or(() -> proof(limits.healthy(), numbers))
+        .orElseGet(() -> latest(numbers));
+  }
+
+  @Override
+  public String describe(Rating rating, Numbers numbers) {
+    Rating proved = rate(numbers);
+    if (hasNoRequests(numbers) && (proved.isHealthy() || rating != proved)) {
+      return rating.isHealthy()
+          ? "no request " + Window.newest(window, numbers).words()
+          : "requests failed, and none has come since";
+    }
+    Window in = shown(numbers);
+    return "%s %% of the requests fail (%s of %s %s)%s"
+        .formatted(
+            Digits.rounded(100 * share(in, numbers)),
+            Digits.count(in.failed(numbers)),
+            Digits.count(in.requests(numbers)),
+            in.words(),
+            rating.isWorseThan(proved) ? ", which does not show a recovery yet" : "");
+  }
+
+  @Override
+  public String requirement(double limit) {
+    return "at most %s %% failed requests".formatted(Digits.exact(limit, 2));
+  }
+}

@@ -1,0 +1,68 @@
+package dev.panopticon.core.traffic;
+
+import static dev.panopticon.core.traffic.Window.MEDIUM;
+
+import dev.panopticon.core.rating.Rating;
+import java.time.Duration;
+
+/**
+ * The rule for latency. It rates the mean, which needs no buckets: many services lack them, or end
+ * them at one second. The short window decides if it has a few requests. Otherwise the last five
+ * minutes do, if they have enough. Only new requests change a rating.
+ *
+ * @param limits mean durations in seconds
+ */
+public record LatencyRule(Duration window, Limits limits) implements TrafficRule {
+  /** The number of requests from which the short window decides. */
+  public static final int FEW = 5;
+
+  @Override
+  public Rating rate(Numbers numbers) {
+    Window in = latest(numbers);
+    return in.equals(MEDIUM) && !MEDIUM.hasEnough(numbers) ? Rating.HEALTHY : rate(in, numbers);
+  }
+
+  private Rating rate(Window in, Numbers numbers) {
+    return limits.rate(limit -> in.seconds(numbers) > limit * in.requests(numbers));
+  }
+
+  private Window latest(Numbers numbers) {
+    Window recent = Window.recent(window);
+    return recent.requests(numbers) >= FEW ? recent : MEDIUM;
+  }
+
+  @Override
+  public Rating next(Rating last, Numbers numbers) {
+    if (hasNoRequests(numbers)) {
+      return last;
+    }
+    Rating ofNew = rate(Window.newest(window, numbers), numbers);
+    Rating proved = rate(numbers);
+    return proved.isWorseThan(last)
+        ? Rating.worst(last, Rating.best(proved, ofNew))
+        : Rating.best(last, Rating.worst(rate(latest(numbers), numbers), ofNew));
+  }
+
+  @Override
+  public double value(Numbers numbers) {
+    Window in = latest(numbers);
+    return in.requests(numbers) > 0 ? in.seconds(numbers) / in.requests(numbers) : 0;
+  }
+
+  @Override
+  public String describe(Rating rating, Numbers numbers) {
+    Window in = latest(numbers);
+    if (in.requests(numbers) == 0) {
+      return rating.isHealthy()
+          ? "no request " + in.words()
+          : "requests were slow, and none has come since";
+    }
+    return "requests take %s s on average (%s %s)"
+        .formatted(Digits.rounded(value(numbers)), Digits.count(in.requests(numbers)), in.words());
+  }
+
+  @Override
+  public String requirement(double limit) {
+    return "at most %s s on average".formatted(Digits.exact(limit, 0));
+  }
+}

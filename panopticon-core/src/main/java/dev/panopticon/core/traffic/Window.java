@@ -1,0 +1,83 @@
+package dev.panopticon.core.traffic;
+
+import dev.panopticon.core.text.Durations;
+import dev.panopticon.core.traffic.TrafficRule.Numbers;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A period in which requests are counted.
+ *
+ * @param pattern gives the name of a query, with {@code %s} for what it counts
+ */
+public record Window(Duration length, String pattern) {
+  /** What the queries count. */
+  public static final String REQUESTS = "requests";
+
+  /** What the queries of a check on failures also count. */
+  public static final String FAILED = "failed";
+
+  /** What the queries of a check on latency also count. */
+  public static final String SECONDS = "seconds";
+
+  /** The window for voters with few requests. */
+  public static final Window MEDIUM = new Window(Duration.ofMinutes(5), "%s_5m");
+
+  /** The window for voters with very few requests. */
+  public static final Window LONG = new Window(Duration.ofMinutes(30), "%s_30m");
+
+  /** The number of requests from which a window needs no longer one. */
+  public static final int ENOUGH = 20;
+
+  /** Returns the short window. */
+  public static Window recent(Duration length) {
+    return new Window(length, "recent_%s");
+  }
+
+  /**
+   * Returns the shortest window that has a result. A window with fewer than two scrapes has none,
+   * which is different from having no requests.
+   */
+  static Window newest(Duration recent, Numbers numbers) {
+    for (Window window : List.of(recent(recent), MEDIUM)) {
+      if (numbers.has(window.name(REQUESTS))) {
+        return window;
+      }
+    }
+    return LONG;
+  }
+
+  /** Returns the name of the query that counts something in this window. */
+  public String name(String counted) {
+    return pattern.replace("%s", counted);
+  }
+
+  double requests(Numbers numbers) {
+    return numbers.get(name(REQUESTS));
+  }
+
+  /** A counter of its own can run ahead of that of all requests, or be a difference below 0. */
+  double failed(Numbers numbers) {
+    return Math.max(0, Math.min(requests(numbers), numbers.get(name(FAILED))));
+  }
+
+  double seconds(Numbers numbers) {
+    return numbers.get(name(SECONDS));
+  }
+
+  double perSecond(double count) {
+    return count * 1000 / length.toMillis();
+  }
+
+  boolean hasEnough(Numbers numbers) {
+    return requests(numbers) >= ENOUGH;
+  }
+
+  /** Returns words such as {@code in the last 45 s}. */
+  String words() {
+    return "in the last "
+        + Durations.print(length)
+            .replaceAll("m(?!s)", "min")
+            .replaceAll("(?<=\\d)(?=\\D)|(?<=\\D)(?=\\d)", " ");
+  }
+}

@@ -1,0 +1,84 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.rules.internal.yaml.Layout;
+import dev.panopticon.rules.internal.yaml.Node;
+import dev.panopticon.rules.internal.yaml.Node.Entry;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import dev.panopticon.rules.internal.yaml.Node.Sequence;
+import dev.panopticon.rules.internal.yaml.YamlReader;
+import dev.panopticon.rules.problem.Place;
+import dev.panopticon.rules.problem.Problems;
+import dev.panopticon.rules.problem.Source;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Keeps overrides working that change the queries or conditions of a shipped request check. Such
+ * checks were released as queries and conditions, so the override applies to that form.
+ */
+final class ReleasedChecks {
+  /** The keys that the released form takes from today's pack. */
+  private static final Set<String> TEXTS = Set.of("title", "description", "fault", "runbook");
+
+  private static final Mapping BY_PACK = read();
+
+  private ReleasedChecks() {}
+
+  private static Mapping read() {
+    String name = "released-checks.yaml";
+    try (InputStream bytes =
+        Objects.requireNonNull(ReleasedChecks.class.getResourceAsStream(name))) {
+      String text = new String(bytes.readAllBytes(), StandardCharsets.UTF_8);
+      return YamlReader.read(Source.of(name, text), text, new Problems()).orElseThrow();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /** Returns a check in its released form, if it has one. */
+  static Optional<Mapping> of(String id, Mapping check) {
+    Place place =
+        RequestReader.COUNTERS.stream()
+            .filter(key -> check.get(key).isPresent())
+            .map(check::keyPlace)
+            .findFirst()
+            .orElseThrow();
+    String pack = place.source().name().replaceAll("^.*[:/\\\\]|\\.yaml$", "");
+    // A check whose id another file has taken is named FILE-ID.
+    String own = id.startsWith(pack + "-") ? id.substring(pack.length() + 1) : id;
+    if (!(BY_PACK.get(pack + "/" + own).orElse(null) instanceof Mapping released)) {
+      return Optional.empty();
+    }
+    Map<String, Entry> keys = new LinkedHashMap<>(((Mapping) moved(released, place)).entries());
+    check.entries().values().stream()
+        .filter(
+            entry ->
+                TEXTS.contains(entry.key().text())
+                    || (!entry.value().place().source().equals(place.source())
+                        && !Set.of("healthy", "warning").contains(entry.key().text())))
+        .forEach(entry -> keys.put(entry.key().text(), entry));
+    return Optional.of(new Mapping(keys, check.place()));
+  }
+
+  /** Returns a node as if it stood in the pack, whose parameters it uses. */
+  private static Node moved(Node node, Place place) {
+    if (node instanceof Scalar scalar) {
+      return new Scalar(scalar.text(), scalar.plain(), Layout.at(place));
+    }
+    if (node instanceof Sequence list) {
+      return new Sequence(list.items().stream().map(item -> moved(item, place)).toList(), place);
+    }
+    Map<String, Entry> entries = new LinkedHashMap<>(((Mapping) node).entries());
+    entries.replaceAll(
+        (key, entry) -> new Entry((Scalar) moved(entry.key(), place), moved(entry.value(), place)));
+    return new Mapping(entries, place);
+  }
+}

@@ -1,0 +1,174 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.RequestCheck;
+import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.text.Durations;
+import dev.panopticon.rules.internal.mapping.MappingReader;
+import dev.panopticon.rules.internal.schema.Choices;
+import dev.panopticon.rules.internal.schema.Level;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import dev.panopticon.rules.problem.Code;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** Reads a check on failed requests, latency or steady traffic: its kind, limits and options. */
+final class RequestReader {
+  static final String REQUESTS = "requests";
+  static final String DURATIONS = "durations";
+  static final String STEADY = "steady";
+  static final List<String> COUNTERS = List.of(REQUESTS, DURATIONS, STEADY);
+
+  /** Requests a second from which traffic is steady: 60 are then missing after five minutes. */
+  private static final double STEADY_FROM = 0.2;
+
+  private static final Pattern CONDITION = Pattern.compile("[<>=!&|]|\\b(true|false|oneOf)\\b");
+  private static final Pattern PERCENTAGE = Pattern.compile("[0-9]{1,9}(\\.[0-9]{1,20})? ?%");
+
+  private final MappingReader fields;
+  private final Context context;
+
+  /** The key that decides the kind of the check. */
+  private final String kind;
+
+  RequestReader(MappingReader fields, Context context) {
+    this.fields = fields;
+    this.context = context;
+    this.kind = fields.has(STEADY) ? STEADY : fields.has(DURATIONS) ? DURATIONS : REQUESTS;
+  }
+
+  static boolean isRequestCheck(Mapping check) {
+    return COUNTERS.stream().anyMatch(key -> check.get(key).isPresent());
+  }
+
+  /** Returns whether the value of {@code healthy} or {@code warning} is more than a limit. */
+  static boolean isCondition(Scalar text) {
+    return CONDITION.matcher(text.text()).find();
+  }
+
+  /** Returns the check without the keys that all checks have, or nothing if it has errors. */
+  Optional<Check.Builder> read(String id, Voters voters) {
+    int errors = context.problems().errorCount();
+    refuseKeysOfOtherKinds();
+    RequestCheck check =
+        RequestCheck.builder(id, voters)
+            .hostLabel(context.hostLabel())
+            .symptom(fields.flag("symptom", true))
+            .provesHealth(fields.flag("proves-health", true));
+    CounterReader counters = new CounterReader(fields, context, check);
+    counters.read(kind);
+    new CommonKeysReader(fields, context)
+        .duration("window")
+        .ifPresent(
+            window -> counters.attempt(fields.keyPlace("window"), () -> check.window(window)));
+    query("targets", counters, check::targets);
+    query("retried", counters, check::retried);
+    query("unless", counters, check::unless);
+    fields.oneOf("else", Choices.ELSE).ifPresent(check::otherwise);
+    Optional<Double> healthy = healthy();
+    Optional<Double> warning = limit("warning");
+    warning.ifPresent(check::warning);
+    if (healthy.isEmpty() || !counters.isWhole() || context.problems().errorCount() > errors) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        switch (kind) {
+          case STEADY -> check.steady(healthy.get());
+          case DURATIONS -> check.latency(healthy.get());
+          default -> check.failures(healthy.get());
+        });
+  }
+
+  private void query(String key, CounterReader counters, Consumer<Query> set) {
+    fields.scalar(key).flatMap(counters::query).ifPresent(set);
+  }
+
+  private void refuseKeysOfOtherKinds() {
+    refuse(Level.OF_FORMULAS, "'%s' writes the queries and conditions itself".formatted(kind));
+    if (kind.equals(STEADY)) {
+      refuse(List.of(REQUESTS, DURATIONS, "warning"), "'steady' takes one counter and one limit");
+    } else {
+      refuse(List.of("unless"), "it is for a check with 'steady'");
+    }
+    if (!kind.equals(REQUESTS)) {
+      refuse(List.of("failed", "retried", "proves-health"), "it is for a check on failed requests");
+    }
+  }
+
+  private void refuse(List<String> keys, String why) {
+    for (String key : keys) {
+      if (fields.has(key)) {
+        context
+            .problems()
+            .add(Code.CONFLICT, fields.keyPlace(key), "remove '%s': %s".formatted(key, why));
+      }
+    }
+  }
+
+  private Optional<Double> healthy() {
+    if (!fields.has("healthy") && kind.equals(STEADY)) {
+      return Optional.of(STEADY_FROM);
+    }
+    if (fields.isMissing("healthy", Level.CHECK)) {
+      context
+          .problems()
+          .add(Code.MISSING_KEY, fields.place(), "the check needs 'healthy': " + meaning());
+    }
+    return limit("healthy");
+  }
+
+  private String meaning() {
+    return switch (kind) {
+      case STEADY -> "the requests a second from which traffic is steady, such as 0.2";
+      case DURATIONS -> "the time that a request may take on average, such as 500ms";
+      default -> "the share of the requests that may fail, from 0% to 100%";
+    };
+  }
+
+  private Optional<Double> limit(String key) {
+    Scalar scalar = fields.scalar(key).orElse(null);
+    if (scalar == null) {
+      return Optional.empty();
+    }
+    Optional<Double> limit = isCondition(scalar) ? Optional.of(Double.NaN) : number(scalar);
+    // Whoever writes 1 most likely means 1 %. As a share, it would switch the check off.
+    boolean isBareOne = scalar.text().strip().equals("1");
+    double max = kind.equals(REQUESTS) ? (isBareOne ? 0 : 1) : Double.MAX_VALUE;
+    if (limit.isPresent() && !(limit.get() >= 0 && limit.get() <= max)) {
+      context
+          .problems()
+          .add(
+              Code.VALUE,
+              scalar.place(),
+              "'%s' must be %s; was '%s'".formatted(key, meaning(), scalar.text().strip()));
+      return Optional.empty();
+    }
+    return limit;
+  }
+
+  /** Returns a limit as a number, which is NaN if it has the unit of another kind of check. */
+  private Optional<Double> number(Scalar scalar) {
+    String text = scalar.text().strip();
+    if (PERCENTAGE.matcher(text).matches()) {
+      BigDecimal percent = new BigDecimal(text.replace("%", "").strip());
+      return Optional.of(
+          kind.equals(REQUESTS) ? percent.movePointLeft(2).doubleValue() : Double.NaN);
+    }
+    Optional<Duration> time =
+        context.parameters(scalar).get(text) instanceof Duration parameter
+            ? Optional.of(parameter)
+            : Durations.parse(text).filter(written -> !text.equals("0"));
+    if (time.isPresent()) {
+      return Optional.of(kind.equals(DURATIONS) ? time.get().toMillis() / 1000.0 : Double.NaN);
+    }
+    return text.matches("[0-9]*\\.[0-9]+s") && kind.equals(DURATIONS)
+        ? Optional.of(Double.parseDouble(text.substring(0, text.length() - 1)))
+        : context.compiler().constant(scalar, context.parameters(scalar));
+  }
+}
