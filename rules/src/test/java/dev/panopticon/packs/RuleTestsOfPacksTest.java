@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.panopticon.rules.draft.RulePack;
 import dev.panopticon.rules.trial.RuleTests;
+import dev.panopticon.rules.trial.TestResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,14 @@ class RuleTestsOfPacksTest {
   Stream<DynamicTest> holdTimes() {
     return RuleTests.load(Path.of("src/test/hold-times")).stream()
         .map(test -> dynamicTest(test.name(), test::verify));
+  }
+
+  @Test
+  void tests_ofTheShippedRules_areUpToDate() {
+    assertThat(TESTS.run())
+        .filteredOn(TestResult::isOutdated)
+        .extracting(result -> result.test() + ": " + result.details())
+        .isEmpty();
   }
 
   /** Packs without checks have no tests of their own. */

@@ -53,8 +53,13 @@ final class ChangeReader {
    * @param cluster the cluster
    * @param written the queries that {@code where} limits, by their text with its matchers
    * @param ofDiscovery the queries that only the discovery of members asks
+   * @param packs collects what the test says about queries that packs no longer send
    */
-  record Rules(Cluster cluster, Map<String, WrittenQuery> written, Set<String> ofDiscovery) {
+  record Rules(
+      Cluster cluster,
+      Map<String, WrittenQuery> written,
+      Set<String> ofDiscovery,
+      PackChanges packs) {
     /** Returns the text of a query as tests name it: without the matchers of {@code where}. */
     String name(Query query) {
       WrittenQuery known = written.get(query.text());
@@ -90,6 +95,11 @@ final class ChangeReader {
     /** Returns whether a key of {@code answer} or {@code fail} is the text or path of a query. */
     boolean has(String key) {
       return !named(key).isEmpty() || inputs().containsKey(key);
+    }
+
+    /** Returns whether a key that the rules do not have is a query of an earlier pack. */
+    boolean isOutdated(Scalar key) {
+      return !ofDiscovery.contains(key.text()) && packs.noteQuery(key);
     }
 
     /** Returns those samples that {@code where} leaves to a query. */
@@ -132,9 +142,7 @@ final class ChangeReader {
   /** Returns the samples with those answers of the whole file that these rules ask for. */
   TestSamples answerShared(Mapping answers) {
     MappingReader fields = new MappingReader(answers, problems);
-    for (String key : answers.entries().keySet()) {
-      fields.scalar(key).ifPresent(value -> read(key, value, this::answer));
-    }
+    answers.entries().values().forEach(entry -> read(entry.key(), fields, this::answer));
     return changed;
   }
 
@@ -301,6 +309,9 @@ final class ChangeReader {
   }
 
   private void reportUnqueried(Scalar key) {
+    if (rules.packs().noteMetric(metric(key.text()), key)) {
+      return;
+    }
     problems.add(
         Code.TEST_SERIES_UNASKED,
         key.place(),
@@ -320,9 +331,13 @@ final class ChangeReader {
     }
   }
 
+  private static String metric(String selector) {
+    return selector.replaceFirst("\\{.*", "").strip();
+  }
+
   /** Says what could be meant: another metric, or other labels of this one. */
   private String instead(String wrong) {
-    String metric = wrong.replaceFirst("\\{.*", "").strip();
+    String metric = metric(wrong);
     List<String> series = new ArrayList<>();
     TreeSet<String> metrics = new TreeSet<>();
     for (Labels labels : series()) {
@@ -340,13 +355,24 @@ final class ChangeReader {
   private void queries(Mapping map, BiConsumer<Query, Scalar> read) {
     MappingReader fields = new MappingReader(map, problems);
     for (Entry entry : map.entries().values()) {
-      String text = entry.key().text();
-      if (rules.has(text)) {
-        fields.scalar(text).ifPresent(value -> read(text, value, read));
-      } else {
+      if (!read(entry.key(), fields, read)) {
         reportUnknownQuery(entry.key());
       }
     }
+  }
+
+  /** Returns whether the key is known. Later changes may refer to samples of an outdated one. */
+  private boolean read(Scalar key, MappingReader fields, BiConsumer<Query, Scalar> read) {
+    Optional<Scalar> value = fields.scalar(key.text());
+    if (rules.has(key.text())) {
+      value.ifPresent(text -> read(key.text(), text, read));
+      return true;
+    }
+    boolean isOutdated = rules.isOutdated(key);
+    if (isOutdated) {
+      value.ifPresent(text -> read.accept(Query.of(key.text()), text));
+    }
+    return isOutdated;
   }
 
   /** A path stands for the first alternative that samples do not answer. The others are empty. */
@@ -445,7 +471,7 @@ final class ChangeReader {
     static Change answer(Query asked, Answer other) {
       return before -> {
         Map<Query, Answer> answers = new LinkedHashMap<>(before.snapshot().answers());
-        answers.computeIfPresent(asked, (query, answer) -> other);
+        answers.put(asked, other);
         return before.withSnapshot(before.snapshot().with(answers));
       };
     }

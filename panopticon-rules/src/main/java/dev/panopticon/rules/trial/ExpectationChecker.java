@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -42,8 +43,8 @@ final class ExpectationChecker {
     this.problems = problems;
   }
 
-  List<Mismatch> mismatches(Expectation expected) {
-    expected.ratings().forEach(this::rating);
+  List<Mismatch> mismatches(Expectation expected, Predicate<String> isSkipped) {
+    expected.ratings().stream().filter(one -> !isSkipped.test(one.path())).forEach(this::rating);
     expected.rootCauses().ifPresent(this::causes);
     expected.recovering().ifPresent(this::recovering);
     expected.services().forEach(this::service);

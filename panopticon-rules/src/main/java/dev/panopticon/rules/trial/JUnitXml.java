@@ -11,8 +11,9 @@ import java.util.Map;
  * Each test file becomes a test suite, and each test a test case.
  *
  * <p>A failed test gets a {@code failure} element, and a {@linkplain TestResult.Broken broken} test
- * an {@code error} element. Characters that XML does not allow are written as escapes such as
- * {@code \}{@code u001b}.
+ * an {@code error} element. An {@linkplain TestResult#isOutdated() outdated} test is {@code
+ * skipped}. Characters that XML does not allow are written as escapes such as {@code \}{@code
+ * u001b}.
  */
 public final class JUnitXml {
   private JUnitXml() {}
@@ -59,8 +60,9 @@ public final class JUnitXml {
       String begin =
           "    <testcase name=\"%s\" classname=\"%s\""
               .formatted(attribute(result.test().name()), name);
-      xml.append(begin).append(result.isPassed() ? "/>\n" : ">\n");
-      if (!result.isPassed()) {
+      boolean isPlain = result.isPassed() && !result.isOutdated();
+      xml.append(begin).append(isPlain ? "/>\n" : ">\n");
+      if (!isPlain) {
         xml.append(trouble(result)).append("    </testcase>\n");
       }
     }
@@ -68,6 +70,9 @@ public final class JUnitXml {
   }
 
   private static String trouble(TestResult result) {
+    if (result.isOutdated()) {
+      return "      <skipped message=\"%s\"/>\n".formatted(attribute(result.details()));
+    }
     String element = result instanceof TestResult.Broken ? "error" : "failure";
     return trouble(element, result.details());
   }
@@ -79,11 +84,12 @@ public final class JUnitXml {
   }
 
   private static String counts(List<TestResult> results) {
-    return " tests=\"%d\" failures=\"%d\" errors=\"%d\" skipped=\"0\""
+    return " tests=\"%d\" failures=\"%d\" errors=\"%d\" skipped=\"%d\""
         .formatted(
             results.size(),
             results.stream().filter(TestResult.Failed.class::isInstance).count(),
-            results.stream().filter(TestResult.Broken.class::isInstance).count());
+            results.stream().filter(TestResult.Broken.class::isInstance).count(),
+            results.stream().filter(TestResult::isOutdated).count());
   }
 
   private static String text(String raw) {

@@ -33,6 +33,11 @@ public record Mismatch(String step, String path, String expected, String actual,
     Objects.requireNonNull(why, "why");
   }
 
+  /** Returns whether both are about the same expectation. */
+  boolean isAbout(Mismatch other) {
+    return step.equals(other.step) && path.equals(other.path) && expected.equals(other.expected);
+  }
+
   /** Returns the mismatch in one line, without the reason. */
   public String summary() {
     String place = step.isEmpty() ? path : step + ": " + path;

@@ -60,7 +60,7 @@ final class MutationRunner {
   static List<MutationRunner> runnersOf(List<RuleTest> tests) {
     Map<Path, List<RuleTest>> byRules = new LinkedHashMap<>();
     tests.stream()
-        .filter(test -> test.run().isPassed())
+        .filter(RuleTest::isMet)
         .forEach(
             test -> byRules.computeIfAbsent(test.rules(), file -> new ArrayList<>()).add(test));
     return byRules.entrySet().stream()

@@ -9,6 +9,7 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
+import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.rules.problem.Problems;
@@ -17,8 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,10 @@ import org.jspecify.annotations.Nullable;
  * them. Tests are loaded with {@link RuleTests#load(Path)}. Immutable and thread-safe.
  */
 public final class RuleTest {
+  /** The problems of a test that refers to members of a family that were not found. */
+  private static final Set<Code> OF_MEMBERS =
+      Set.of(Code.TEST_PATH, Code.TEST_QUERY, Code.TEST_SERIES, Code.TEST_SERIES_UNASKED);
+
   private final String name;
   private final Path file;
   private final Place place;
@@ -35,14 +41,18 @@ public final class RuleTest {
   private final List<Problem> problems;
 
   /** Caches the result, because coverage and mutation testing need it again. */
-  private final AtomicReference<@Nullable TestResult> result = new AtomicReference<>();
+  private @Nullable TestResult result;
+
+  /** Whether all expectations are met, also those about checks that have changed. */
+  private boolean isMet;
 
   /** The rules of a test, its parameters, its samples before any change, and assumed ratings. */
   record Setup(
       RulesUnderTest rules,
       Map<String, Entry> parameters,
       TestSamples given,
-      Map<String, Rating> assumed) {
+      Map<String, Rating> assumed,
+      Optional<PackChanges> packs) {
     Setup {
       parameters = Map.copyOf(parameters);
       assumed = Map.copyOf(assumed);
@@ -63,7 +73,9 @@ public final class RuleTest {
     this.place = place;
     this.setup = setup;
     this.steps = List.copyOf(steps);
-    this.problems = List.copyOf(problems);
+    boolean lacksMembers = setup.packs().filter(PackChanges::lacksMembers).isPresent();
+    this.problems =
+        problems.stream().filter(one -> !lacksMembers || !OF_MEMBERS.contains(one.code())).toList();
   }
 
   /** Returns the name of the test, which is unique in its file. */
@@ -91,13 +103,11 @@ public final class RuleTest {
    * expectations. A failure is returned as a result and not thrown. Every call returns the same
    * result.
    */
-  public TestResult run() {
-    TestResult known = result.get();
-    if (known == null) {
-      known = evaluate();
-      result.set(known);
+  public synchronized TestResult run() {
+    if (result == null) {
+      result = evaluate();
     }
-    return known;
+    return result;
   }
 
   private TestResult evaluate() {
@@ -105,8 +115,27 @@ public final class RuleTest {
     if (!problems.isEmpty() || cluster.isEmpty()) {
       return new TestResult.Broken(this, problems);
     }
+    PackChanges packs = setup.packs().orElseThrow();
+    if (packs.lacksMembers()) {
+      return new TestResult.Passed(this);
+    }
     Problems found = new Problems();
-    List<Mismatch> mismatches = run(cluster.get(), snapshots(), found);
+    List<Mismatch> mismatches = run(cluster.get(), snapshots(), path -> false, found);
+    isMet = mismatches.isEmpty() && !found.hasErrors();
+    if (!isMet) {
+      List<Snapshot> given = new ArrayList<>(snapshots());
+      given.add(setup.given().snapshot(cluster.get()));
+      packs.noteNewQueries(
+          given,
+          statuses(cluster.get(), snapshots()),
+          steps.stream().map(Step::expectation).toList());
+    }
+    if (!isMet && !packs.advice().isEmpty()) {
+      found = new Problems();
+      List<Mismatch> without = run(packs.unchanged(), snapshots(), packs::isChanged, found);
+      mismatches.removeIf(
+          one -> without.stream().noneMatch(other -> one.isAbout(other) && packs.isCertain(other)));
+    }
     if (found.hasErrors()) {
       return new TestResult.Broken(this, found.sorted());
     }
@@ -115,16 +144,33 @@ public final class RuleTest {
         : new TestResult.Failed(this, mismatches);
   }
 
+  /** Returns what to write instead of the parts that are outdated; empty if there are none. */
+  synchronized String advice() {
+    return run() instanceof TestResult.Broken ? "" : setup.packs().orElseThrow().advice();
+  }
+
+  /** Returns whether the test passes without any of its expectations being skipped. */
+  synchronized boolean isMet() {
+    return run().isPassed() && isMet;
+  }
+
   /**
-   * Runs the test, and throws an exception unless it passes, as test frameworks expect.
+   * Runs the test, and throws an exception unless it passes, as test frameworks expect. If the test
+   * is {@linkplain TestResult#isOutdated() outdated}, this logs a warning with {@link
+   * System.Logger}.
    *
    * @throws AssertionError if the test fails or is broken; the message has the expected and actual
    *     values, with reasons
    */
   public void verify() {
-    TestResult result = run();
-    if (!result.isPassed()) {
-      throw new AssertionError("%s (%s)\n%s".formatted(name, place, result.details()));
+    TestResult outcome = run();
+    String message = "%s (%s)\n%s".formatted(name, place, outcome.details());
+    if (!outcome.isPassed()) {
+      throw new AssertionError(message);
+    }
+    if (outcome.isOutdated()) {
+      System.getLogger(RuleTest.class.getName())
+          .log(System.Logger.Level.WARNING, "outdated: " + message);
     }
   }
 
@@ -142,7 +188,7 @@ public final class RuleTest {
   /** Returns whether this test fails with other rules on these snapshots, one for each step. */
   boolean notices(Cluster others, List<Snapshot> snapshots) {
     Problems found = new Problems();
-    return !run(others, snapshots, found).isEmpty() || found.hasErrors();
+    return !run(others, snapshots, path -> false, found).isEmpty() || found.hasErrors();
   }
 
   Setup setup() {
@@ -197,7 +243,8 @@ public final class RuleTest {
         .toList();
   }
 
-  private List<Mismatch> run(Cluster cluster, List<Snapshot> snapshots, Problems found) {
+  private List<Mismatch> run(
+      Cluster cluster, List<Snapshot> snapshots, Predicate<String> isSkipped, Problems found) {
     Supplier<ClusterStatus> given = () -> cluster.evaluate(setup.given().snapshot(cluster));
     List<ClusterStatus> statuses = statuses(cluster, snapshots);
     List<Mismatch> mismatches = new ArrayList<>();
@@ -205,7 +252,7 @@ public final class RuleTest {
       Step step = steps.get(i);
       ExpectationChecker checker =
           new ExpectationChecker(statuses.get(i), given, step.name(), found);
-      mismatches.addAll(checker.mismatches(step.expectation()));
+      mismatches.addAll(checker.mismatches(step.expectation(), isSkipped));
     }
     return mismatches;
   }

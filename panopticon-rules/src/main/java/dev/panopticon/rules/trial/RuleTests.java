@@ -128,7 +128,8 @@ public final class RuleTests {
    * }</pre>
    *
    * <p>Subfolders are included. The folders need not contain tests. A {@code suppress} entry in the
-   * files no longer hides its warning once its expiry date has passed.
+   * files no longer hides its warning once its expiry date has passed. {@linkplain
+   * TestResult#isOutdated() Outdated} tests are only logged.
    *
    * @throws AssertionError if there is an error or a warning, or a test fails; the message lists
    *     all of them
@@ -155,9 +156,13 @@ public final class RuleTests {
             .filter(file -> RuleFileKind.of(file) == RuleFileKind.TESTS)
             .toList();
     if (!found.hasErrors()) {
-      load(testFiles).stream()
-          .filter(test -> !test.run().isPassed())
-          .forEach(test -> failures.add(test + "\n" + test.run().details()));
+      for (RuleTest test : load(testFiles).tests()) {
+        try {
+          test.verify();
+        } catch (AssertionError failure) {
+          failures.add(failure.getMessage());
+        }
+      }
     }
     if (!failures.isEmpty()) {
       throw new AssertionError(String.join("\n", failures));

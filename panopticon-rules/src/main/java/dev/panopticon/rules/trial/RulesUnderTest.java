@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -89,8 +90,7 @@ final class RulesUnderTest {
 
   /** Returns the same cluster with the keys of its files. */
   Optional<LoadedCluster> loaded(Map<String, Entry> parameters, Problems problems) {
-    Map<String, String> key = new TreeMap<>();
-    parameters.forEach((name, entry) -> key.put(name, text(entry.value())));
+    Map<String, String> key = key(parameters);
     LoadedCluster before = clusters.get(key);
     if (before != null) {
       return Optional.of(before);
@@ -104,6 +104,20 @@ final class RulesUnderTest {
             .map(cluster -> discover(cluster, key));
     loaded.ifPresent(cluster -> clusters.put(key, cluster));
     return loaded;
+  }
+
+  /** Returns a new record of the changes of packs for a test whose rules have been loaded. */
+  PackChanges packChanges(Map<String, Entry> parameters) {
+    Map<String, String> key = key(parameters);
+    return new PackChanges(
+        Objects.requireNonNull(shared.loaded().get(key)),
+        Objects.requireNonNull(clusters.get(key)));
+  }
+
+  private static Map<String, String> key(Map<String, Entry> parameters) {
+    Map<String, String> key = new TreeMap<>();
+    parameters.forEach((name, entry) -> key.put(name, text(entry.value())));
+    return key;
   }
 
   private LoadedCluster remember(LoadedCluster cluster) {

@@ -111,7 +111,10 @@ final class TestFileReader {
   /** Parameters can change a query, so it is enough that the rules of one test have it. */
   private void requireAsked(Mapping answers) {
     for (Entry answer : answers.entries().values()) {
-      if (!tested.isEmpty() && tested.stream().noneMatch(rules -> rules.has(answer.key().text()))) {
+      if (!tested.isEmpty()
+          && tested.stream()
+              .noneMatch(
+                  rules -> rules.has(answer.key().text()) || rules.isOutdated(answer.key()))) {
         new ChangeReader(tested.get(0), TestSamples.of(List.of()), problems)
             .reportUnknownQuery(answer.key());
       }
@@ -270,7 +273,7 @@ final class TestFileReader {
           name.text(),
           file,
           name.place(),
-          new RuleTest.Setup(rules, Map.of(), nothing, Map.of()),
+          new RuleTest.Setup(rules, Map.of(), nothing, Map.of(), Optional.empty()),
           List.of(),
           found.sorted());
     }
@@ -295,9 +298,10 @@ final class TestFileReader {
     Optional<Cluster> cluster = rules.load(parameters, found);
     List<Step> steps = List.of();
     Map<String, Rating> assumed = Map.of();
+    Optional<PackChanges> packs = cluster.map(loaded -> rules.packChanges(parameters));
     if (cluster.isPresent() && given.isPresent()) {
       ChangeReader.Rules asking =
-          new ChangeReader.Rules(cluster.get(), rules.written(), ofDiscovery);
+          new ChangeReader.Rules(cluster.get(), rules.written(), ofDiscovery, packs.orElseThrow());
       tested.add(asking);
       if (shared.answers().isPresent()) {
         before = new ChangeReader(asking, before, problems).answerShared(shared.answers().get());
@@ -313,7 +317,7 @@ final class TestFileReader {
         name.text(),
         file,
         name.place(),
-        new RuleTest.Setup(rules, parameters, before, assumed),
+        new RuleTest.Setup(rules, parameters, before, assumed, packs),
         steps,
         found.sorted());
   }

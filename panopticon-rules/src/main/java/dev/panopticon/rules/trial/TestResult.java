@@ -13,7 +13,10 @@ public sealed interface TestResult {
   /** Returns the test that was run. */
   RuleTest test();
 
-  /** Returns the mismatches or problems as text; empty if the test passed. */
+  /**
+   * Returns the mismatches or problems as text. If the test passed, this is empty, or says what to
+   * write instead if the test is outdated.
+   */
   String details();
 
   /** Returns whether the test passed. */
@@ -22,14 +25,24 @@ public sealed interface TestResult {
   }
 
   /**
-   * The result of a test whose expectations were all met.
+   * Returns whether the test passed, but was written for an earlier version of a shipped pack: it
+   * answers a query that the pack no longer sends, or lacks data for a new query. Expectations that
+   * depend on the changed checks were skipped.
+   */
+  default boolean isOutdated() {
+    return isPassed() && !details().isEmpty();
+  }
+
+  /**
+   * The result of a test whose expectations were all met, or skipped because it is {@linkplain
+   * #isOutdated() outdated}.
    *
    * @param test the test
    */
   record Passed(RuleTest test) implements TestResult {
     @Override
     public String details() {
-      return "";
+      return test.advice();
     }
   }
 

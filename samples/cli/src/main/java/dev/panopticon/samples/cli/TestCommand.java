@@ -19,9 +19,12 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -109,16 +112,24 @@ final class TestCommand implements Callable<Integer> {
     RuleTests tests = ProgressLine.during(shell, "reading tests", this::load);
     List<TestResult> results = ProgressLine.during(shell, "running tests", tests::run);
     write(JUnitXml.print(results));
-    results.stream().filter(result -> !result.isPassed()).forEach(this::print);
+    List<TestResult> outdated = results.stream().filter(TestResult::isOutdated).toList();
+    Set<String> advised = new HashSet<>(); // the tests of a file often share their answers
+    outdated.forEach(result -> print("outdated", result, advised::add));
+    for (TestResult result : results) {
+      if (!result.isPassed()) {
+        print(result instanceof TestResult.Broken ? "wrong" : "failed", result, line -> true);
+      }
+    }
     long failed = results.stream().filter(TestResult.Failed.class::isInstance).count();
     long broken = results.stream().filter(TestResult.Broken.class::isInstance).count();
     say(
-        "%s: %d passed, %d failed, %d wrong"
+        "%s: %d passed, %d failed, %d wrong%s"
             .formatted(
                 Text.count(results.size(), "test"),
-                results.size() - failed - broken,
+                results.size() - failed - broken - outdated.size(),
                 failed,
-                broken));
+                broken,
+                outdated.isEmpty() ? "" : ", %d outdated".formatted(outdated.size())));
     if (wantsCoverage) {
       Coverage coverage = ProgressLine.during(shell, "measuring coverage", tests::coverage);
       coverage.text().lines().forEach(this::say);
@@ -192,10 +203,9 @@ final class TestCommand implements Callable<Integer> {
         : bad.getClass().getSimpleName();
   }
 
-  private void print(TestResult result) {
-    String outcome = result instanceof TestResult.Broken ? "wrong" : "failed";
+  private void print(String outcome, TestResult result, Predicate<String> isShown) {
     say("%s: %s (%s)".formatted(outcome, result.test().name(), result.test().place()));
-    result.details().lines().forEach(line -> say("  " + line));
+    result.details().lines().filter(isShown).forEach(line -> say("  " + line));
   }
 
   /** Returns whether the tests noticed enough. */

@@ -1,0 +1,284 @@
+package dev.panopticon.rules.trial;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Question.Input;
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.rating.Vote;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.rules.internal.loader.LoadedCluster;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
+import dev.panopticon.rules.internal.loader.PartReader;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import dev.panopticon.rules.problem.Place;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The checks of shipped packs that have changed since a test was written. What the test expects of
+ * them cannot be judged, but everything else that it expects still can.
+ */
+final class PackChanges {
+  private final LoadedCluster declared;
+  private final LoadedCluster rules;
+
+  /** What to write instead, by the path of each check that the test has no valid data for. */
+  private final Map<String, String> advice = new LinkedHashMap<>();
+
+  /** The checks among these that the test does not know at all. */
+  private final Set<String> added = new HashSet<>();
+
+  private boolean lacksMembers;
+
+  /** A check of a released pack. */
+  private record PackCheck(
+      String path, Check check, ReleasedCheck released, Map<String, Object> parameters) {}
+
+  /**
+   * Starts without any known change.
+   *
+   * @param declared the rules before the members of families are discovered
+   */
+  PackChanges(LoadedCluster declared, LoadedCluster rules) {
+    this.declared = declared;
+    this.rules = rules;
+  }
+
+  /** Returns what the test should say instead, a line for each check; empty if it is up to date. */
+  String advice() {
+    return String.join("\n", advice.values());
+  }
+
+  /** Returns whether the test answers a query that a family no longer finds its members with. */
+  boolean lacksMembers() {
+    return lacksMembers;
+  }
+
+  /** Returns whether a key is a query that a pack used to send, and if so takes note of it. */
+  boolean noteQuery(Scalar key) {
+    String text = withoutWhere(key.text());
+    boolean isOfFamily = false;
+    for (LoadedComponent family : declared.components()) {
+      Place place = family.written().place();
+      Map<String, Object> parameters = family.parameters().at(place);
+      if (ReleasedCheck.of(place, ReleasedCheck.DISCOVERY)
+          .filter(released -> ReleasedCheck.contains(released.queries(), parameters, text))
+          .isPresent()) {
+        isOfFamily = true;
+        advice.put(
+            family.component().id(),
+            "%s no longer finds its members with the query at %s: answer those of 'each' and 'calls' in %s"
+                .formatted(family.component().id(), key.place(), place.source().name()));
+      }
+    }
+    lacksMembers |= isOfFamily;
+    Predicate<PackCheck> sent =
+        one -> ReleasedCheck.contains(one.released().queries(), one.parameters(), text);
+    // A file may answer a query of a member that only some of its tests have.
+    return note(sent, key) || isOfFamily || checks(declared).stream().anyMatch(sent);
+  }
+
+  /** Returns whether a pack used to select samples of this metric, and if so takes note of it. */
+  boolean noteMetric(String metric, Scalar key) {
+    Predicate<String> selects = query -> query.equals(metric) || query.startsWith(metric + "{");
+    return note(
+        one ->
+            one.released().queries().stream().anyMatch(selects)
+                && one.check().queries().stream().map(Query::text).noneMatch(selects),
+        key);
+  }
+
+  private boolean note(Predicate<PackCheck> isChanged, Scalar key) {
+    List<PackCheck> changed = checks(rules).stream().filter(isChanged).toList();
+    for (PackCheck one : changed) {
+      advice.putIfAbsent(
+          one.path(),
+          "%s no longer queries what is given at %s: %s"
+              .formatted(one.path(), key.place(), instead(one, one.check().question().inputs())));
+    }
+    return !changed.isEmpty();
+  }
+
+  /**
+   * Takes note of the checks with a query that an earlier release did not have, and that the test
+   * gives nothing for.
+   *
+   * @param snapshots the answers before any change, and at each step
+   */
+  void noteNewQueries(
+      List<Snapshot> snapshots, List<ClusterStatus> statuses, List<Expectation> expected) {
+    List<PackCheck> checks = checks(rules);
+    Set<Query> ofOriginals =
+        checks.stream()
+            .filter(one -> one.released().isOriginal())
+            .flatMap(one -> one.check().queries().stream())
+            .collect(Collectors.toSet());
+    for (PackCheck one : checks) {
+      List<Input> inputs = one.check().question().inputs();
+      List<Input> given = inputs.stream().filter(input -> isGiven(input, snapshots)).toList();
+      List<Input> lacking =
+          inputs.stream().filter(input -> !given.contains(input) && isNew(input, one)).toList();
+      if (lacking.isEmpty() || advice.containsKey(one.path())) {
+        continue;
+      }
+      List<CheckStatus> rated = statuses.stream().flatMap(status -> measured(one, status)).toList();
+      boolean isAdded =
+          !one.released().isOriginal()
+              && expected.stream().noneMatch(step -> step.names(one.path()))
+              && given.stream().allMatch(input -> ofOriginals.containsAll(input.alternatives()));
+      if (isAdded && !rated.stream().allMatch(check -> check.rating().isHealthy())) {
+        added.add(one.path());
+        advice.put(one.path(), one.path() + " is new in its pack: " + instead(one, lacking));
+      } else if (!given.isEmpty() && rated.stream().anyMatch(PackChanges::lacksData)) {
+        advice.put(one.path(), one.path() + " has new queries: " + instead(one, lacking));
+      }
+    }
+  }
+
+  private static Stream<CheckStatus> measured(PackCheck one, ClusterStatus status) {
+    return status.component(one.path().split("/", 2)[0]).stream()
+        .flatMap(component -> component.checks().stream())
+        .filter(check -> check.check().id().equals(one.check().id()))
+        .map(CheckStatus::measured);
+  }
+
+  private static boolean lacksData(CheckStatus check) {
+    return !check.rating().isHealthy()
+        && check.voters().stream().allMatch(voter -> voter.vote() == Vote.SILENT);
+  }
+
+  private static boolean isGiven(Input input, List<Snapshot> snapshots) {
+    return input.alternatives().stream()
+        .anyMatch(query -> snapshots.stream().anyMatch(one -> isGiven(query, one.answer(query))));
+  }
+
+  /** Recorded samples reject a computed query, unless the test answers it or lets it fail. */
+  private static boolean isGiven(Query query, Answer answer) {
+    return answer instanceof Answer.Samples samples
+        ? !samples.samples().isEmpty() || ChangeReader.QueriedSeries.plain(query).isEmpty()
+        : answer instanceof Answer.Failed failed && failed.trouble() != Answer.Trouble.REJECTED;
+  }
+
+  private boolean isNew(Input input, PackCheck of) {
+    return input.alternatives().stream()
+        .map(this::written)
+        .noneMatch(text -> ReleasedCheck.contains(of.released().original(), of.parameters(), text));
+  }
+
+  private static String instead(PackCheck of, List<Input> inputs) {
+    List<String> paths = new ArrayList<>();
+    List<String> selectors = new ArrayList<>();
+    for (Input input : inputs) {
+      Query query = input.alternatives().get(0);
+      if (ChangeReader.QueriedSeries.plain(query).isPresent()) {
+        selectors.add(query.text());
+      } else {
+        boolean isOnly = of.check().question().inputs().size() == 1;
+        paths.add(isOnly ? of.path() : of.path() + "/" + input.name());
+      }
+    }
+    return (paths.isEmpty() ? "" : "answer " + String.join(", ", paths))
+        + (paths.isEmpty() || selectors.isEmpty() ? "" : ", and ")
+        + (selectors.isEmpty() ? "" : "give samples of " + String.join(", ", selectors));
+  }
+
+  /** Returns the rules without the checks that have changed. */
+  Cluster unchanged() {
+    List<Component> components = new ArrayList<>();
+    for (Component one : rules.cluster().components()) {
+      List<Check> checks =
+          one.checks().stream().filter(check -> !isChanged(one.id() + "/" + check.id())).toList();
+      components.add(PartReader.withChecks(checks, one));
+    }
+    return Clusters.withComponents(rules.cluster(), components);
+  }
+
+  /** Returns whether a path is that of a changed check, or of one of its voters. */
+  boolean isChanged(String path) {
+    String[] parts = path.split("/", 3);
+    return parts.length > 1 && advice.containsKey(parts[0] + "/" + parts[1]);
+  }
+
+  /**
+   * Returns whether a mismatch with the {@link #unchanged} rules would remain whatever the changed
+   * checks said: they have no influence on it, or the rating is too bad even without them.
+   */
+  boolean isCertain(Mismatch mismatch) {
+    Set<String> troubled =
+        advice.keySet().stream()
+            .filter(path -> !added.contains(path))
+            .map(path -> path.split("/", 2)[0])
+            .collect(Collectors.toSet());
+    Optional<Component> component = rules.cluster().component(mismatch.path());
+    if (troubled.isEmpty()
+        || mismatch.path().contains("/")
+        || (component.isPresent() && !reaches(component.get(), troubled, new HashSet<>()))) {
+      return true;
+    }
+    if (component.isEmpty() && !mismatch.path().equals(Expectation.CLUSTER)) {
+      return false;
+    }
+    Rating actual = Rating.valueOf(mismatch.actual().toUpperCase(Locale.ROOT));
+    return actual != Rating.UNKNOWN
+        && actual.isWorseThan(Rating.valueOf(mismatch.expected().toUpperCase(Locale.ROOT)));
+  }
+
+  private boolean reaches(Component from, Set<String> ids, Set<String> seen) {
+    List<String> next = new ArrayList<>();
+    from.dependencies().forEach(edge -> next.add(edge.on()));
+    from.group().ifPresent(group -> next.addAll(group.members()));
+    return ids.contains(from.id())
+        || next.stream()
+            .filter(seen::add)
+            .flatMap(id -> rules.cluster().component(id).stream())
+            .anyMatch(other -> reaches(other, ids, seen));
+  }
+
+  private static List<PackCheck> checks(LoadedCluster of) {
+    List<PackCheck> checks = new ArrayList<>();
+    for (LoadedComponent component : of.components()) {
+      for (LoadedCheck one : component.checks()) {
+        Place place = one.id().place();
+        String path = component.component().id() + "/" + one.check().id();
+        ReleasedCheck.of(place, one.check().id())
+            .map(old -> new PackCheck(path, one.check(), old, component.parameters().at(place)))
+            .ifPresent(checks::add);
+      }
+    }
+    return checks;
+  }
+
+  private String written(Query query) {
+    WrittenQuery known = rules.written().get(query.text());
+    return known == null ? query.text() : known.text();
+  }
+
+  private String withoutWhere(String text) {
+    String bare = text;
+    for (String matcher :
+        rules.written().values().stream()
+            .flatMap(query -> query.where().stream())
+            .map(Object::toString)
+            .distinct()
+            .toList()) {
+      bare = bare.replace("," + matcher, "").replace("{" + matcher + "}", "");
+    }
+    return bare;
+  }
+}

@@ -1,0 +1,132 @@
+package dev.panopticon.rules.trial;
+
+import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.text.Durations;
+import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.loader.source.SourceFiles;
+import dev.panopticon.rules.problem.Place;
+import dev.panopticon.rules.problem.Problems;
+import dev.panopticon.rules.problem.Source;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queries that a check of a shipped pack has had in released versions.
+ *
+ * @param isOriginal whether every release of the pack has the check
+ * @param queries those of any release, with references to parameters
+ * @param original those that every release of the pack has
+ */
+record ReleasedCheck(boolean isOriginal, List<String> queries, List<String> original) {
+  /** The id under which the queries that discover the members of a family are listed. */
+  static final String DISCOVERY = "-";
+
+  private static final String FILE = "released-queries.txt";
+  private static final Pattern PARAMETER = Pattern.compile("\\$\\{([A-Za-z_]\\w*)}");
+  private static final Map<String, Map<String, ReleasedCheck>> PACKS = read();
+  private static final Map<String, List<String>> SHIPPED_LINES = new ConcurrentHashMap<>();
+
+  /**
+   * Returns the history of a check, if it stands in a shipped pack that was released before. A file
+   * counts as a shipped pack if it has the same name and text.
+   */
+  static Optional<ReleasedCheck> of(Place place, String id) {
+    String name = place.source().name().replaceFirst(".*[:/\\\\]", "");
+    return Optional.ofNullable(PACKS.get(name))
+        .filter(
+            checks ->
+                Packs.contain(place)
+                    || SHIPPED_LINES
+                        .computeIfAbsent(name, pack -> shipped(pack, place))
+                        .equals(lines(place.source())))
+        .map(checks -> checks.getOrDefault(id, new ReleasedCheck(false, List.of(), List.of())));
+  }
+
+  private static List<String> shipped(String name, Place from) {
+    return new SourceFiles(Path.of(""), new Problems())
+        .include("classpath:" + name, from)
+        .map(file -> lines(file.place().source()))
+        .orElse(List.of());
+  }
+
+  private static List<String> lines(Source source) {
+    return IntStream.rangeClosed(1, source.lineCount()).mapToObj(source::line).toList();
+  }
+
+  /** Returns whether one of these queries has this text, with the values of the parameters. */
+  static boolean contains(List<String> queries, Map<String, Object> parameters, String text) {
+    String wanted = text.strip().replaceAll("\\s+", " ");
+    return queries.stream().anyMatch(query -> matches(query, parameters, wanted));
+  }
+
+  private static boolean matches(String query, Map<String, Object> parameters, String text) {
+    Matcher reference = PARAMETER.matcher(query);
+    if (!reference.find()) {
+      return query.equals(text);
+    }
+    if (!text.regionMatches(0, query, 0, reference.start())) {
+      return false;
+    }
+    StringBuilder pattern = new StringBuilder();
+    int copied = 0;
+    do {
+      pattern.append(Pattern.quote(query.substring(copied, reference.start())));
+      pattern.append(pattern(parameters.get(reference.group(1))));
+      copied = reference.end();
+    } while (reference.find());
+    return text.matches(pattern.append(Pattern.quote(query.substring(copied))).toString());
+  }
+
+  /** A value that is escaped in a query matches any string, and an unknown one any matchers. */
+  private static String pattern(@Nullable Object value) {
+    if (value instanceof Duration duration) {
+      return Durations.printSetting(duration);
+    }
+    if (value instanceof Double number) {
+      return Pattern.quote(SampleText.number(number));
+    }
+    if (value instanceof String text && text.matches("[\\w-]*")) {
+      return text;
+    }
+    return value == null ? "[^}]*" : "[^\"]*";
+  }
+
+  /** A line names a check, or after a space a query of it. '=' marks what every release has. */
+  private static Map<String, Map<String, ReleasedCheck>> read() {
+    Map<String, Map<String, ReleasedCheck>> packs = new HashMap<>();
+    try (InputStream bytes =
+        Objects.requireNonNull(ReleasedCheck.class.getResourceAsStream(FILE), FILE)) {
+      ReleasedCheck check = new ReleasedCheck(false, new ArrayList<>(), new ArrayList<>());
+      for (String line :
+          new String(bytes.readAllBytes(), StandardCharsets.UTF_8).lines().skip(1).toList()) {
+        boolean isOriginal = line.startsWith("=");
+        String[] parts = line.substring(1).split(" ", 2);
+        if (parts[0].isEmpty()) {
+          check.queries().add(parts[1]);
+          check.original().addAll(isOriginal ? List.of(parts[1]) : List.of());
+        } else {
+          check = new ReleasedCheck(isOriginal, new ArrayList<>(), new ArrayList<>());
+          packs.computeIfAbsent(parts[0], name -> new HashMap<>()).put(parts[1], check);
+        }
+      }
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+    return packs;
+  }
+}
