@@ -46,64 +46,43 @@ checks:
     for: 1m
   errors:
     title: Failed requests by ingress
-    fault: fails requests
-    symptom: true
-    unit: requests a second
+    requests: &requests nginx_ingress_controller_requests{job="${ingress_job}",ingress!=""}
+    failed: { status: 5.* }
     # Prometheus calls the ingress's own namespace exported_namespace, unless it honours the controller's labels.
-    # The queries rename it: `absent` does not apply where samples lack a label of `by`.
-    queries:
-      requests: sum by (namespace, ingress) (label_replace(rate(nginx_ingress_controller_requests{job="${ingress_job}",ingress!=""}[5m]), "namespace", "$1", "exported_namespace", "(.+)"))
-      failed: sum by (namespace, ingress) (label_replace(rate(nginx_ingress_controller_requests{job="${ingress_job}",ingress!="",status=~"5.*"}[5m]), "namespace", "$1", "exported_namespace", "(.+)"))
-      earlier: sum by (namespace, ingress) (label_replace(rate(nginx_ingress_controller_requests{job="${ingress_job}",ingress!="",status=~"5.*"}[5m] offset 5m), "namespace", "$1", "exported_namespace", "(.+)"))
-      # A service that hangs sends no error: its clients give up, which counts as code 499.
-      abandoned: sum by (namespace, ingress) (label_replace(rate(nginx_ingress_controller_requests{job="${ingress_job}",ingress!="",status="499"}[5m]), "namespace", "$1", "exported_namespace", "(.+)"))
-      recent_requests: sum by (namespace, ingress) (label_replace(increase(nginx_ingress_controller_requests{job="${ingress_job}",ingress!=""}[${short_window}]), "namespace", "$1", "exported_namespace", "(.+)"))
-      recent_failed: sum by (namespace, ingress) (label_replace(increase(nginx_ingress_controller_requests{job="${ingress_job}",ingress!="",status=~"5.*"}[${short_window}]), "namespace", "$1", "exported_namespace", "(.+)"))
-      scrapes: max(count_over_time(up{job="${ingress_job}"}[${short_window}]))
+    relabel: &namespace { namespace: exported_namespace }
     by: [namespace, ingress]
     voters: 0             # no request yet
-    absent: 0             # nothing has failed yet
-    value: max(failed, abandoned)
-    # If busy traffic stops, old failures do not count. With fewer than two scrapes, the short window cannot show that.
-    idle: >-
-      (recent_requests <= 0 && value < 0.02)
-      || (scrapes >= 2 && requests >= 0.3 && recent_requests < 5 && recent_failed <= 0 && value <= failed)
-    # Fewer than six failures in five minutes are too few for a share (ours).
-    # Clients cancel requests every day, so that counts only from 90 % of the requests, and 30 in five minutes (ours).
-    # The short window decides, once the long one shows a tenth of the limit. If it has too few requests or failures,
-    # the long one decides. A gap stays in that for five minutes, so less than 30 % then counts only if `earlier` was
-    # too high, too.
-    healthy: >-
-      (failed < 0.02 || failed <= 0.1 * ingress_errors * requests
-      || (recent_requests >= 5 && recent_failed <= ingress_errors * recent_requests)
-      || (recent_failed < 5 && (failed <= ingress_errors * requests
-      || (failed < 0.3 * requests && earlier <= ingress_errors * requests))))
-      && abandoned < max(0.9 * requests, 0.1)
-    warning: >-
-      (recent_requests >= 5 && recent_failed < 0.5 * recent_requests)
-      || (recent_requests < 5 && failed < 0.5 * requests)
-    combine: worst
-    for: short_window     # a brief gap leaves the window before it counts
+    window: short_window
+    healthy: ingress_errors
+    warning: 50%
+    for: short_window
+  abandoned:
+    title: Abandoned requests by ingress
+    fault: lets its clients give up
+    requests: *requests
+    failed: { status: 499 }    # a service that hangs sends no error
+    relabel: *namespace
+    by: [namespace, ingress]
+    voters: 0             # no request yet
+    window: short_window
+    healthy: 90%          # ours: clients cancel some requests every day
+    proves-health: false
+    for: short_window
   latency:
     title: Mean response time by ingress
-    fault: answers slowly
-    symptom: true
-    unit: seconds
     runbook: >-
       First: `kubectl -n NAMESPACE top pods` for the ingress that is named, then read the log of its service.
     # Status 101 is a WebSocket, which lasts as long as its client stays.
-    queries:
-      requests: sum by (namespace, ingress) (label_replace(rate(nginx_ingress_controller_request_duration_seconds_count{job="${ingress_job}",ingress!="",status!="101"}[5m]), "namespace", "$1", "exported_namespace", "(.+)"))
-      seconds: sum by (namespace, ingress) (label_replace(rate(nginx_ingress_controller_request_duration_seconds_sum{job="${ingress_job}",ingress!="",status!="101"}[5m]), "namespace", "$1", "exported_namespace", "(.+)"))
-      recent_requests: sum by (namespace, ingress) (label_replace(increase(nginx_ingress_controller_request_duration_seconds_count{job="${ingress_job}",ingress!="",status!="101"}[${short_window}]), "namespace", "$1", "exported_namespace", "(.+)"))
-      recent_seconds: sum by (namespace, ingress) (label_replace(increase(nginx_ingress_controller_request_duration_seconds_sum{job="${ingress_job}",ingress!="",status!="101"}[${short_window}]), "namespace", "$1", "exported_namespace", "(.+)"))
+    durations: nginx_ingress_controller_request_duration_seconds{job="${ingress_job}",ingress!="",status!="101"}
+    relabel: *namespace
     by: [namespace, ingress]
     voters: 0             # no request yet
-    absent: 0             # no request, or no durations
-    # The mean in the short window. If that has fewer than five requests, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= ingress_latency)    # ours: 30 requests in five minutes
-    healthy: value <= ingress_latency || seconds <= 0.2 * ingress_latency * requests    # the long window must show it, too
+    window: short_window
+    healthy: ingress_latency
     else: warning
-    combine: worst
     for: 2m
+  traffic:
+    steady: *requests
+    relabel: *namespace
+    by: [namespace, ingress]
+    voters: 0

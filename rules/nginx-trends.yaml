@@ -34,3 +34,7 @@ checks:
     warning: accepted - handled <= 0.05 * accepted    # ours
     combine: worst
     for: 1m
+  traffic:
+    steady: nginx_http_requests_total{job="${nginx_job}"}    # includes those of the exporter
+    by: whole-cluster
+    targets: count(up{job="${nginx_job}"})

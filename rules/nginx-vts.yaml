@@ -49,87 +49,46 @@ checks:
   errors:
     title: Failed requests by virtual host
     fault: answer with errors
-    symptom: true
-    unit: requests a second
-    # host="*" is the sum of all virtual hosts. The label `host` would mean the machine here.
-    queries:
-      requests: sum by (site) (label_replace(rate(nginx_vts_server_requests_total{job="${nginx_vts_job}",host!="*"}[5m]), "site", "$1", "host", "(.*)"))
-      failed: sum by (site) (label_replace(rate(nginx_vts_server_requests_total{job="${nginx_vts_job}",host!="*",code="5xx"}[5m]), "site", "$1", "host", "(.*)"))
-      earlier: sum by (site) (label_replace(rate(nginx_vts_server_requests_total{job="${nginx_vts_job}",host!="*",code="5xx"}[5m] offset 5m), "site", "$1", "host", "(.*)"))
-      recent_requests: sum by (site) (label_replace(increase(nginx_vts_server_requests_total{job="${nginx_vts_job}",host!="*"}[${short_window}]), "site", "$1", "host", "(.*)"))
-      recent_failed: sum by (site) (label_replace(increase(nginx_vts_server_requests_total{job="${nginx_vts_job}",host!="*",code="5xx"}[${short_window}]), "site", "$1", "host", "(.*)"))
-      scrapes: max(count_over_time(up{job="${nginx_vts_job}"}[${short_window}]))
+    # host="*" is the sum of all virtual hosts.
+    requests: &requests nginx_vts_server_requests_total{job="${nginx_vts_job}",host!="*"}
+    failed: { code: 5xx }
+    relabel: &site { site: host }    # `by: host` would mean the machine
     by: site
     voters: 0             # no request yet
-    absent: 0             # nothing was counted five minutes ago
-    value: failed
-    # If busy traffic stops, old failures do not count. With fewer than two scrapes, the short window cannot show that.
-    idle: >-
-      (recent_requests <= 0 && value < 0.02)
-      || (scrapes >= 2 && requests >= 0.3 && recent_requests < 5 && recent_failed <= 0)
-    # Fewer than six failures in five minutes are too few for a share (ours).
-    # The short window decides, once the long one shows a tenth of the limit. If it has too few requests or failures,
-    # the long one decides. A gap stays in that for five minutes, so less than 30 % then counts only if `earlier` was
-    # too high, too.
-    healthy: >-
-      failed < 0.02 || failed <= 0.1 * nginx_vts_errors * requests
-      || (recent_requests >= 5 && recent_failed <= nginx_vts_errors * recent_requests)
-      || (recent_failed < 5 && (failed <= nginx_vts_errors * requests
-      || (failed < 0.3 * requests && earlier <= nginx_vts_errors * requests)))
-    warning: >-
-      (recent_requests >= 5 && recent_failed < 0.5 * recent_requests)
-      || (recent_requests < 5 && failed < 0.5 * requests)
-    combine: worst
-    for: short_window     # a brief gap leaves the window before it counts
+    window: short_window
+    healthy: nginx_vts_errors
+    warning: 50%
+    for: short_window
   upstreams:
     title: Failed requests by upstream
     fault: get errors from an upstream
-    symptom: true
-    unit: requests a second
     runbook: "First: `grep 'upstream' /var/log/nginx/error.log | tail -n 20` names the servers that fail, and why."
-    queries:
-      requests: sum by (upstream) (rate(nginx_vts_upstream_requests_total{job="${nginx_vts_job}"}[5m]))
-      failed: sum by (upstream) (rate(nginx_vts_upstream_requests_total{job="${nginx_vts_job}",code="5xx"}[5m]))
-      earlier: sum by (upstream) (rate(nginx_vts_upstream_requests_total{job="${nginx_vts_job}",code="5xx"}[5m] offset 5m))
-      recent_requests: sum by (upstream) (increase(nginx_vts_upstream_requests_total{job="${nginx_vts_job}"}[${short_window}]))
-      recent_failed: sum by (upstream) (increase(nginx_vts_upstream_requests_total{job="${nginx_vts_job}",code="5xx"}[${short_window}]))
-      scrapes: max(count_over_time(up{job="${nginx_vts_job}"}[${short_window}]))
+    requests: nginx_vts_upstream_requests_total{job="${nginx_vts_job}"}
+    failed: { code: 5xx }
     by: upstream
-    voters: 0             # no upstream, or no request yet
-    absent: 0             # nothing was counted five minutes ago
-    value: failed
-    # If busy traffic stops, old failures do not count. With fewer than two scrapes, the short window cannot show that.
-    idle: >-
-      (recent_requests <= 0 && value < 0.02)
-      || (scrapes >= 2 && requests >= 0.3 && recent_requests < 5 && recent_failed <= 0)
-    healthy: >-
-      failed < 0.02 || failed <= 0.1 * nginx_vts_errors * requests
-      || (recent_requests >= 5 && recent_failed <= nginx_vts_errors * recent_requests)
-      || (recent_failed < 5 && (failed <= nginx_vts_errors * requests
-      || (failed < 0.3 * requests && earlier <= nginx_vts_errors * requests)))
+    voters: 0             # no request yet
+    window: short_window
+    healthy: nginx_vts_errors
     else: warning         # another server may have answered: `errors` rates what clients got
-    combine: worst
-    for: short_window     # a brief gap leaves the window before it counts
+    for: short_window
   latency:
     title: Mean response time by virtual host
     fault: answer slowly
-    symptom: true
-    unit: seconds
     runbook: >-
       First: `grep 'timed out' /var/log/nginx/error.log | tail -n 20`, then look at the upstream of the site that is
       named.
-    queries:
-      requests: sum by (site) (label_replace(rate(nginx_vts_server_requests_total{job="${nginx_vts_job}",host!="*"}[5m]), "site", "$1", "host", "(.*)"))
-      seconds: sum by (site) (label_replace(rate(nginx_vts_server_request_seconds_total{job="${nginx_vts_job}",host!="*"}[5m]), "site", "$1", "host", "(.*)"))
-      recent_requests: sum by (site) (label_replace(increase(nginx_vts_server_requests_total{job="${nginx_vts_job}",host!="*"}[${short_window}]), "site", "$1", "host", "(.*)"))
-      recent_seconds: sum by (site) (label_replace(increase(nginx_vts_server_request_seconds_total{job="${nginx_vts_job}",host!="*"}[${short_window}]), "site", "$1", "host", "(.*)"))
+    requests: *requests
+    durations: nginx_vts_server_request_seconds_total{job="${nginx_vts_job}",host!="*"}
+    relabel: *site
     by: site
     voters: 0             # no request yet
-    absent: 0             # no request, or no durations
-    # The mean in the short window. If that has fewer than five requests, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= nginx_vts_latency)    # ours: 30 requests in five minutes
-    healthy: value <= nginx_vts_latency || seconds <= 0.2 * nginx_vts_latency * requests    # the long window must show it, too
+    window: short_window
+    healthy: nginx_vts_latency
     else: warning
-    combine: worst
     for: 2m
+  traffic:
+    steady: *requests
+    fault: no longer get requests
+    relabel: *site
+    by: site
+    voters: 0

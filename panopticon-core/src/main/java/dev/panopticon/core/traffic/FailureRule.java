@@ -44,8 +44,10 @@ public record FailureRule(Duration window, Limits limits, boolean successesProve
   /** The share of the usual requests that must succeed to prove that a service works. */
   private static final double FAIR_SHARE = 0.25;
 
-  /** Failures are fading if the last scrape has less than this share of their recent pace. */
-  private static final double FADING = 0.8;
+  /** Failures are fading if the last scrape has this many standard deviations fewer of them. */
+  private static final double FADING = 1.5;
+
+  private static final int SCRAPES_PER_WINDOW = 3;
 
   @Override
   public Rating rate(Numbers numbers) {
@@ -149,8 +151,9 @@ public record FailureRule(Duration window, Limits limits, boolean successesProve
 
   @Override
   public boolean isFading(Numbers numbers) {
-    Window recent = Window.recent(window);
-    return numbers.get(FAILING) < FADING * recent.perSecond(recent.failed(numbers));
+    double usual = Window.recent(window).failed(numbers) / SCRAPES_PER_WINDOW;
+    double last = numbers.get(FAILING) * window.toSeconds() / SCRAPES_PER_WINDOW;
+    return last < usual - FADING * Math.sqrt(usual);
   }
 
   @Override
