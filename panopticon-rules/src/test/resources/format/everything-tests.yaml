@@ -3,6 +3,7 @@ panopticon-tests: 1
 rules: cluster.yaml
 given: samples.prom
 answer: {}
+traffic: {}
 tests:
   a rating is assumed:
     rating: { a: warning }
@@ -27,6 +28,7 @@ tests:
   another one votes:
     add: { 'm{instance="four:1"}': 1 }
     answer: {}
+    traffic: {}
     expect: { a/x/four: healthy }
   nothing there:
     remove: m
@@ -37,7 +39,7 @@ tests:
       - { at: 5m, set: { m: NaN }, expect: { a: critical } }
       - { at: 6m, set: { m: 0 }, root-causes: [a], recovering: [], service: { cluster: not-measured }, explains: 0 of 3 }
       - { at: 7m, without: one, expect: { a: critical } }
-      - { at: 8m, add: { 'm{instance="one:1"}': 1 }, answer: {}, expect: { a/x/one: healthy } }
+      - { at: 8m, add: { 'm{instance="one:1"}': 1 }, answer: {}, traffic: {}, expect: { a/x/one: healthy } }
   gone in steps:
     steps:
       - { at: 1s, remove: [m], expect: { a: critical } }

@@ -136,6 +136,35 @@ final class ChangeReader {
     test.map("add").ifPresent(map -> map.entries().values().forEach(this::add));
     test.map("set").ifPresent(map -> map.entries().values().forEach(this::set));
     test.map("fail").ifPresent(map -> queries(map, this::fail));
+    return traffic(
+        test.map("traffic").map(map -> List.copyOf(map.entries().values())).orElse(List.of()));
+  }
+
+  /** Returns the samples with further traffic. It is spread over the instances that are up. */
+  TestSamples traffic(List<Entry> entries) {
+    Map<Scalar, TrafficStatement> stated = new TrafficReader(cluster, problems).read(entries);
+    if (stated.isEmpty() && changed.traffic().statements().isEmpty()) {
+      return changed;
+    }
+    Traffic traffic =
+        changed
+            .traffic()
+            .then(
+                List.copyOf(stated.values()),
+                cluster,
+                changed.unchanged(cluster),
+                scenario.snapshot());
+    stated.forEach(
+        (key, statement) -> {
+          if (!traffic.steps().lastEntry().getValue().isEffective(statement)) {
+            problems.add(
+                Code.TEST_SERIES,
+                key.place(),
+                "'%s' has no requests, so this changes nothing: add a rate, such as '20 a second'"
+                    .formatted(key.text()));
+          }
+        });
+    changed = changed.with(traffic);
     return changed;
   }
 
@@ -428,7 +457,8 @@ final class ChangeReader {
     private final List<Selector> selectors;
 
     QueriedSeries(Cluster cluster) {
-      this.selectors = cluster.queries().stream().flatMap(query -> plain(query).stream()).toList();
+      this.selectors =
+          TestSamples.queries(cluster).stream().flatMap(query -> plain(query).stream()).toList();
     }
 
     /** Returns the query as a selector, or empty if it is not a plain selector. */

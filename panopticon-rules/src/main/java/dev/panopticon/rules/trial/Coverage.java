@@ -246,7 +246,9 @@ public record Coverage(List<Goal> goals) {
       List<String> bands = new ArrayList<>(List.of("healthy"));
       check.bands().warning().ifPresent(warning -> bands.add("warning"));
       bands.add("else");
-      check.bands().valid().ifPresent(valid -> bands.add("unusable by valid"));
+      if (RequestQueries.rule(check).isEmpty()) { // nobody writes 'valid' in a request check
+        check.bands().valid().ifPresent(valid -> bands.add("unusable by valid"));
+      }
       check.idle().ifPresent(idle -> bands.add("idle"));
       bands.forEach(band -> add(Kind.BAND, path, band, BandRecorder.band(path, band)));
     }

@@ -178,7 +178,12 @@ final class MutatedRules {
         isTroubled
             && before.size() > 1
             && !check.before().holdTimes().equals(check.after().holdTimes());
-    boolean hasOtherVotes = !votes(before).equals(votes(after));
+    // Over time, the limits of a request check also decide when a vote gets better.
+    boolean hasOtherVotes =
+        !votes(before).equals(votes(after))
+            || (isTroubled
+                && before.size() > 1
+                && !RequestQueries.rule(check.before()).equals(RequestQueries.rule(check.after())));
     // Over time, a voter that turns bad starts a fault even if no rating changes.
     boolean isOtherEvidence =
         (hasOtherVotes && (weighsEvidence || (isTroubled && before.size() > 1)))
@@ -291,6 +296,7 @@ final class MutatedRules {
       TestSamples given = test.test().setup().given();
       boolean isOther =
           isOfAge
+              || RequestQueries.rule(check.after()).isPresent()
               || differ.computeIfAbsent(
                   given.recorded(),
                   recorded ->

@@ -14,6 +14,7 @@ import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,6 +51,11 @@ final class MutationFinder {
   private static final Map<String, String> OTHER_FOLD =
       Map.of("sum", "max", "max", "min", "min", "max", "count", "max");
 
+  private static final Pattern LIMIT = Pattern.compile("[0-9]+(\\.[0-9]+)? ?[%s]?");
+
+  /** The limits of request checks as they are written, among them the names of parameters. */
+  private final Set<String> limits = new HashSet<>();
+
   private final List<Mutation> found = new ArrayList<>();
   private final Set<String> parameters = new HashSet<>();
 
@@ -56,6 +63,12 @@ final class MutationFinder {
 
   private MutationFinder(LoadedCluster rules) {
     droppedMatchers = new DroppedMatchers(rules.cluster().queries());
+    rules.components().stream()
+        .flatMap(component -> component.checks().stream())
+        .filter(check -> RequestQueries.rule(check.check()).isPresent())
+        .flatMap(check -> CONDITIONS.stream().flatMap(key -> check.map().get(key).stream()))
+        .filter(Scalar.class::isInstance)
+        .forEach(limit -> limits.add(((Scalar) limit).text().strip()));
   }
 
   static List<Mutation> in(LoadedCluster rules) {
@@ -87,7 +100,9 @@ final class MutationFinder {
                   value instanceof Mapping declared
                       ? declared.get("default").orElse(declared)
                       : value;
-              if (isNumber && number instanceof Scalar && parameters.add(name)) {
+              if (limits.contains(name) && number instanceof Scalar && parameters.add(name)) {
+                limit(List.of(Mutation.PARAMETERS, name), number);
+              } else if (isNumber && number instanceof Scalar && parameters.add(name)) {
                 expression(List.of(Mutation.PARAMETERS, name), number);
               }
             });
@@ -124,20 +139,50 @@ final class MutationFinder {
     }
     List<String> keys = with(checks, id);
     queries(keys, check);
+    boolean isOfRequests = RequestQueries.rule(loaded.check()).isPresent();
     for (String condition : CONDITIONS) {
-      check.get(condition).ifPresent(text -> expression(with(keys, condition), text));
+      Node text = check.get(condition).orElse(check);
+      if (isOfRequests) {
+        limit(with(keys, condition), text);
+      } else {
+        expression(with(keys, condition), text);
+      }
     }
     combination(keys, check, Math.max(1, loaded.check().voters().expected()));
     holdTimes(keys, check);
     removed(keys, check, "max-age"); // more likely to be forgotten than to be slightly wrong
     removed(keys, check, "at-most");
     removed(keys, check, "idle", "never idle");
-    if (loaded.check().isSymptom()) {
+    if (loaded.check().isSymptom() && !isOfRequests) {
       removed(keys, check, "symptom", "no symptom");
     }
     word(keys, check, "else", OTHER_RATING);
     word(keys, check, Mutation.SILENT, OTHER_RATING);
     word(keys, check, "fold", OTHER_FOLD);
+  }
+
+  /** Half and twice the limit: a request check allows for chance, so it ignores small changes. */
+  private void limit(List<String> keys, Node node) {
+    if (!(node instanceof Scalar text)) {
+      return;
+    }
+    String written = text.text().strip();
+    Stream<String> others = Stream.empty();
+    if (LIMIT.matcher(written).matches()) {
+      BigDecimal limit = new BigDecimal(written.replaceFirst("[^0-9.]+", ""));
+      others =
+          Stream.of(new BigDecimal("0.5"), new BigDecimal("2"))
+              .filter(factor -> limit.signum() > 0)
+              .map(factor -> limit.multiply(factor).stripTrailingZeros().toPlainString())
+              .map(number -> number + written.replaceFirst("[0-9.]+", ""));
+    }
+    Optional<Duration> time = Durations.parse(written).filter(one -> !one.isZero());
+    if (time.isPresent()) {
+      others =
+          Stream.of(time.get().dividedBy(2), time.get().multipliedBy(2))
+              .map(Durations::printSetting);
+    }
+    others.forEach(other -> add(keys, text, other, other));
   }
 
   private void removed(List<String> keys, Mapping map, String key) {

@@ -122,7 +122,10 @@ final class PackChanges {
    * @param snapshots the answers before any change, and at each step
    */
   void noteNewQueries(
-      List<Snapshot> snapshots, List<ClusterStatus> statuses, List<Expectation> expected) {
+      List<Snapshot> snapshots,
+      Traffic traffic,
+      List<ClusterStatus> statuses,
+      List<Expectation> expected) {
     List<PackCheck> checks = checks(rules);
     Set<Query> ofOriginals =
         checks.stream()
@@ -134,7 +137,7 @@ final class PackChanges {
       List<Input> given = inputs.stream().filter(input -> isGiven(input, snapshots)).toList();
       List<Input> lacking =
           inputs.stream().filter(input -> !given.contains(input) && isNew(input, one)).toList();
-      if (lacking.isEmpty() || advice.containsKey(one.path())) {
+      if (lacking.isEmpty() || advice.containsKey(one.path()) || traffic.isStated(one.check())) {
         continue;
       }
       List<CheckStatus> rated = statuses.stream().flatMap(status -> measured(one, status)).toList();
@@ -182,6 +185,9 @@ final class PackChanges {
   }
 
   private static String instead(PackCheck of, List<Input> inputs) {
+    if (RequestQueries.rule(of.check()).isPresent()) {
+      return "write traffic: { %s: 20 a second }".formatted(of.path().split("/", 2)[0]);
+    }
     List<String> paths = new ArrayList<>();
     List<String> selectors = new ArrayList<>();
     for (Input input : inputs) {

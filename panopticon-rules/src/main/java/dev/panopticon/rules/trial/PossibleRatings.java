@@ -17,6 +17,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -31,7 +32,10 @@ final class PossibleRatings {
 
   /** Returns the ratings that the votes of a check can give, before its cap. */
   static Set<Rating> ofVotes(Check check) {
-    EnumSet<Vote> votes = EnumSet.of(Vote.HEALTHY, Vote.SILENT);
+    EnumSet<Vote> votes = EnumSet.of(Vote.HEALTHY);
+    if (RequestQueries.rule(check).isEmpty() || canBeSilent(check)) {
+      votes.add(Vote.SILENT);
+    }
     check.bands().warning().ifPresent(warning -> votes.add(Vote.WARNING));
     votes.add(Vote.of(check.bands().otherwise()));
     int voters = Math.max(1, check.voters().expected()); // one may report that is not expected
@@ -73,6 +77,14 @@ final class PossibleRatings {
 
   /** If no voters are expected, only a voter with unusable samples is silent. */
   private static boolean canBeSilent(Check check) {
+    Optional<RequestQueries.Targets> targets =
+        RequestQueries.of(check).flatMap(RequestQueries::targets);
+    if (targets.isPresent()) {
+      boolean isOfSamples = targets.get().selector().isPresent();
+      return check.voters().expected() > 0
+          ? isOfSamples || !check.voters().by().isEmpty()
+          : isOfSamples && targets.get().aggregation().isEmpty();
+    }
     Question question = check.question();
     return check.voters().expected() > 0
         || check.bands().valid().isPresent()

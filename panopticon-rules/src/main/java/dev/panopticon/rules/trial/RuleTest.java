@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,10 +124,13 @@ public final class RuleTest {
     List<Mismatch> mismatches = run(cluster.get(), snapshots(), path -> false, found);
     isMet = mismatches.isEmpty() && !found.hasErrors();
     if (!isMet) {
-      List<Snapshot> given = new ArrayList<>(snapshots());
-      given.add(setup.given().snapshot(cluster.get()));
+      Stream<TestSamples> given =
+          Stream.concat(
+              Stream.of(setup.given()),
+              steps.stream().filter(step -> !step.expectation().isEmpty()).map(Step::samples));
       packs.noteNewQueries(
-          given,
+          given.map(samples -> samples.scenario(cluster.get()).snapshot()).toList(),
+          steps.get(steps.size() - 1).samples().traffic(),
           statuses(cluster.get(), snapshots()),
           steps.stream().map(Step::expectation).toList());
     }

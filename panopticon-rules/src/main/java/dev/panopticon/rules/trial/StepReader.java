@@ -17,6 +17,14 @@ import java.util.Optional;
 
 /** Reads the steps of a test. Each step changes the samples of the step before. */
 final class StepReader {
+  /** The time after a step in which the windows of request checks drain, with their hold times. */
+  private static final Duration DRAINED = Duration.ofMinutes(40);
+
+  /** The number of rounds from then until the next step. */
+  private static final int SPARSE_ROUNDS = 60;
+
+  private static final int MAX_ROUNDS = 5000;
+
   private final ChangeReader.Rules rules;
   private final TestSamples start;
   private final Problems problems;
@@ -66,13 +74,36 @@ final class StepReader {
     if (steps.isEmpty() && !offset.get().isZero()) {
       steps.add(new Step("", start, Expectation.nothing()));
     }
+    addRoundsUntil(offset.get());
+    if (steps.size() == MAX_ROUNDS && !samples.traffic().statements().isEmpty()) {
+      problems.add(
+          Code.LIMIT,
+          at.get().place(),
+          "a test with 'traffic' must have fewer than %d rounds: split it".formatted(MAX_ROUNDS));
+    }
     latestOffset = offset.get();
+    samples = samples.at(start.at().plus(latestOffset));
     samples = new ChangeReader(rules, samples, problems).change(step);
     steps.add(
         new Step(
             "at " + at.get().text().strip(),
-            samples.at(start.at().plus(latestOffset)),
+            samples,
             new ExpectationReader(rules.cluster(), problems).read(step)));
+  }
+
+  /** Windows drain between the steps of a test with traffic, so a watch must see those rounds. */
+  private void addRoundsUntil(Duration end) {
+    if (samples.traffic().statements().isEmpty()) {
+      return;
+    }
+    Duration dense = latestOffset.plus(DRAINED);
+    Duration sparse = end.minus(dense).dividedBy(SPARSE_ROUNDS);
+    Duration round = latestOffset.plus(Traffic.INTERVAL);
+    while (round.compareTo(end) < 0 && steps.size() < MAX_ROUNDS) {
+      steps.add(new Step("", samples.at(start.at().plus(round)), Expectation.nothing()));
+      boolean isSparse = round.compareTo(dense) >= 0 && sparse.compareTo(Traffic.INTERVAL) > 0;
+      round = round.plus(isSparse ? sparse : Traffic.INTERVAL);
+    }
   }
 
   private Optional<Duration> offset(Scalar at) {

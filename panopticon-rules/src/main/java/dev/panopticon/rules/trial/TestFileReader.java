@@ -87,7 +87,11 @@ final class TestFileReader {
                 problems.add(
                     Code.TEST_EXPECTS_NOTHING, none.place(), "there are no tests in this file"));
     SharedSamples given =
-        new SharedSamples(hasSamples(keys), given(keys, problems), keys.map("answer"));
+        new SharedSamples(
+            hasSamples(keys),
+            given(keys, problems),
+            keys.map("answer"),
+            keys.map("traffic").map(map -> List.copyOf(map.entries().values())).orElse(List.of()));
     Optional<RulesUnderTest> rules = clusterFile.map(this::withRoot).map(rulesOf);
     if (rules.isEmpty() || !canBeLoaded(rules.get())) {
       return List.of();
@@ -105,7 +109,19 @@ final class TestFileReader {
       }
     }
     given.answers().ifPresent(this::requireAsked);
+    if (!tested.isEmpty()) {
+      new TrafficReader(tested.get(0).cluster(), problems)
+          .read(
+              given.traffic().stream()
+                  .filter(entry -> tested.stream().noneMatch(one -> has(one, entry)))
+                  .toList());
+    }
     return read;
+  }
+
+  /** The tests of a file may find different members of a family. */
+  private static boolean has(ChangeReader.Rules rules, Entry traffic) {
+    return rules.cluster().component(TrafficReader.component(traffic)).isPresent();
   }
 
   /** Parameters can change a query, so it is enough that the rules of one test have it. */
@@ -247,10 +263,26 @@ final class TestFileReader {
    * tests. Their problems are reported once, for the file.
    */
   private record SharedSamples(
-      boolean isDeclared, Optional<TestSamples> samples, Optional<Mapping> answers) {
-    /** Returns the samples. A file with answers needs none. */
-    Optional<TestSamples> orNone() {
-      return isDeclared ? samples : answers.map(some -> TestSamples.of(List.of()));
+      boolean isDeclared,
+      Optional<TestSamples> samples,
+      Optional<Mapping> answers,
+      List<Entry> traffic) {
+    /** Returns the samples. A test with traffic, or in a file with answers, needs none. */
+    Optional<TestSamples> orNone(MappingReader test) {
+      boolean needsNone =
+          answers.isPresent()
+              || !traffic.isEmpty()
+              || test.has("traffic")
+              || hasTrafficInSteps(test);
+      return isDeclared
+          ? samples
+          : Optional.of(TestSamples.of(List.of())).filter(none -> needsNone);
+    }
+
+    private static boolean hasTrafficInSteps(MappingReader test) {
+      return test.node("steps").orElse(null) instanceof Sequence steps
+          && steps.items().stream()
+              .anyMatch(step -> step instanceof Mapping keys && keys.get("traffic").isPresent());
     }
   }
 
@@ -282,7 +314,7 @@ final class TestFileReader {
   private RuleTest test(
       Scalar name, MappingReader keys, RulesUnderTest files, SharedSamples shared, Problems found) {
     Map<String, Entry> parameters = keys.map("parameters").map(Mapping::entries).orElse(Map.of());
-    Optional<TestSamples> given = hasSamples(keys) ? given(keys, found) : shared.orNone();
+    Optional<TestSamples> given = hasSamples(keys) ? given(keys, found) : shared.orNone(keys);
     if (given.isEmpty() && !found.hasErrors() && !shared.isDeclared()) {
       found.add(
           Code.MISSING_KEY,
@@ -305,6 +337,11 @@ final class TestFileReader {
       tested.add(asking);
       if (shared.answers().isPresent()) {
         before = new ChangeReader(asking, before, problems).answerShared(shared.answers().get());
+      }
+      if (!shared.traffic().isEmpty()) {
+        before =
+            new ChangeReader(asking, before, problems)
+                .traffic(shared.traffic().stream().filter(entry -> has(asking, entry)).toList());
       }
       ExpectationReader reader = new ExpectationReader(cluster.get(), found);
       assumed = reader.assumptions(keys);

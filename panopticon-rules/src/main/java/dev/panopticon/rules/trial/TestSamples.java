@@ -31,6 +31,7 @@ record TestSamples(
     RecordedSamples recorded,
     List<Change> changes,
     List<Labels> added,
+    Traffic traffic,
     Map<Cluster, Snapshot> fetched) {
   TestSamples {
     changes = List.copyOf(changes);
@@ -47,6 +48,7 @@ record TestSamples(
         recorded.complete(),
         List.of(),
         List.of(),
+        Traffic.none(),
         new ConcurrentHashMap<>());
   }
 
@@ -58,25 +60,41 @@ record TestSamples(
   }
 
   TestSamples at(Instant instant) {
-    return new TestSamples(instant, recorded, changes, added, fetched);
+    return new TestSamples(instant, recorded, changes, added, traffic, fetched);
   }
 
   TestSamples with(Change change) {
     List<Change> more = new ArrayList<>(changes);
     more.add(change);
-    return new TestSamples(at, recorded, more, added, fetched);
+    return new TestSamples(at, recorded, more, added, traffic, fetched);
   }
 
   /** Returns these samples with one more. */
   TestSamples with(Sample sample) {
     List<Labels> more = new ArrayList<>(added);
     more.add(sample.labels());
-    return new TestSamples(at, recorded, changes, more, fetched).with(WhatIf.with(sample));
+    return new TestSamples(at, recorded, changes, more, traffic, fetched).with(WhatIf.with(sample));
   }
 
-  /** Returns the snapshot of a cluster after all changes. */
+  TestSamples with(Traffic other) {
+    return new TestSamples(at, recorded, changes, added, other, fetched);
+  }
+
+  /** Returns the queries that samples and answers can be given for. */
+  static List<Query> queries(Cluster cluster) {
+    List<Query> queries = new ArrayList<>(cluster.queries());
+    queries.addAll(RequestQueries.targetSelectors(cluster));
+    return queries;
+  }
+
+  /** Returns the snapshot of a cluster before any change. */
+  Snapshot unchanged(Cluster cluster) {
+    return fetched.computeIfAbsent(cluster, first -> recorded.fetch(queries(cluster)));
+  }
+
+  /** Returns the snapshot of a cluster after all changes, without the answers of its traffic. */
   Scenario scenario(Cluster cluster) {
-    Snapshot given = fetched.computeIfAbsent(cluster, c -> recorded.fetch(c.queries()));
+    Snapshot given = unchanged(cluster);
     Map<Query, Answer> answers = new LinkedHashMap<>();
     given.answers().forEach((query, answer) -> answers.put(query, aged(query, answer, given.at())));
     Scenario scenario =
@@ -99,6 +117,6 @@ record TestSamples(
   }
 
   Snapshot snapshot(Cluster cluster) {
-    return scenario(cluster).snapshot();
+    return traffic.answer(cluster, scenario(cluster).snapshot());
   }
 }

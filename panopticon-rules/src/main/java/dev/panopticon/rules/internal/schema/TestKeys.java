@@ -29,6 +29,7 @@ final class TestKeys {
             Named.of(Notation.ANY_NAME, Notation.TEXT),
             "Results of computed queries for all tests of the file. The `answer` of a test "
                 + "replaces the result for the same query."));
+    keys.add(traffic());
     keys.add(
         Key.required(
             "tests",
@@ -116,7 +117,17 @@ final class TestKeys {
         Key.optional(
             "fail",
             Named.of(Notation.ANY_NAME, Notation.TEXT),
-            "Queries that are made to fail, named as in `answer`, each with its error message."));
+            "Queries that are made to fail, named as in `answer`, each with its error message."),
+        traffic());
+  }
+
+  private static Key traffic() {
+    return Key.optional(
+        "traffic",
+        Named.of(Notation.ANY_NAME, Notation.TEXT),
+        "The requests that checks with `requests`, `durations` or `steady` see, such as "
+            + "`20 a second, 30 % fail, 3 s each`. The key is a component, `component/check` or "
+            + "`component/check/instance`, and may end with labels in braces.");
   }
 
   private static List<Key> expectations() {
