@@ -111,6 +111,18 @@ class OutdatedTestsTest {
     assertThat(outcome(result)).as(result.details()).isEqualTo(outcome);
   }
 
+  @ParameterizedTest
+  @CsvSource({"unknown, outdated", "critical, failed", "healthy, passed"})
+  void requestCheck_thatTheTestIgnores_usedToBeUnknown(String expected, String outcome)
+      throws IOException {
+    TestResult result =
+        run(
+            "traefik-trends",
+            "samples: up 1\nexpect: { traefik-trends/errors: %s }".formatted(expected));
+
+    assertThat(outcome(result)).as(result.details()).isEqualTo(outcome);
+  }
+
   private TestResult answering(String query, int restarts, String expected) throws IOException {
     return run(
         "alertmanager-trends",

@@ -150,8 +150,26 @@ final class PackChanges {
         advice.put(one.path(), one.path() + " is new in its pack: " + instead(one, lacking));
       } else if (!given.isEmpty() && rated.stream().anyMatch(PackChanges::lacksData)) {
         advice.put(one.path(), one.path() + " has new queries: " + instead(one, lacking));
+      } else if (reliesOnNoAnswer(one, expected) && traffic.statements().isEmpty()) {
+        advice.put(
+            one.path(),
+            "%1$s now has no requests instead of no answer: write fail: { %1$s/recent_requests: timeout }"
+                .formatted(one.path()));
       }
     }
+  }
+
+  /** A check that has become a request check used to be unknown in a test that ignored it. */
+  private static boolean reliesOnNoAnswer(PackCheck one, List<Expectation> expected) {
+    return RequestQueries.rule(one.check()).isPresent()
+        && !one.released().queries().isEmpty()
+        && expected.stream()
+            .flatMap(step -> step.ratings().stream())
+            .filter(rating -> rating.word().equals(Rating.UNKNOWN.word()))
+            .map(Expectation.PathRating::path)
+            .anyMatch(
+                path ->
+                    path.equals(Expectation.CLUSTER) || (one.path() + "/").startsWith(path + "/"));
   }
 
   private static Stream<CheckStatus> measured(PackCheck one, ClusterStatus status) {

@@ -36,6 +36,7 @@ record ReleasedCheck(boolean isOriginal, List<String> queries, List<String> orig
   /** The id under which the queries that discover the members of a family are listed. */
   static final String DISCOVERY = "-";
 
+  private static final ReleasedCheck UNRELEASED = new ReleasedCheck(false, List.of(), List.of());
   private static final String FILE = "released-queries.txt";
   private static final Pattern PARAMETER = Pattern.compile("\\$\\{([A-Za-z_]\\w*)}");
   private static final Map<String, Map<String, ReleasedCheck>> PACKS = read();
@@ -47,6 +48,9 @@ record ReleasedCheck(boolean isOriginal, List<String> queries, List<String> orig
    */
   static Optional<ReleasedCheck> of(Place place, String id) {
     String name = place.source().name().replaceFirst(".*[:/\\\\]", "");
+    // A check whose id another file of its component has taken is named FILE-ID.
+    String prefix = name.replaceFirst("\\.yaml$", "-");
+    String own = id.startsWith(prefix) ? id.substring(prefix.length()) : id;
     return Optional.ofNullable(PACKS.get(name))
         .filter(
             checks ->
@@ -54,7 +58,7 @@ record ReleasedCheck(boolean isOriginal, List<String> queries, List<String> orig
                     || SHIPPED_LINES
                         .computeIfAbsent(name, pack -> shipped(pack, place))
                         .equals(lines(place.source())))
-        .map(checks -> checks.getOrDefault(id, new ReleasedCheck(false, List.of(), List.of())));
+        .map(checks -> checks.getOrDefault(id, checks.getOrDefault(own, UNRELEASED)));
   }
 
   private static List<String> shipped(String name, Place from) {

@@ -75,7 +75,7 @@ final class StepReader {
       steps.add(new Step("", start, Expectation.nothing()));
     }
     addRoundsUntil(offset.get());
-    if (steps.size() == MAX_ROUNDS && !samples.traffic().statements().isEmpty()) {
+    if (steps.size() >= MAX_ROUNDS && !samples.traffic().statements().isEmpty()) {
       problems.add(
           Code.LIMIT,
           at.get().place(),

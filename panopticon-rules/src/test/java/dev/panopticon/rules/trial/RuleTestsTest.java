@@ -261,7 +261,13 @@ class RuleTestsTest {
         """
         - { at: 1m, set: { web_up: 0 } }
         - { at: 2m, set: { web_up: 1 } }
-        - { at: 3m, set: { web_up: 0 }, expect: { web: healthy } }
+        - { at: 3m, set: { web_up: 0 }, expect: { web: critical } }
+        """,
+        """
+        - { at: 1m, set: { web_up: 0 } }
+        - { at: 2m, set: { web_up: 1 } }
+        - { at: 7m, expect: { web: healthy } }
+        - { at: 8m, set: { web_up: 0 }, expect: { web: healthy } }
         """,
         """
         - { at: 1m, fail: { web_up: timeout }, expect: { web: healthy }, explains: is kept for 2m }

@@ -6,6 +6,8 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Sample;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -200,6 +202,21 @@ class TrafficTest {
 
     assertThat(result).isInstanceOf(TestResult.Broken.class);
     assertThat(result.details()).contains(hint);
+  }
+
+  @Test
+  void steps_withTooManyRounds_areRefused() {
+    String steps =
+        IntStream.range(0, 30)
+            .mapToObj("{ at: %dd, expect: { shop: healthy } }"::formatted)
+            .collect(Collectors.joining(", "));
+
+    TestResult result =
+        load(RULES, "tests: { it: { traffic: { shop: none }, steps: [%s] } }".formatted(steps))
+            .run()
+            .get(0);
+
+    assertThat(result.details()).contains("fewer than 5000 rounds");
   }
 
   @Test

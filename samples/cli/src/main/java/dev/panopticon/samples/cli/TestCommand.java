@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
             + "       [--min-killed SHARE] [--junit-xml FILE]",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:all tests passed",
+      "0:all tests passed or are outdated",
       "1:a test failed, or the --min-killed share was not reached",
       "64:the command line is wrong",
       "65:rule files or tests are wrong",

@@ -57,6 +57,46 @@ class TestCommandTest {
   }
 
   @Test
+  void test_forAnEarlierPack_outdatedWithAdvice() throws IOException {
+    Files.writeString(
+        folder.resolve("edge.yaml"),
+        """
+        panopticon: 1
+        cluster: edge
+        where: { env: prod }
+        parameters: { traefik_job: proxy, traefiks: 1 }
+        components:
+          proxy: { extends: ['classpath:traefik.yaml', 'classpath:traefik-trends.yaml'] }
+        """);
+    Path tests =
+        Files.writeString(
+            folder.resolve("tests.yaml"),
+            """
+            panopticon-tests: 1
+            rules: edge.yaml
+            answer:
+              'sum by (router) (rate(traefik_router_requests_total{job="proxy"}[5m]))': 'a{router="r"} 9'
+              'sum by (router) (rate(traefik_router_requests_total{job="proxy",code=~"5..",env="prod"}[5m]))': 'b{router="r"} 9'
+            tests:
+              one: { expect: { proxy/routers: critical } }
+              two: { expect: { proxy/routers/r: critical } }
+            """);
+
+    assertThat(CommandRun.panopticon("test", tests.toString()))
+        .isEqualTo(
+            new CommandRun(
+                0,
+                """
+                outdated: one (%1$s:7:3)
+                  proxy/routers no longer queries what is given at %1$s:4:4: write traffic: { proxy: 20 a second }
+                outdated: two (%1$s:8:3)
+                2 tests: 0 passed, 0 failed, 0 wrong, 2 outdated
+                """
+                    .formatted(tests),
+                ""));
+  }
+
+  @Test
   void test_coverage_gapsListed() {
     assertThat(CommandRun.panopticon("test", GOOD, "--coverage").out())
         .isEqualTo(
