@@ -28,7 +28,7 @@ record CheckRules(List<RecordingRule> rules, VotesRule votes) {
     Ruler ruler = guards.ruler();
     CheckLabels labels = CheckLabels.of(loaded, hostLabel);
     NumberSeries numbers = NumberSeries.of(ruler, component, loaded.check());
-    Check check = loaded.check();
+    Check check = RequestConditions.translatable(loaded.check());
     // vmalert may read a recorded step while it is being written, so it gets none unless it must.
     boolean mayRecord =
         check.question().inputs().size() > 1 && ruler.options().engine() != Engine.VICTORIA;
@@ -37,9 +37,10 @@ record CheckRules(List<RecordingRule> rules, VotesRule votes) {
       Rows rows =
           PairedRows.ifNeeded(check, labels, numbers.abbreviated())
               .orElseGet(() -> new QueriedRows(check, labels, numbers, isRecorded));
-      return of(guards, component, loaded, labels, rows);
+      return of(guards, component, loaded, new VotesRule(ruler, check, labels, rows));
     } catch (NotExportableException maybeTooLong) {
-      return of(guards, component, loaded, labels, inSteps(check, labels, numbers.abbreviated()));
+      Rows rows = inSteps(check, labels, numbers.abbreviated());
+      return of(guards, component, loaded, new VotesRule(ruler, check, labels, rows));
     }
   }
 
@@ -58,15 +59,14 @@ record CheckRules(List<RecordingRule> rules, VotesRule votes) {
   }
 
   private static CheckRules of(
-      SourceGuards guards, Component component, LoadedCheck loaded, CheckLabels labels, Rows rows) {
+      SourceGuards guards, Component component, LoadedCheck loaded, VotesRule votes) {
     Ruler ruler = guards.ruler();
-    Check check = loaded.check();
-    VotesRule votes = new VotesRule(ruler, check, labels, rows);
+    Check check = votes.check();
     RecordingRule counting =
         ruler.rule(
             ruler.series(Series.VOTES, component).with(Series.CHECK, check.id()),
-            guards.apply(votes.expression(), check, labels));
-    List<RecordingRule> rules = new ArrayList<>(rows.rules());
+            guards.apply(votes.expression(), check, votes.labels()));
+    List<RecordingRule> rules = new ArrayList<>(votes.rows().rules());
     rules.add(rules.isEmpty() ? counting : counting.withComment("The votes"));
     rules.set(0, rules.get(0).withComment(CheckComment.of(component, loaded)));
     return new CheckRules(rules, votes);

@@ -266,7 +266,7 @@ record ConditionTranslator(NumberTranslator numbers, boolean isForUsableRows) {
             case MULTIPLY -> computed.folded().isEmpty() && (isFactor(left) || isFactor(right));
             case DIVIDE, PERCENT -> isFactor(right);
             case REMAINDER, SECONDS -> false;
-            case MIN, MAX, QUORUM, ABS, FLOOR, CEIL, ROUND -> true;
+            case MIN, MAX, QUORUM, ABS, FLOOR, CEIL, ROUND, ROOT -> true;
           }
           && isComputable(left)
           && (right == left || isComputable(right));

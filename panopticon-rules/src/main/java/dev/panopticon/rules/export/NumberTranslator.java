@@ -148,6 +148,7 @@ record NumberTranslator(Rows rows, Question question) {
       case FLOOR -> translate(left).map(numbers -> call("floor", numbers));
       case CEIL -> translate(left).map(numbers -> call("ceil", numbers));
       case ROUND -> translate(left).map(numbers -> call("floor", numbers.apply("+", 0.5)));
+      case ROOT -> translate(left).map(numbers -> call("sqrt", clamped("clamp_min", numbers, 0)));
       case SECONDS ->
           translate(left)
               .map(time -> time.apply("<=", Row.MOST_SECONDS).apply(">=", -Row.MOST_SECONDS));

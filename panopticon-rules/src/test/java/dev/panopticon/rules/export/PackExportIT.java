@@ -13,7 +13,6 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.export.ExportOptions.Engine;
 import dev.panopticon.rules.live.LiveCheck;
@@ -214,13 +213,12 @@ class PackExportIT {
         promtool.evaluate(
             shifted, snapshots.stream().map(snapshot -> samples(snapshot, standIns)).toList());
 
-    StatusTracker tracker = StatusTracker.create();
+    ForgetfulTracker tracker = new ForgetfulTracker();
     Differences differences = new Differences();
     for (int step = 0; step < snapshots.size(); step++) {
       Snapshot snapshot =
           new Snapshot(Promtool.at(step).plusSeconds(start), snapshots.get(step).answers());
-      differences.compare(
-          tracker.track(cluster, snapshot).orElseThrow().status(), recorded.get(step));
+      differences.compare(tracker.track(cluster, snapshot), recorded.get(step));
     }
     return differences;
   }

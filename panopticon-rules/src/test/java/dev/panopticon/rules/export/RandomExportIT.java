@@ -8,7 +8,6 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.export.ExportOptions.Engine;
 import dev.panopticon.rules.live.LiveCheck;
@@ -134,7 +133,7 @@ class RandomExportIT {
     List<RecordedVerdicts> recorded = Promtool.alternating(folder, seed / 2).evaluate(rules, steps);
 
     Set<String> joined = joinedOnKnownLabels(cluster);
-    StatusTracker tracker = StatusTracker.create();
+    ForgetfulTracker tracker = new ForgetfulTracker();
     Differences differences = new Differences();
     for (int step = 0; step < steps.size(); step++) {
       Snapshot snapshot =
@@ -142,8 +141,7 @@ class RandomExportIT {
               ? new Snapshot(Promtool.at(step), Map.of())
               : RandomCluster.snapshot(cluster, steps.get(step), Promtool.at(step));
       int before = differences.ambiguous().size();
-      differences.compare(
-          tracker.track(cluster, snapshot).orElseThrow().status(), recorded.get(step));
+      differences.compare(tracker.track(cluster, snapshot), recorded.get(step));
       List<String> unjoinable =
           differences.ambiguous().stream().skip(before).filter(joined::contains).toList();
       if (!unjoinable.isEmpty()) {

@@ -1,11 +1,19 @@
 package dev.panopticon.rules.export;
 
+import static dev.panopticon.core.rating.Rating.CRITICAL;
+import static dev.panopticon.core.rating.Rating.HEALTHY;
+import static dev.panopticon.core.rating.Rating.WARNING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.export.ExportOptions.Engine;
 import dev.panopticon.testing.Polling;
@@ -34,6 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.yaml.snakeyaml.Yaml;
 
@@ -138,43 +147,94 @@ class VictoriaExportIT {
       Instant at = times.get(step);
       differences.compare(
           cluster.evaluate(RandomCluster.snapshot(cluster, steps.get(step), at)),
-          new RecordedVerdicts(
-              recorded.stream()
-                  .filter(sample -> sample.epochMillis() == at.toEpochMilli())
-                  .toList()));
+          verdicts(recorded, at));
     }
 
     assertThat(differences.found()).as("%s", random.yaml()).isEmpty();
+  }
+
+  /** The first pack is divided into steps, and most checks of the second are not. */
+  @ParameterizedTest
+  @CsvSource({
+    "http-service, http, http_requests_total",
+    "jvm-service-trends, service, http_server_requests_seconds_count"
+  })
+  @Timeout(600)
+  void requestChecks_counters_giveTheVerdictsOfTheLibrary(String name, String prefix, String metric)
+      throws Exception {
+    Path pack = Path.of("..", "rules", name + ".yaml");
+    Map<String, ?> parameters = Map.of(prefix + "_job", "shop", prefix + "_instances", 1);
+    // The requests in 20 seconds that succeed and that fail, in the hour before each step.
+    int[][] traffic = {{200, 0}, {200, 8}, {200, 100}, {0, 1}, {200, 0}, {0, 0}};
+    Labels up = Labels.of(Map.of(Labels.NAME, "up", "job", "shop", "instance", "a"));
+    List<Sample> scrapes = new ArrayList<>();
+    int[] totals = new int[2];
+    for (int scrape = 0; scrape < STEPS * 180; scrape++) {
+      Instant at = times.get(0).plusSeconds(20L * (scrape - 179));
+      scrapes.add(Sample.of(up, 1).at(at));
+      for (int kind = 0; kind < 2; kind++) {
+        totals[kind] += traffic[scrape / 180][kind];
+        Labels series = up.with(Labels.NAME, metric).with("status", kind == 0 ? "200" : "500");
+        scrapes.add(Sample.of(series, totals[kind]).at(at));
+      }
+    }
+    store(scrapes);
+
+    List<Sample> recorded =
+        evaluate(
+            RuleExport.of(
+                    List.of(pack), parameters, ExportOptions.defaults().withEngine(Engine.VICTORIA))
+                .files()
+                .get(name + ".rules.yml"));
+
+    Cluster cluster = RuleFiles.load(pack, parameters);
+    Differences differences = new Differences();
+    List<Rating> ratings = new ArrayList<>();
+    for (Instant at : times) {
+      Map<Query, Answer> answers = new HashMap<>();
+      for (Query query : cluster.queries()) {
+        answers.put(query, Answer.of(samples(query.text(), at, Map.of())));
+      }
+      ClusterStatus status = cluster.evaluate(new Snapshot(at, answers));
+      differences.compare(status, verdicts(recorded, at));
+      ratings.add(status.rating());
+    }
+    assertThat(differences.found()).isEmpty();
+    assertThat(ratings).containsExactly(HEALTHY, WARNING, CRITICAL, CRITICAL, HEALTHY, WARNING);
+  }
+
+  private static RecordedVerdicts verdicts(List<Sample> recorded, Instant at) {
+    return new RecordedVerdicts(
+        recorded.stream().filter(sample -> sample.epochMillis() == at.toEpochMilli()).toList());
   }
 
   private List<Sample> evaluate(String rules) throws Exception {
     Map<String, List<Map<String, List<Map<String, Object>>>>> file = new Yaml().load(rules);
     List<Sample> recorded = new ArrayList<>();
     for (Map<String, Object> rule : file.get("groups").get(0).get("rules")) {
+      Map<Object, Object> labels = new HashMap<>((Map<?, ?>) rule.getOrDefault("labels", Map.of()));
+      labels.put(Labels.NAME, rule.get("record"));
       List<Sample> results = new ArrayList<>();
       for (Instant at : times) {
-        for (Map<String, Object> result : query((String) rule.get("expr"), at)) {
-          Map<String, String> labels = new HashMap<>();
-          Stream.of(
-                  result.get("metric"),
-                  rule.getOrDefault("labels", Map.of()),
-                  Map.of(Labels.NAME, rule.get("record")))
-              .forEach(
-                  more ->
-                      ((Map<?, ?>) more)
-                          .forEach((name, value) -> labels.put((String) name, (String) value)));
-          results.add(
-              Sample.of(
-                      Labels.of(labels),
-                      SampleText.number((String) ((List<?>) result.get("value")).get(1))
-                          .orElseThrow())
-                  .at(at));
-        }
+        results.addAll(samples((String) rule.get("expr"), at, labels));
       }
       store(results);
       recorded.addAll(results);
     }
     return recorded;
+  }
+
+  private List<Sample> samples(String query, Instant at, Map<?, ?> added) throws Exception {
+    List<Sample> samples = new ArrayList<>();
+    for (Map<String, Object> result : query(query, at)) {
+      Map<String, String> labels = new HashMap<>();
+      Stream.of((Map<?, ?>) result.get("metric"), added)
+          .forEach(
+              more -> more.forEach((name, value) -> labels.put((String) name, (String) value)));
+      String value = (String) ((List<?>) result.get("value")).get(1);
+      samples.add(Sample.of(Labels.of(labels), SampleText.number(value).orElseThrow()).at(at));
+    }
+    return samples;
   }
 
   private List<Map<String, Object>> query(String query, Instant at) throws Exception {
@@ -207,7 +267,7 @@ class VictoriaExportIT {
     return post(
             "/api/v1/export/csv?format=__value__&start=%d&end=%d&match=%s"
                 .formatted(
-                    times.get(0).getEpochSecond() - 300,
+                    times.get(0).getEpochSecond() - 3600,
                     times.get(STEPS - 1).getEpochSecond(),
                     all),
             "")

@@ -127,7 +127,8 @@ public sealed interface CompiledTest extends Test {
     private final Test[] parts;
     private final Truth goOn;
 
-    Chain(List<Test> parts, Truth goOn) {
+    /** Creates a chain of at least one test; see {@link #goOn()}. */
+    public Chain(List<Test> parts, Truth goOn) {
       this.parts = parts.toArray(new Test[0]);
       this.goOn = goOn;
     }

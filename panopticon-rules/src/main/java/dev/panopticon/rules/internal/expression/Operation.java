@@ -18,6 +18,8 @@ public enum Operation {
   FLOOR,
   CEIL,
   ROUND,
+  /** The square root, or 0 for a negative number. Only exported request checks have it. */
+  ROOT,
   /**
    * Turns a number into NaN if it is too large for a time in seconds. Only the compiler adds it.
    */
@@ -51,6 +53,7 @@ public enum Operation {
       case FLOOR -> Math.floor(a);
       case CEIL -> Math.ceil(a);
       case ROUND -> round(a);
+      case ROOT -> Math.sqrt(Math.max(0, a));
       case SECONDS -> Row.seconds(a);
     };
   }
