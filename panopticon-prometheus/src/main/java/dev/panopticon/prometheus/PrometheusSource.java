@@ -10,7 +10,9 @@ import dev.panopticon.prometheus.access.Access;
 import dev.panopticon.prometheus.access.AccessException;
 import dev.panopticon.prometheus.access.ClientFile;
 import dev.panopticon.prometheus.adapt.HistogramQueries;
+import dev.panopticon.prometheus.adapt.PastAnswers;
 import dev.panopticon.prometheus.adapt.PushedJobs;
+import dev.panopticon.prometheus.adapt.UnusedAlternatives;
 import dev.panopticon.prometheus.exchange.FailureMessages;
 import dev.panopticon.prometheus.query.DataHistory;
 import dev.panopticon.prometheus.query.FailoverFetch;
@@ -38,6 +40,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -102,6 +105,8 @@ import java.util.stream.Stream;
 public final class PrometheusSource implements SampleSource, AutoCloseable {
   private final List<Upstream> servers;
   private final FetchOptions options;
+  private final PastAnswers past = new PastAnswers();
+  private final UnusedAlternatives alternatives = new UnusedAlternatives();
 
   private PrometheusSource(List<Upstream> servers, FetchOptions options) {
     this.servers = servers;
@@ -303,11 +308,11 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
     Set<Query> distinct = new LinkedHashSet<>();
     queriesOfEachCluster.forEach(queries -> distinct.addAll(List.copyOf(queries)));
     long endNanos = options.retries().nanos() + options.deadline().toNanos();
-    Function<Set<Query>, Snapshot> ask = asked -> ask(QueryRequests::at, asked, endNanos);
+    Function<Set<Query>, Snapshot> ask =
+        asked -> askAdapted(QueryRequests::at, this::sparing, asked, endNanos);
     Snapshot all = merge(ask.apply(distinct), distinct);
     List<Snapshot> each = queriesOfEachCluster.stream().map(own -> only(own, all)).toList();
-    return new DataHistory(ask.andThen(past -> Collections.nCopies(each.size(), past)))
-        .explain(each);
+    return new DataHistory(ask.andThen(old -> Collections.nCopies(each.size(), old))).explain(each);
   }
 
   private static Snapshot only(Collection<Query> queries, Snapshot all) {
@@ -345,8 +350,9 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
     return new Replay(
         steps,
         (part, queries) ->
-            ask(
+            askAdapted(
                 (server, at, limit) -> QueryRequests.range(server, part, limit),
+                UnaryOperator.identity(),
                 queries,
                 endNanos.getAsLong()),
         this::merge);
@@ -428,10 +434,21 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
     return MeasuredTimes.merge(ofReplicas, queries);
   }
 
-  private Snapshot ask(QueryRequests.Factory requests, Set<Query> queries, long endNanos) {
+  /** Spares the server the work whose result is known from earlier fetches. */
+  private Function<Set<Query>, Map<Query, Answer>> sparing(
+      Function<Set<Query>, Map<Query, Answer>> send) {
+    return past.around(alternatives.around(send), options.clock().instant());
+  }
+
+  private Snapshot askAdapted(
+      QueryRequests.Factory requests,
+      UnaryOperator<Function<Set<Query>, Map<Query, Answer>>> sending,
+      Set<Query> queries,
+      long endNanos) {
     ReplicaQueries replicas = new ReplicaQueries(options.replicaLabels());
     FailoverFetch.Plan plan =
-        (send, asked) -> replicas.ask(new PushedJobs(new HistogramQueries(send)), asked);
+        (send, asked) ->
+            replicas.ask(new PushedJobs(new HistogramQueries(sending.apply(send))), asked);
     return ask(requests, plan, queries, endNanos);
   }
 

@@ -61,11 +61,9 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
     }
     Map<Query, Query> extended = new HashMap<>();
     for (Query query : forms.keySet()) {
-      String text =
-          StoredForms.extend(
-              query.text(), readable(forms.getOrDefault(query, List.of()), stored)::contains);
-      if (!text.equals(query.text())) {
-        extended.put(query, Query.of(text));
+      List<Form> readable = readable(forms.getOrDefault(query, List.of()), stored);
+      if (!readable.isEmpty()) {
+        extended.put(query, Query.of(StoredForms.extend(query.text(), readable::contains)));
       }
     }
     Replacements.ask(send, extended)
