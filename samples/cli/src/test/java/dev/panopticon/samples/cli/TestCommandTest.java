@@ -64,7 +64,7 @@ class TestCommandTest {
         panopticon: 1
         cluster: edge
         where: { env: prod }
-        parameters: { traefik_job: proxy, traefiks: 1 }
+        parameters: { traefik_job: proxy, traefik_servers: 1 }
         components:
           proxy: { extends: ['classpath:traefik.yaml', 'classpath:traefik-trends.yaml'] }
         """);
