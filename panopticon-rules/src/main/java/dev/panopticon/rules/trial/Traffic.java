@@ -66,7 +66,10 @@ record Traffic(List<TrafficStatement> statements, NavigableMap<Instant, TrafficF
     for (Component component : cluster.components()) {
       for (Check check : component.checks()) {
         RequestQueries queries = RequestQueries.of(check).orElse(null);
-        for (Input input : queries == null ? List.<Input>of() : check.question().inputs()) {
+        if (queries == null) {
+          continue;
+        }
+        for (Input input : check.question().inputs()) {
           Query query = input.alternatives().get(0);
           if (answers.get(query) instanceof Answer.Failed open
               && open.trouble() == Answer.Trouble.REJECTED) {

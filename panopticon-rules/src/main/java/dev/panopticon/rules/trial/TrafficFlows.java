@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -108,7 +109,7 @@ final class TrafficFlows {
       effective.add(statement);
     }
     for (Source source : meant) {
-      Map<Fact, Double> facts = sources.get(source);
+      Map<Fact, Double> facts = Objects.requireNonNull(sources.get(source));
       for (Fact fact : List.of(Fact.RATE, Fact.EARLIER, Fact.YESTERDAY, Fact.LAST_WEEK)) {
         Double rate = stated.get(fact);
         if (rate != null && (rate == 0 || sharing.contains(source))) {
