@@ -40,9 +40,14 @@ public record CounterQueries(List<Counter> alternatives, List<String> labels, St
     return labels.isEmpty() ? List.of(hostLabel) : labels;
   }
 
-  /** Returns the query for the lowest rate in the hour around this time yesterday. */
+  /**
+   * Returns the query for the lowest rate in the hour around this time yesterday. It is 0 if the
+   * series had disappeared in the hours before, because some exporters drop idle series.
+   */
   public Query yesterday() {
-    return Query.of(lowest(6, " offset 23h30m"));
+    return Query.of(
+        "%s or 0 * count_over_time((%s)[4h:1h] offset 24h30m)"
+            .formatted(lowest(6, " offset 23h30m"), sum("rate", Duration.ofMinutes(10), labels)));
   }
 
   /** Returns a query that is 1 if the rate was below a limit around this time a week ago. */

@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
  */
 public final class PastAnswers {
   private static final Duration STEP = Duration.ofMinutes(10);
-  private static final Pattern SUBQUERY = Pattern.compile("\\[(\\w+):10m] offset (\\w+)$");
+  private static final Pattern SUBQUERY = Pattern.compile("\\[(\\w+):(?:10m|1h)] offset (\\w+)$");
 
   private final Map<Query, Kept> kept = new ConcurrentHashMap<>();
 
