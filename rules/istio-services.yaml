@@ -1,4 +1,5 @@
-# A component for each workload that is called through Istio, as the proxies of its callers see it. istio.yaml rates istiod.
+# A component for each workload that is called through Istio, as the proxies of its callers see it. Calls from outside
+# the mesh count as its own proxy sees them, with the caller "unknown". istio.yaml rates istiod.
 # Workloads with one name in several namespaces are one component, which has the worst of their ratings.
 panopticon: 1
 component: istio-services
@@ -41,7 +42,7 @@ needs:
   exporter: the sidecars, gateways and waypoints, through Prometheus
   versions: 1.12 to 1.30
 each:
-  query: istio_requests_total{reporter=~"source|waypoint",destination_workload!="",destination_workload!~"${mesh_ignored}"}
+  query: istio_requests_total{destination_workload!="",destination_workload!~"${mesh_ignored}"}
   label: destination_workload
   remember: 1d            # the series of a dead workload disappear
 calls:
@@ -52,107 +53,88 @@ checks:
   calls:
     title: Failed calls by caller
     fault: fails calls
-    symptom: true
-    unit: ratio
+    requests: &calls >-
+      istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"}
+      or istio_requests_total{reporter="destination",source_workload="unknown",destination_workload="${name}"}
     # gRPC fails with HTTP status 200. Its codes here are unknown, deadline exceeded, internal, unavailable and data loss.
-    queries:
-      requests: sum by (source_workload, destination_workload_namespace) (rate(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"}[5m]))
-      failed: sum by (source_workload, destination_workload_namespace) (rate(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}",response_code=~"5.."}[5m]) or rate(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}",grpc_response_status=~"2|4|13|14|15"}[5m]))
-      recent_requests: sum by (source_workload, destination_workload_namespace) (increase(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"}[${short_window}]))
-      recent_failed: sum by (source_workload, destination_workload_namespace) (increase(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}",response_code=~"5.."}[${short_window}]) or increase(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}",grpc_response_status=~"2|4|13|14|15"}[${short_window}]))
-    by: source_workload
-    join-on: [source_workload, destination_workload_namespace]
+    failed: [{ response_code: 5.. }, { grpc_response_status: 2|4|13|14|15 }]
+    by: &callers [source_workload, destination_workload_namespace]
     voters: 0             # no call yet
-    absent: 0             # no call, or none that failed
-    # The share in the short window. If that has fewer than five calls, the share in the long one counts too.
-    value: max(recent_failed / max(5, recent_requests), min(failed / max(requests, 0.001), 5 - recent_requests))
-    idle: requests <= 0 || (recent_requests <= 0 && failed <= 0.01)
-    # Both windows must be bad. Ours: up to three failures in five minutes are no trend, and fewer than five recent
-    # ones are critical only if the long window is.
-    healthy: value <= calls_errors_healthy || failed <= max(0.01, calls_errors_healthy * requests)
-    warning: value <= calls_errors_warning || (recent_failed < 5 && failed <= calls_errors_warning * requests)
-    combine: worst
-    for: 30s
-    recover-for: 30s      # a short window may miss the failures of a quiet caller
+    window: short_window
+    healthy: calls_errors_healthy
+    warning: calls_errors_warning
   endpoints:
     title: Calls without an endpoint
     fault: has no pod that takes calls
     unit: calls
     # Without a ready pod, the caller's proxy knows only the name of the service. If that differs from the name of the
-    # workload, `traffic` notices the outage.
-    query: sum by (source_workload) (increase(istio_requests_total{reporter=~"source|waypoint",destination_service_name="${name}",response_flags=~".*UH.*"}[${short_window}]))
+    # workload, earlier calls show that they belong together.
+    queries:
+      refused:
+        - >-
+          sum by (source_workload) (sum by (source_workload, destination_service, destination_service_name) (
+            increase(istio_requests_total{reporter=~"source|waypoint",response_flags=~".*UH.*"}[${short_window}]))
+          * on (source_workload, destination_service, destination_service_name) group_right ()
+          group by (source_workload, destination_service, destination_service_name) (
+            istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"}
+            or istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"} offset 1d))
+        - &named sum by (source_workload) (increase(istio_requests_total{reporter=~"source|waypoint",destination_service_name="${name}",response_flags=~".*UH.*"}[${short_window}]))
+      named: *named
+      served: sum by (source_workload) (increase(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"}[${short_window}]))
     by: source_workload
     voters: 0             # no such call yet
-    healthy: value < 5    # ours
+    absent: 0
+    value: refused
+    idle: refused <= 0 && served <= 0
+    # Ours. While it serves calls, those without an endpoint were meant for another workload of its service.
+    healthy: refused < 5 || (served > 0 && named < 5)
     combine: worst
     for: 30s
     recover-for: 30s
   abandoned:
     title: Abandoned calls by caller
     fault: does not answer calls
-    symptom: true
-    unit: ratio
-    # A workload that hangs sends no error. Its callers give up, which counts as code 0.
-    queries:
-      requests: sum by (source_workload, destination_workload_namespace) (increase(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"}[${short_window}]))
-      abandoned: sum by (source_workload, destination_workload_namespace) (increase(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}",response_code="0"}[${short_window}]))
-    by: source_workload
-    join-on: [source_workload, destination_workload_namespace]
-    voters: 0             # no call yet
-    absent: 0             # none was abandoned
-    value: abandoned / max(requests, 10)
-    suppress: { PAN-091: the divisor is at least 10 }
-    healthy: value < 0.9  # ours, as in istio-trends.yaml: callers cancel some calls every day
-    combine: worst
+    # A service that hangs sends no error. Its callers give up, which counts as code 0.
+    requests: *calls
+    failed: { response_code: "0" }
+    by: *callers
+    voters: 0
+    window: short_window
+    healthy: 90%          # ours: callers cancel some calls every day
+    proves-health: false
     for: 1m
   call-latency:
     title: Mean response time by caller
-    fault: answers slowly
-    symptom: true
-    unit: seconds
     # gRPC and WebSockets are left out, because a stream lasts as long as its caller stays.
-    queries:
-      requests: sum by (source_workload, destination_workload_namespace) (rate(istio_request_duration_milliseconds_count{reporter=~"source|waypoint",destination_workload="${name}",request_protocol="http",response_code!="101"}[5m]))
-      seconds: sum by (source_workload, destination_workload_namespace) (rate(istio_request_duration_milliseconds_sum{reporter=~"source|waypoint",destination_workload="${name}",request_protocol="http",response_code!="101"}[5m])) / 1000
-      recent_requests: sum by (source_workload, destination_workload_namespace) (increase(istio_request_duration_milliseconds_count{reporter=~"source|waypoint",destination_workload="${name}",request_protocol="http",response_code!="101"}[${short_window}]))
-      recent_seconds: sum by (source_workload, destination_workload_namespace) (increase(istio_request_duration_milliseconds_sum{reporter=~"source|waypoint",destination_workload="${name}",request_protocol="http",response_code!="101"}[${short_window}])) / 1000
-    by: source_workload
-    join-on: [source_workload, destination_workload_namespace]
-    voters: 0             # no call yet
-    absent: 0             # no call in the short window
-    # The mean in the short window. If that has fewer than five calls, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= calls_latency)    # ours: 30 calls in five minutes
-    healthy: value <= calls_latency || seconds <= 0.2 * calls_latency * requests    # the long window must show it, too
+    durations: >-
+      istio_request_duration_milliseconds{reporter=~"source|waypoint",destination_workload="${name}",request_protocol="http",response_code!="101"}
+      or istio_request_duration_milliseconds{reporter="destination",source_workload="unknown",destination_workload="${name}",request_protocol="http",response_code!="101"}
+    by: *callers
+    voters: 0
+    window: short_window
+    healthy: calls_latency
     else: warning
-    combine: worst
-    for: 1m
   traffic:
     title: Incoming calls
-    fault: no longer gets any calls
-    unit: calls a second
+    fault: no longer gets calls
     runbook: "First: find out whether ${name} still runs. If it does, check that its callers and its metrics still work."
     # Calls to a workload without pods no longer have its name.
-    queries:
-      # The mean of the last day. It leaves out callers that no longer get calls themselves, so that only the first
-      # silent service of a chain is reported.
-      usual:
-        - >-
-          sum(avg_over_time(sum by (source_workload) (rate(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"}[5m]))[1d:10m])
-          unless on (source_workload) label_replace(
-          max_over_time(count by (destination_workload) (istio_requests_total{reporter=~"source|waypoint"})[1d:10m])
-          unless sum by (destination_workload) (rate(istio_requests_total{reporter=~"source|waypoint"}[3m])) > 0,
-          "source_workload", "$1", "destination_workload", "(.+)"))
-        - vector(0)
-      current: sum(rate(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"}[3m]))
-      yesterday: sum(rate(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"}[10m] offset 1d))
-      hours_before: count_over_time(sum(istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"})[1d:1h] offset 1d)
+    steady: *calls
     by: whole-cluster
-    join-on: []
-    absent: 0             # no call
-    value: current
-    # Silence is normal for a service with few calls, and at a time of day that was quiet yesterday too.
-    healthy: current > 0 || usual < calls_steady || (hours_before > 0 && yesterday < calls_steady)
-    silent: unknown
-    else: unknown         # the service may be down, or its metrics may be lost
-    for: 1m
+    targets: vector(1)    # the series of a dead service may disappear
+    window: 3m
+    healthy: calls_steady
+    symptom: false        # a silent callee does not explain it
+    # Its deployment wants no pods, or it is not the first silent service of a chain: all of its callers of the last hours
+    # and of yesterday had steady calls too, and get none now.
+    unless: >-
+      count(max(kube_deployment_spec_replicas{deployment="${name}"}) == 0)
+      or count(max_over_time(group by (source_workload) (istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"})[4h:30m])
+        or group by (source_workload) (istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"} offset 1d))
+      == bool count((max_over_time(group by (source_workload) (istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"})[4h:30m])
+        or group by (source_workload) (istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"} offset 1d))
+        and on (source_workload) label_replace(
+          (max_over_time(max by (destination_workload) (sum by (destination_workload, reporter) (rate(istio_requests_total[5m])))[4h:30m]) >= ${calls_steady}
+          or max by (destination_workload) (sum by (destination_workload, reporter) (rate(istio_requests_total[5m] offset 1d))) >= ${calls_steady})
+          unless max by (destination_workload) (sum by (destination_workload, reporter) (rate(istio_requests_total[3m]))) > 0,
+          "source_workload", "$1", "destination_workload", "(.+)"))

@@ -1,6 +1,7 @@
 # A component for each deployment that is called through Linkerd, as the proxies of its callers see it. The scrape
 # configuration must add the label `deployment`, as that of Linkerd Viz does. Stateful sets are not rated as destinations,
-# and all callers that are no deployments vote together as "others".
+# and all callers that are no deployments vote together as "others". Calls from outside the mesh count as its own proxy
+# sees them, with the caller "unmeshed".
 # Deployments with one name in several namespaces are one component, which has the worst of their ratings.
 panopticon: 1
 component: linkerd-services
@@ -43,7 +44,11 @@ needs:
   exporter: the proxies, through Prometheus
   versions: Linkerd 2
 each:
-  query: response_total{direction="outbound",dst_deployment!="",dst_deployment!~"${linkerd_ignored}"}
+  # Probes and the proxy's own port, 4191, are no calls.
+  query: >-
+    response_total{direction="outbound",dst_deployment!="",dst_deployment!~"${linkerd_ignored}"}
+    or label_replace(response_total{direction="inbound",tls="no_identity",route_name!="probe",target_port!="4191",deployment!="",deployment!~"${linkerd_ignored}"},
+    "dst_deployment", "$1", "deployment", "(.+)")
   label: dst_deployment
   remember: 1d            # the series of a dead deployment disappear
 calls:
@@ -54,75 +59,83 @@ checks:
   calls:
     title: Failed calls by caller
     fault: fails calls
-    symptom: true
-    unit: ratio
-    queries:
-      requests: label_replace(sum by (deployment, dst_namespace) (rate(response_total{direction="outbound",dst_deployment="${name}"}[5m])), "deployment", "others", "deployment", "")
-      failed: label_replace(sum by (deployment, dst_namespace) (rate(response_total{direction="outbound",dst_deployment="${name}",classification="failure"}[5m])), "deployment", "others", "deployment", "")
-      recent_requests: label_replace(sum by (deployment, dst_namespace) (increase(response_total{direction="outbound",dst_deployment="${name}"}[${short_window}])), "deployment", "others", "deployment", "")
-      recent_failed: label_replace(sum by (deployment, dst_namespace) (increase(response_total{direction="outbound",dst_deployment="${name}",classification="failure"}[${short_window}])), "deployment", "others", "deployment", "")
-    by: deployment
-    join-on: [deployment, dst_namespace]
+    requests:
+      - response_total{direction="outbound",dst_deployment="${name}"}
+      - counter: >-
+          label_replace(response_total{direction="inbound",tls="no_identity",route_name!="probe",target_port!="4191",deployment="${name}"},
+          "deployment", "unmeshed", "", "")
+        relabel: { dst_namespace: namespace }
+    failed: { classification: failure }
+    by: &callers [deployment, dst_namespace]
     voters: 0             # no call yet
-    absent: 0             # no call, or none that failed
-    # The share in the short window. If that has fewer than five calls, the share in the long one counts too.
-    value: max(recent_failed / max(5, recent_requests), min(failed / max(requests, 0.001), 5 - recent_requests))
-    idle: requests <= 0 || (recent_requests <= 0 && failed <= 0.01)
-    # Both windows must be bad. Ours: up to three failures in five minutes are no trend, and fewer than five recent
-    # ones are critical only if the long window is.
-    healthy: value <= calls_errors_healthy || failed <= max(0.01, calls_errors_healthy * requests)
-    warning: value <= calls_errors_warning || (recent_failed < 5 && failed <= calls_errors_warning * requests)
+    window: short_window
+    healthy: calls_errors_healthy
+    warning: calls_errors_warning
+  endpoints:
+    title: Calls without an endpoint
+    fault: has no pod that takes calls
+    unit: calls
+    # Without a ready pod, the caller's proxy fails at once, and knows only the name of the service. Earlier calls show
+    # that it belongs to this deployment. Before Linkerd 2.16, only `traffic` notices the outage.
+    queries:
+      refused: >-
+        label_replace(sum by (deployment) (sum by (deployment, dst_service, dst_namespace) (label_replace(label_replace(
+          increase(outbound_http_route_request_statuses_total{error=~"FAIL_FAST|LOAD_SHED"}[${short_window}])
+          or increase(outbound_grpc_route_request_statuses_total{error=~"FAIL_FAST|LOAD_SHED"}[${short_window}]),
+          "dst_service", "$1", "parent_name", "(.+)"), "dst_namespace", "$1", "parent_namespace", "(.+)"))
+        * on (deployment, dst_service, dst_namespace) group_right () group by (deployment, dst_service, dst_namespace) (
+          response_total{direction="outbound",dst_deployment="${name}"}
+          or response_total{direction="outbound",dst_deployment="${name}"} offset 1d)), "deployment", "others", "deployment", "")
+      served: label_replace(sum by (deployment) (increase(response_total{direction="outbound",dst_deployment="${name}"}[${short_window}])), "deployment", "others", "deployment", "")
+    by: deployment
+    voters: 0             # no such call yet
+    absent: 0
+    value: refused
+    idle: refused <= 0 && served <= 0
+    healthy: refused < 5 || served >= refused    # ours; a busy proxy also sheds some calls
     combine: worst
     for: 30s
-    recover-for: 30s      # a short window may miss the failures of a quiet caller
+    recover-for: 30s
   call-latency:
     title: Mean response time by caller
-    fault: answers slowly
-    symptom: true
-    unit: seconds
     # Linkerd measures the time to the first byte, so a long stream does not count as slow.
-    queries:
-      requests: label_replace(sum by (deployment, dst_namespace) (rate(response_latency_ms_count{direction="outbound",dst_deployment="${name}"}[5m])), "deployment", "others", "deployment", "")
-      seconds: label_replace(sum by (deployment, dst_namespace) (rate(response_latency_ms_sum{direction="outbound",dst_deployment="${name}"}[5m])), "deployment", "others", "deployment", "") / 1000
-      recent_requests: label_replace(sum by (deployment, dst_namespace) (increase(response_latency_ms_count{direction="outbound",dst_deployment="${name}"}[${short_window}])), "deployment", "others", "deployment", "")
-      recent_seconds: label_replace(sum by (deployment, dst_namespace) (increase(response_latency_ms_sum{direction="outbound",dst_deployment="${name}"}[${short_window}])), "deployment", "others", "deployment", "") / 1000
-    by: deployment
-    join-on: [deployment, dst_namespace]
-    voters: 0             # no call yet
-    absent: 0             # no call in the short window
-    # The mean in the short window. If that has fewer than five calls, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= calls_latency)    # ours: 30 calls in five minutes
-    healthy: value <= calls_latency || seconds <= 0.2 * calls_latency * requests    # the long window must show it, too
+    durations:
+      - response_latency_ms{direction="outbound",dst_deployment="${name}"}
+      - counter: >-
+          label_replace(response_latency_ms{direction="inbound",tls="no_identity",route_name!="probe",target_port!="4191",deployment="${name}"},
+          "deployment", "unmeshed", "", "")
+        relabel: { dst_namespace: namespace }
+    by: *callers
+    voters: 0
+    window: short_window
+    healthy: calls_latency
     else: warning
-    combine: worst
-    for: 1m
   traffic:
     title: Incoming calls
-    fault: no longer gets any calls
-    unit: calls a second
+    fault: no longer gets calls
     runbook: "First: find out whether ${name} still runs. If it does, check that its callers and its metrics still work."
-    # Without a ready pod, the proxy of the caller fails at once, and counts no response of this deployment.
-    queries:
-      # The mean of the last day. It leaves out callers that no longer get calls themselves, so that only the first
-      # silent service of a chain is reported.
-      usual:
-        - >-
-          sum(avg_over_time(sum by (deployment) (rate(response_total{direction="outbound",dst_deployment="${name}"}[5m]))[1d:10m])
-          unless on (deployment) label_replace(
-          max_over_time(count by (dst_deployment) (response_total{direction="outbound"})[1d:10m])
-          unless sum by (dst_deployment) (rate(response_total{direction="outbound"}[3m])) > 0,
-          "deployment", "$1", "dst_deployment", "(.+)"))
-        - vector(0)
-      current: sum(rate(response_total{direction="outbound",dst_deployment="${name}"}[3m]))
-      yesterday: sum(rate(response_total{direction="outbound",dst_deployment="${name}"}[10m] offset 1d))
-      hours_before: count_over_time(sum(response_total{direction="outbound",dst_deployment="${name}"})[1d:1h] offset 1d)
+    # Unmeshed calls count only at the edge, because they may be nothing but scrapes.
+    steady: >-
+      response_total{direction="outbound",dst_deployment="${name}"}
+      or (response_total{direction="inbound",tls="no_identity",route_name!="probe",target_port!="4191",deployment="${name}"}
+      unless on () response_total{direction="outbound",dst_deployment="${name}"})
     by: whole-cluster
-    join-on: []
-    absent: 0             # no call
-    value: current
-    # Silence is normal for a service with few calls, and at a time of day that was quiet yesterday too.
-    healthy: current > 0 || usual < calls_steady || (hours_before > 0 && yesterday < calls_steady)
-    silent: unknown
-    else: unknown         # the service may be down, or its metrics may be lost
-    for: 1m
+    targets: vector(1)    # the series of a dead service may disappear
+    window: 3m
+    healthy: calls_steady
+    symptom: false        # a silent callee does not explain it
+    # Its deployment wants no pods, or it is not the first silent service of a chain: all of its callers of the last hours
+    # and of yesterday had steady calls too, and get none now.
+    unless: >-
+      count(max(kube_deployment_spec_replicas{deployment="${name}"}) == 0)
+      or count(max_over_time(group by (deployment) (response_total{direction="outbound",dst_deployment="${name}"})[4h:30m])
+        or group by (deployment) (response_total{direction="outbound",dst_deployment="${name}"} offset 1d))
+      == bool count((max_over_time(group by (deployment) (response_total{direction="outbound",dst_deployment="${name}"})[4h:30m])
+        or group by (deployment) (response_total{direction="outbound",dst_deployment="${name}"} offset 1d))
+        and on (deployment) (
+          (max_over_time(sum by (deployment) (label_replace(sum by (dst_deployment) (rate(response_total{direction="outbound"}[5m])), "deployment", "$1", "dst_deployment", "(.*)")
+            or on (deployment) rate(response_total{direction="inbound",tls="no_identity",route_name!="probe",target_port!="4191"}[5m]))[4h:30m]) >= ${calls_steady}
+          or sum by (deployment) (label_replace(sum by (dst_deployment) (rate(response_total{direction="outbound"}[5m] offset 1d)), "deployment", "$1", "dst_deployment", "(.*)")
+            or on (deployment) rate(response_total{direction="inbound",tls="no_identity",route_name!="probe",target_port!="4191"}[5m] offset 1d)) >= ${calls_steady})
+          unless sum by (deployment) (label_replace(sum by (dst_deployment) (rate(response_total{direction="outbound"}[3m])), "deployment", "$1", "dst_deployment", "(.*)")
+            or on (deployment) rate(response_total{direction="inbound",tls="no_identity",route_name!="probe",target_port!="4191"}[3m])) > 0))

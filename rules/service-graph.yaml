@@ -2,6 +2,8 @@
 # Databases and external hosts that the graph names are members too. A caller that nothing calls, such as "user", only
 # votes, and callers without a name vote together as "others".
 # Sampling that prefers traces with errors raises the share of failures, so build the graph before sampling.
+# A client marks its span as failed for a 4xx too. The metrics only tell the difference if the graph has the dimension
+# http.response.status_code or http.status_code; without it, a 4xx counts as a failure.
 panopticon: 1
 component: service-graph
 title: Service graph
@@ -54,75 +56,47 @@ checks:
   calls:
     title: Failed calls by caller
     fault: fails calls
-    symptom: true
-    unit: ratio
-    queries:
-      requests: label_replace(sum by (client) (rate(traces_service_graph_request_total{server="${name}"}[5m])), "client", "others", "client", "")
-      failed: label_replace(sum by (client) (rate(traces_service_graph_request_failed_total{server="${name}"}[5m])), "client", "others", "client", "")
-      recent_requests: label_replace(sum by (client) (increase(traces_service_graph_request_total{server="${name}"}[${graph_window}])), "client", "others", "client", "")
-      recent_failed: label_replace(sum by (client) (increase(traces_service_graph_request_failed_total{server="${name}"}[${graph_window}])), "client", "others", "client", "")
+    requests: &calls traces_service_graph_request_total{server="${name}"}
+    failed: >-
+      traces_service_graph_request_failed_total{server="${name}",http_response_status_code!~"4..",http_status_code!~"4..",
+      client_http_response_status_code!~"4..",client_http_status_code!~"4.."}
     by: client
-    join-on: [client]
     voters: 0             # no call yet
-    absent: 0             # no call, or none that failed
-    # The share in the short window. If that has fewer than five calls, the share in the long one counts too.
-    value: max(recent_failed / max(5, recent_requests), min(failed / max(requests, 0.001), 5 - recent_requests))
-    idle: requests <= 0 || (recent_requests <= 0 && failed <= 0.01)
-    # Both windows must be bad. Ours: up to three failures in five minutes are no trend, and fewer than five recent
-    # ones are critical only if the long window is.
-    healthy: value <= calls_errors_healthy || failed <= max(0.01, calls_errors_healthy * requests)
-    warning: value <= calls_errors_warning || (recent_failed < 5 && failed <= calls_errors_warning * requests)
-    combine: worst
-    for: 30s
-    recover-for: 30s      # a short window may miss the failures of a quiet caller
+    window: graph_window
+    healthy: calls_errors_healthy
+    warning: calls_errors_warning
   call-latency:
     title: Mean response time by caller
-    fault: answers slowly
-    symptom: true
-    unit: seconds
     # "user" has no span of its own, so the time of the server counts. Nobody waits for the consumer of a message.
-    queries:
-      requests: label_replace(sum by (client) (rate(traces_service_graph_request_client_seconds_count{server="${name}",client!="user",connection_type!="messaging_system"}[5m]) or rate(traces_service_graph_request_server_seconds_count{server="${name}",client="user"}[5m])), "client", "others", "client", "")
-      seconds: label_replace(sum by (client) (rate(traces_service_graph_request_client_seconds_sum{server="${name}",client!="user",connection_type!="messaging_system"}[5m]) or rate(traces_service_graph_request_server_seconds_sum{server="${name}",client="user"}[5m])), "client", "others", "client", "")
-      recent_requests: label_replace(sum by (client) (increase(traces_service_graph_request_client_seconds_count{server="${name}",client!="user",connection_type!="messaging_system"}[${graph_window}]) or increase(traces_service_graph_request_server_seconds_count{server="${name}",client="user"}[${graph_window}])), "client", "others", "client", "")
-      recent_seconds: label_replace(sum by (client) (increase(traces_service_graph_request_client_seconds_sum{server="${name}",client!="user",connection_type!="messaging_system"}[${graph_window}]) or increase(traces_service_graph_request_server_seconds_sum{server="${name}",client="user"}[${graph_window}])), "client", "others", "client", "")
+    durations: >-
+      traces_service_graph_request_client_seconds{server="${name}",client!="user",connection_type!="messaging_system"}
+      or traces_service_graph_request_server_seconds{server="${name}",client="user"}
     by: client
-    join-on: [client]
-    voters: 0             # no call yet
-    absent: 0             # no call in the short window
-    # The mean in the short window. If that has fewer than five calls, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= calls_latency)    # ours: 30 calls in five minutes
-    healthy: value <= calls_latency || seconds <= 0.2 * calls_latency * requests    # the long window must show it, too
+    voters: 0
+    window: graph_window
+    healthy: calls_latency
     else: warning
-    combine: worst
-    for: 1m
   traffic:
     title: Incoming calls
-    fault: no longer gets any calls
-    unit: calls a second
+    fault: no longer gets calls
     runbook: "First: find out whether ${name} still runs. If it does, check that its callers and its metrics still work."
     # A dead service sends no spans, so the failed calls to it are dropped or get another name.
-    queries:
-      # The mean of the last day. It leaves out callers that no longer get calls themselves, so that only the first
-      # silent service of a chain is reported.
-      usual:
-        - >-
-          sum(avg_over_time(sum by (client) (rate(traces_service_graph_request_total{server="${name}"}[5m]))[1d:10m])
-          unless on (client) label_replace(
-          max_over_time(count by (server) (traces_service_graph_request_total)[1d:10m])
+    steady: *calls
+    by: whole-cluster
+    targets: vector(1)    # the series of a dead service may disappear
+    window: 3m
+    healthy: calls_steady
+    symptom: false        # a silent callee does not explain it
+    # Its deployment wants no pods, or it is not the first silent service of a chain: all of its callers of the last hours
+    # and of yesterday had steady calls too, and get none now.
+    unless: >-
+      count(max(kube_deployment_spec_replicas{deployment="${name}"}) == 0)
+      or count(max_over_time(group by (client) (traces_service_graph_request_total{server="${name}"})[4h:30m])
+        or group by (client) (traces_service_graph_request_total{server="${name}"} offset 1d))
+      == bool count((max_over_time(group by (client) (traces_service_graph_request_total{server="${name}"})[4h:30m])
+        or group by (client) (traces_service_graph_request_total{server="${name}"} offset 1d))
+        and on (client) label_replace(
+          (max_over_time(sum by (server) (rate(traces_service_graph_request_total[5m]))[4h:30m]) >= ${calls_steady}
+          or sum by (server) (rate(traces_service_graph_request_total[5m] offset 1d)) >= ${calls_steady})
           unless sum by (server) (rate(traces_service_graph_request_total[3m])) > 0,
           "client", "$1", "server", "(.+)"))
-        - vector(0)
-      current: sum(rate(traces_service_graph_request_total{server="${name}"}[3m]))
-      yesterday: sum(rate(traces_service_graph_request_total{server="${name}"}[10m] offset 1d))
-      hours_before: count_over_time(sum(traces_service_graph_request_total{server="${name}"})[1d:1h] offset 1d)
-    by: whole-cluster
-    join-on: []
-    absent: 0             # no call
-    value: current
-    # Silence is normal for a service with few calls, and at a time of day that was quiet yesterday too.
-    healthy: current > 0 || usual < calls_steady || (hours_before > 0 && yesterday < calls_steady)
-    silent: unknown
-    else: unknown         # the service may be down, or its metrics may be lost
-    for: 1m

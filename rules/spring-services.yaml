@@ -30,6 +30,11 @@ parameters:
     default: 1            # ours; raise it for uploads, reports or long polls
     min: 0
     description: seconds that a call may take on average
+  calls_steady:
+    type: number
+    default: 0.2          # ours: 36 requests are then missing after three minutes
+    min: 0
+    description: requests per second from which it is a fault if they stop altogether
   short_window:
     type: duration
     default: 1m
@@ -61,90 +66,81 @@ checks:
     combine: { healthy: all, warning: any }
     for: 2m               # ours: a release restarts one instance after the other
     recover-for: 30s      # an instance that hangs or keeps crashing may answer a single scrape
-  requests:
-    title: Failed requests
-    fault: fails requests
-    symptom: true
-    unit: ratio
-    queries:
-      targets: count(up{job="${name}"})    # `up` rates them; this gives a vote without requests
-      requests: sum(rate(http_server_requests_seconds_count{job="${name}",uri!~"/actuator.*"}[5m]))
-      failed: sum(rate(http_server_requests_seconds_count{job="${name}",uri!~"/actuator.*",outcome="SERVER_ERROR"}[5m]))
-      recent_requests: sum(increase(http_server_requests_seconds_count{job="${name}",uri!~"/actuator.*"}[${short_window}]))
-      recent_failed: sum(increase(http_server_requests_seconds_count{job="${name}",uri!~"/actuator.*",outcome="SERVER_ERROR"}[${short_window}]))
-    by: whole-cluster
-    silent: unknown
-    absent: 0             # no request, or none that failed
-    # The share in the short window. If that has fewer than five requests, the share in the long one counts too.
-    value: max(recent_failed / max(5, recent_requests), min(failed / max(requests, 0.001), 5 - recent_requests))
-    idle: requests <= 0 || (recent_requests <= 0 && failed <= 0.01)
-    # Both windows must be bad. Ours: up to three failures in five minutes are no trend, and fewer than five recent
-    # ones are critical only if the long window is.
-    healthy: value <= calls_errors_healthy || failed <= max(0.01, calls_errors_healthy * requests)
-    warning: value <= calls_errors_warning || (recent_failed < 5 && failed <= calls_errors_warning * requests)
-    for: 30s
-    recover-for: 30s      # a short window may miss the failures of a quiet service
-  latency:
-    title: Mean response time
-    fault: answers slowly
-    symptom: true
-    unit: seconds
-    queries:
-      targets: count(up{job="${name}"})    # `up` rates them; this gives a vote without requests
-      requests: sum(rate(http_server_requests_seconds_count{job="${name}",uri!~"/actuator.*"}[5m]))
-      seconds: sum(rate(http_server_requests_seconds_sum{job="${name}",uri!~"/actuator.*"}[5m]))
-      recent_requests: sum(increase(http_server_requests_seconds_count{job="${name}",uri!~"/actuator.*"}[${short_window}]))
-      recent_seconds: sum(increase(http_server_requests_seconds_sum{job="${name}",uri!~"/actuator.*"}[${short_window}]))
-    by: whole-cluster
-    silent: unknown
-    absent: 0             # no request in the short window
-    # The mean in the short window. If that has fewer than five requests, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= calls_latency)    # ours: 30 requests in five minutes
-    healthy: value <= calls_latency || seconds <= 0.2 * calls_latency * requests    # the long window must show it, too
+  restarts:
+    title: Restarts in 15 minutes
+    fault: keeps restarting
+    query: changes(process_start_time_seconds{job="${name}"}[15m])
+    voters: 0
+    healthy: value < 4    # ours: a release, its rollback and a second release are three
     else: warning
-    for: 1m
+    combine: worst
+  requests:
+    requests: &requests http_server_requests_seconds_count{job="${name}",uri!~"/actuator.*"}
+    failed: &failed { outcome: SERVER_ERROR }
+    by: whole-cluster
+    targets: &any count(up{job="${name}"})    # `up` rates them; this gives a vote without requests
+    window: short_window
+    healthy: calls_errors_healthy
+    warning: calls_errors_warning
+  routes:
+    title: Failed requests by route
+    requests: *requests
+    failed: *failed
+    by: uri
+    voters: 0             # no request yet
+    window: short_window
+    healthy: 50%
+    else: warning
+    proves-health: false  # a route may have nothing but health checks
+    for: 2m
+  latency:
+    # WebSockets and event streams last as long as their clients stay.
+    durations: http_server_requests_seconds{job="${name}",uri!~"/actuator.*|.*/(events|sse|stream)",status!="101"}
+    by: whole-cluster
+    targets: *any
+    window: short_window
+    healthy: calls_latency
+    else: warning
   calls:
     title: Failed calls by caller
     fault: fails calls
-    symptom: true
-    unit: ratio
+    requests: http_client_requests_seconds_count{client_name="${name}${spring_domain}"}
     # A call that got no answer has the status CLIENT_ERROR or IO_ERROR. The outcome CLIENT_ERROR means a 4xx instead.
-    queries:
-      requests: sum by (job) (rate(http_client_requests_seconds_count{client_name="${name}${spring_domain}"}[5m]))
-      failed: sum by (job) (rate(http_client_requests_seconds_count{client_name="${name}${spring_domain}",status=~"5..|CLIENT_ERROR|IO_ERROR"}[5m]))
-      recent_requests: sum by (job) (increase(http_client_requests_seconds_count{client_name="${name}${spring_domain}"}[${short_window}]))
-      recent_failed: sum by (job) (increase(http_client_requests_seconds_count{client_name="${name}${spring_domain}",status=~"5..|CLIENT_ERROR|IO_ERROR"}[${short_window}]))
+    failed: { status: 5..|CLIENT_ERROR|IO_ERROR }
+    retried: >-           # by callers whose own requests do not fail
+      sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*"}[${short_window}]))
+      unless sum by (job) (rate(http_server_requests_seconds_count{status=~"5.."}[${short_window}])) > 0
     by: job
     voters: 0             # no call yet
-    absent: 0             # no call, or none that failed
-    # The share in the short window. If that has fewer than five calls, the share in the long one counts too.
-    value: max(recent_failed / max(5, recent_requests), min(failed / max(requests, 0.001), 5 - recent_requests))
-    idle: requests <= 0 || (recent_requests <= 0 && failed <= 0.01)
-    # Both windows must be bad. Ours: up to three failures in five minutes are no trend, and fewer than five recent
-    # ones are critical only if the long window is.
-    healthy: value <= calls_errors_healthy || failed <= max(0.01, calls_errors_healthy * requests)
-    warning: value <= calls_errors_warning || (recent_failed < 5 && failed <= calls_errors_warning * requests)
-    combine: worst
-    for: 30s
-    recover-for: 30s      # a short window may miss the failures of a quiet caller
+    window: short_window
+    healthy: calls_errors_healthy
+    warning: calls_errors_warning
   call-latency:
     title: Mean response time by caller
-    fault: answers slowly
-    symptom: true
-    unit: seconds
-    queries:
-      requests: sum by (job) (rate(http_client_requests_seconds_count{client_name="${name}${spring_domain}"}[5m]))
-      seconds: sum by (job) (rate(http_client_requests_seconds_sum{client_name="${name}${spring_domain}"}[5m]))
-      recent_requests: sum by (job) (increase(http_client_requests_seconds_count{client_name="${name}${spring_domain}"}[${short_window}]))
-      recent_seconds: sum by (job) (increase(http_client_requests_seconds_sum{client_name="${name}${spring_domain}"}[${short_window}]))
+    durations: http_client_requests_seconds{client_name="${name}${spring_domain}"}
     by: job
-    voters: 0             # no call yet
-    absent: 0             # no call in the short window
-    # The mean in the short window. If that has fewer than five calls, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= calls_latency)    # ours: 30 calls in five minutes
-    healthy: value <= calls_latency || seconds <= 0.2 * calls_latency * requests    # the long window must show it, too
+    voters: 0
+    window: short_window
+    healthy: calls_latency
     else: warning
-    combine: worst
-    for: 1m
+  traffic:
+    title: Incoming requests
+    runbook: "First: find out whether ${name} still runs. If it does, check that its callers and its metrics still work."
+    steady: *requests
+    by: whole-cluster
+    targets: *any
+    window: 3m
+    healthy: calls_steady
+    symptom: false        # a silent callee does not explain it
+    # Its deployment wants no pods, or it is not the first silent service of a chain: all of its callers of the last hours
+    # and of yesterday had steady calls too, and get none now.
+    unless: >-
+      count(max(kube_deployment_spec_replicas{deployment="${name}"}) == 0)
+      or count(max_over_time(group by (job) (http_client_requests_seconds_count{client_name="${name}${spring_domain}"})[4h:30m])
+        or group by (job) (http_client_requests_seconds_count{client_name="${name}${spring_domain}"} offset 1d))
+      == bool count((max_over_time(group by (job) (http_client_requests_seconds_count{client_name="${name}${spring_domain}"})[4h:30m])
+        or group by (job) (http_client_requests_seconds_count{client_name="${name}${spring_domain}"} offset 1d))
+        and on (job) (
+          (max_over_time(sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*"}[5m]))[4h:30m]) >= ${calls_steady}
+          or sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*"}[5m] offset 1d)) >= ${calls_steady})
+          unless sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*"}[3m])) > 0))

@@ -1,235 +1,82 @@
-# The service cart, which web calls ten times a second.
+# The service cart, which is called ten times a second. FamiliesIT runs the queries on a real Prometheus.
 panopticon-tests: 1
 rules: ../service-graph.yaml
 samples: |
   traces_service_graph_request_total{client="web",server="cart"} 9000
   traces_service_graph_request_total{client="web",server="unknown"} 50
-answer:
-  ? &calls-requests 'label_replace(sum by (client) (rate(traces_service_graph_request_total{server="cart"}[5m])), "client", "others", "client", "")'
-  : 'requests{client="web"} 10'
-  ? &calls-failed 'label_replace(sum by (client) (rate(traces_service_graph_request_failed_total{server="cart"}[5m])), "client", "others", "client", "")'
-  : '# no sample'
-  ? &calls-recent-requests 'label_replace(sum by (client) (increase(traces_service_graph_request_total{server="cart"}[3m])), "client", "others", "client", "")'
-  : 'recent_requests{client="web"} 600'
-  ? &calls-recent-failed 'label_replace(sum by (client) (increase(traces_service_graph_request_failed_total{server="cart"}[3m])), "client", "others", "client", "")'
-  : '# no sample'
-  ? &call-latency-requests 'label_replace(sum by (client) (rate(traces_service_graph_request_client_seconds_count{server="cart",client!="user",connection_type!="messaging_system"}[5m]) or rate(traces_service_graph_request_server_seconds_count{server="cart",client="user"}[5m])), "client", "others", "client", "")'
-  : 'requests{client="web"} 10'
-  ? &call-latency-seconds 'label_replace(sum by (client) (rate(traces_service_graph_request_client_seconds_sum{server="cart",client!="user",connection_type!="messaging_system"}[5m]) or rate(traces_service_graph_request_server_seconds_sum{server="cart",client="user"}[5m])), "client", "others", "client", "")'
-  : 'seconds{client="web"} 1'
-  ? &call-latency-recent-requests 'label_replace(sum by (client) (increase(traces_service_graph_request_client_seconds_count{server="cart",client!="user",connection_type!="messaging_system"}[3m]) or increase(traces_service_graph_request_server_seconds_count{server="cart",client="user"}[3m])), "client", "others", "client", "")'
-  : 'recent_requests{client="web"} 600'
-  ? &call-latency-recent-seconds 'label_replace(sum by (client) (increase(traces_service_graph_request_client_seconds_sum{server="cart",client!="user",connection_type!="messaging_system"}[3m]) or increase(traces_service_graph_request_server_seconds_sum{server="cart",client="user"}[3m])), "client", "others", "client", "")'
-  : 'recent_seconds{client="web"} 60'
-  ? &traffic-usual 'sum(avg_over_time(sum by (client) (rate(traces_service_graph_request_total{server="cart"}[5m]))[1d:10m]) unless on (client) label_replace( max_over_time(count by (server) (traces_service_graph_request_total)[1d:10m]) unless sum by (server) (rate(traces_service_graph_request_total[3m])) > 0, "client", "$1", "server", "(.+)"))'
-  : 'usual 10'
-  'vector(0)': 'nothing 0'
-  ? &traffic-current 'sum(rate(traces_service_graph_request_total{server="cart"}[3m]))'
-  : 'current 10'
-  ? &traffic-yesterday 'sum(rate(traces_service_graph_request_total{server="cart"}[10m] offset 1d))'
-  : '# no sample'
-  ? &traffic-hours-before 'count_over_time(sum(traces_service_graph_request_total{server="cart"})[1d:1h] offset 1d)'
-  : '# no sample'
+traffic: { cart: 10 a second }
 tests:
   all calls are answered:
     expect: { cluster: healthy }
     service: { cart: working }
-  outage, a fifth of the calls fail:
-    steps:
-      - { at: 0s, expect: { cart/calls: healthy } }
-      - at: 1s
-        answer:
-          *calls-failed : 'failed{client="web"} 0.4'
-          *calls-recent-failed : 'recent_failed{client="web"} 120'
-        expect: { cart/calls: healthy }
-      - { at: 30s, expect: { cart/calls: healthy } }
-      - { at: 31s, expect: { cart/calls: critical } }
-      - at: 200s
-        answer: { *calls-recent-failed : 'recent_failed{client="web"} 0' }
-        expect: { cart/calls: critical }
-      - { at: 229s, expect: { cart/calls: critical } }
-      - { at: 230s, expect: { cart/calls: healthy } }
-  one of three callers fails:
-    answer:
-      *calls-requests : "requests{client=\"web\"} 10\nrequests{client=\"app\"} 10\nrequests{client=\"cron\"} 10"
-      *calls-recent-requests : "recent_requests{client=\"web\"} 600\nrecent_requests{client=\"app\"} 600\nrecent_requests{client=\"cron\"} 600"
-      *calls-failed : "failed{client=\"web\"} 5\nfailed{client=\"app\"} 0\nfailed{client=\"cron\"} 0"
-      *calls-recent-failed : "recent_failed{client=\"web\"} 300\nrecent_failed{client=\"app\"} 0\nrecent_failed{client=\"cron\"} 0"
-    expect: { cart/calls: critical }
-  the calls have no usable rate:
-    answer:
-      *calls-requests : 'requests{client="web"} NaN'
-      *calls-failed : 'failed{client="web"} NaN'
-      *calls-recent-requests : 'recent_requests{client="web"} NaN'
-    expect: { cart/calls: unknown }
-  just over 1 % of the recent calls fail:
-    answer:
-      *calls-failed : 'failed{client="web"} 1'
-      *calls-recent-requests : 'recent_requests{client="web"} 1000'
-      *calls-recent-failed : 'recent_failed{client="web"} 10.5'
-    expect: { cart/calls: warning }
-  1 % of the recent calls fail:
-    answer:
-      *calls-failed : 'failed{client="web"} 1'
-      *calls-recent-requests : 'recent_requests{client="web"} 1000'
-      *calls-recent-failed : 'recent_failed{client="web"} 10'
-    expect: { cart/calls: healthy }
-  a fourth of very few calls fails:
-    answer:
-      *calls-requests : 'requests{client="web"} 0.02'
-      *calls-failed : 'failed{client="web"} 0.0105'
-      *calls-recent-requests : 'recent_requests{client="web"} 4'
-      *calls-recent-failed : 'recent_failed{client="web"} 4'
-    expect: { cart/calls: critical }
-  four recent calls fail, and 5 % of all:
-    answer:
-      *calls-requests : 'requests{client="web"} 1'
-      *calls-failed : 'failed{client="web"} 0.05'
-      *calls-recent-requests : 'recent_requests{client="web"} 20'
-      *calls-recent-failed : 'recent_failed{client="web"} 4'
-    expect: { cart/calls: warning }
-  five recent calls fail, and 5 % of all:
-    answer:
-      *calls-requests : 'requests{client="web"} 1'
-      *calls-failed : 'failed{client="web"} 0.05'
-      *calls-recent-requests : 'recent_requests{client="web"} 20'
-      *calls-recent-failed : 'recent_failed{client="web"} 5'
-    expect: { cart/calls: critical }
-  just over 5 % of the calls fail:
-    answer:
-      *calls-failed : 'failed{client="web"} 0.51'
-      *calls-recent-failed : 'recent_failed{client="web"} 31'
-    expect: { cart/calls: critical }
-    service: { cart: failing }
-  5 % of the calls fail:
-    answer:
-      *calls-failed : 'failed{client="web"} 0.5'
-      *calls-recent-failed : 'recent_failed{client="web"} 30'
-    expect: { cart/calls: warning }
-  just over 1 % of the calls fail:
-    answer:
-      *calls-failed : 'failed{client="web"} 0.11'
-      *calls-recent-failed : 'recent_failed{client="web"} 7'
-    expect: { cart/calls: warning }
-  everyday event, 1 % of the calls fail:
-    answer:
-      *calls-failed : 'failed{client="web"} 0.1'
-      *calls-recent-failed : 'recent_failed{client="web"} 6'
-    expect: { cart/calls: healthy }
-  everyday event, the calls work again after a repair:
-    answer:
-      *calls-failed : 'failed{client="web"} 5'
-      *calls-recent-failed : 'recent_failed{client="web"} 0'
-    expect: { cart/calls: healthy }
-  everyday event, three of very few calls fail:
-    answer:
-      *calls-requests : 'requests{client="web"} 0.02'
-      *calls-failed : 'failed{client="web"} 0.01'
-      *calls-recent-requests : 'recent_requests{client="web"} 3'
-      *calls-recent-failed : 'recent_failed{client="web"} 3'
-    expect: { cart/calls: healthy }
-  outage, all calls fail, and the short window has no result:
-    answer:
-      *calls-failed : 'failed{client="web"} 10'
-      *calls-recent-requests : '# no sample'
-    expect: { cart/calls: critical }
   everyday event, a night without calls:
-    answer:
-      *calls-requests : 'requests{client="web"} 0'
-      *calls-recent-requests : 'recent_requests{client="web"} 0'
-    expect: { cart/calls: healthy, cart/calls/web: idle }
-  outage, the calls take three seconds:
+    traffic: { cart: none }
+    expect: { cluster: healthy }
+  outage, a fifth of the calls fail, and then none comes:
     steps:
-      - { at: 0s, expect: { cart/call-latency: healthy } }
-      - at: 1s
-        answer:
-          *call-latency-seconds : 'seconds{client="web"} 8'
-          *call-latency-recent-seconds : 'recent_seconds{client="web"} 1800'
-        expect: { cart/call-latency: healthy }
-      - { at: 60s, expect: { cart/call-latency: healthy } }
-      - { at: 61s, expect: { cart/call-latency: warning } }
-  the calls take just over a second:
-    answer:
-      *call-latency-seconds : 'seconds{client="web"} 10.1'
-      *call-latency-recent-seconds : 'recent_seconds{client="web"} 601'
-    expect: { cart/call-latency: warning }
-    service: { cart: degraded }
-  slow calls do not show in the long window yet:
-    answer:
-      *call-latency-seconds : 'seconds{client="web"} 2'
-      *call-latency-recent-seconds : 'recent_seconds{client="web"} 1800'
-    expect: { cart/call-latency: healthy }
-  slow calls begin to show in the long window:
-    answer:
-      *call-latency-seconds : 'seconds{client="web"} 2.1'
-      *call-latency-recent-seconds : 'recent_seconds{client="web"} 1800'
-    expect: { cart/call-latency: warning }
-  the calls have no usable duration:
-    answer:
-      *call-latency-requests : 'requests{client="web"} NaN'
-      *call-latency-seconds : 'seconds{client="web"} NaN'
-      *call-latency-recent-seconds : 'recent_seconds{client="web"} NaN'
-    expect: { cart/call-latency: unknown }
-  the calls take a second:
-    answer:
-      *call-latency-seconds : 'seconds{client="web"} 10'
-      *call-latency-recent-seconds : 'recent_seconds{client="web"} 600'
-    expect: { cart/call-latency: healthy }
+      - { at: 0s, expect: { cluster: healthy } }
+      - { at: 1m, traffic: { cart: 20 % fail } }
+      - { at: 2m15s, expect: { cart/calls: critical }, service: { cart: failing } }
+      - { at: 5m, traffic: { cart: none } }
+      - { at: 20m, expect: { cart/calls: critical } }
+      - { at: 21m, traffic: { cart: 10 a second } }
+      - { at: 23m, expect: { cluster: healthy } }
+  everyday event, 1 % of the calls fail:
+    traffic: { cart: '1000 a second, 1 % fail' }
+    expect: { cluster: healthy }
+  1.5 % of the calls fail:
+    traffic: { cart: '1000 a second, 1.5 % fail' }
+    expect: { cart/calls: warning }
+  5 % of the calls fail:
+    traffic: { cart: '1000 a second, 5 % fail' }
+    expect: { cart/calls: warning }
+  6 % of the calls fail:
+    traffic: { cart: '1000 a second, 6 % fail' }
+    expect: { cart/calls: critical }
+  everyday event, one of very few calls fails:
+    traffic: { cart: '20 an hour, 10 % fail' }
+    expect: { cart/calls: healthy }
+  outage, all of very few calls fail:
+    traffic: { cart: '20 an hour, all fail' }
+    expect: { cart/calls: critical }
+  one of three callers fails, and is answered slowly:
+    traffic: { 'cart{client="a"}': 100 a second, 'cart{client="b"}': '1 a second, 50 % fail, 3 s each' }
+    expect: { cart/calls: critical, cart/call-latency: warning }
+  outage, the calls take more than a second:
+    steps:
+      - { at: 0s, traffic: { cart: 1 s each }, expect: { cluster: healthy } }
+      - { at: 1m, traffic: { cart: 1.1 s each } }
+      - { at: 2m, expect: { cluster: healthy } }
+      - { at: 2m15s, expect: { cart/call-latency: warning } }
   everyday event, a few slow calls at night:
-    answer:
-      *call-latency-requests : 'requests{client="web"} 0.05'
-      *call-latency-seconds : 'seconds{client="web"} 1'
-      *call-latency-recent-requests : 'recent_requests{client="web"} 3'
-      *call-latency-recent-seconds : 'recent_seconds{client="web"} 60'
-    expect: { cart/call-latency: healthy, cart/call-latency/web: idle }
+    traffic: { cart: '1 a minute, 3 s each' }
+    expect: { cart/call-latency: healthy }
   outage, steady calls stop:
     steps:
-      - { at: 0s, expect: { cart/traffic: healthy } }
-      - at: 1s
-        answer:
-          *traffic-current : 'current 0'
-        expect: { cart/traffic: healthy }
-      - { at: 60s, expect: { cart/traffic: healthy } }
-      - { at: 61s, expect: { cart/traffic: unknown } }
-  the usual calls have no usable rate:
-    answer:
-      *traffic-usual : 'usual NaN'
-      *traffic-current : 'current NaN'
-    expect: { cart/traffic: unknown }
-  outage, the series disappear:
-    answer:
-      *traffic-current : '# no sample'
-      *traffic-usual : 'usual 0.2'
-    expect: { cart/traffic: unknown }
-  outage, calls stop at a time that was busy yesterday:
-    answer:
-      *traffic-current : 'current 0'
-      *traffic-hours-before : 'hours_before 24'
-      *traffic-yesterday : 'yesterday 0.2'
-    expect: { cart/traffic: unknown }
+      - { at: 0s, traffic: { cart: 12.5 a minute }, expect: { cluster: healthy } }
+      - { at: 1m, traffic: { cart: none } }
+      - { at: 4m45s, expect: { cluster: healthy } }
+      - { at: 5m, expect: { cart/traffic: warning }, service: { cart: not-measured } }
+      - { at: 2d, expect: { cart/traffic: warning } }
   everyday event, calls stop as they did yesterday:
-    answer:
-      *traffic-current : 'current 0'
-      *traffic-hours-before : 'hours_before 1'
-      *traffic-yesterday : 'yesterday 0.19'
-    expect: { cart/traffic: healthy }
+    traffic: { cart: 'none, 10 a second earlier, none yesterday' }
+    expect: { cluster: healthy }
   everyday event, calls become rare:
-    answer:
-      *traffic-current : 'current 0.01'
-    expect: { cart/traffic: healthy }
+    traffic: { cart: '1 a second, 10 a second earlier' }
+    expect: { cluster: healthy }
   everyday event, rare calls pause:
+    traffic: { cart: 'none, 11 a minute earlier' }
+    expect: { cluster: healthy }
+  everyday event, it wants no pods, or its callers get no calls either:
+    traffic: { cart: 'none, 10 a second earlier' }
+    answer: { cart/traffic/unless: meant 1 }
+    expect: { cluster: healthy }
+  the counts are no numbers:
     answer:
-      *traffic-current : 'current 0'
-      *traffic-usual : 'usual 0.19'
-    expect: { cart/traffic: healthy }
-  everyday event, its callers get no calls either:
-    answer:
-      *traffic-current : 'current 0'
-      *traffic-usual : '# no sample'
-    expect: { cart/traffic: healthy }
-  the server does not answer:
-    fail:
-      *calls-requests : timeout
-      *call-latency-requests : timeout
-      *traffic-usual : timeout
+      cart/calls/requests_30m: 'n{client="web"} NaN'
+      cart/call-latency/requests_5m: 'n{client="web"} NaN'
+      cart/traffic/usual: 'n NaN'
     expect: { cart/calls: unknown, cart/call-latency: unknown, cart/traffic: unknown }
+  the server does not answer:
+    fail: { cart/calls/requests_30m: timeout, cart/traffic/recent_requests: timeout }
+    expect: { cart/calls: unknown, cart/traffic: unknown }

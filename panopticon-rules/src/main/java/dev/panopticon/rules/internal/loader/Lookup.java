@@ -1,9 +1,10 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.promql.PromqlException;
+import dev.panopticon.core.promql.PromqlExpression;
+import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.sample.Answer;
-import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.sample.Selector;
 import dev.panopticon.core.text.Durations;
 import dev.panopticon.core.text.Names;
 import java.time.Duration;
@@ -35,12 +36,13 @@ record Lookup(Query written, List<String> labels, Duration remember, Duration st
       return Optional.empty();
     }
     String period = Durations.printSetting(remember);
-    return Optional.of(
-        Query.of(
-            isSelector()
-                ? grouped("last_over_time(%s[%s])".formatted(written, period))
-                : "last_over_time((%s)[%s:%s])"
-                    .formatted(current(), period, Durations.printSetting(step))));
+    return Optional.of(Query.of(selectorsOver(period).map(this::grouped).orElse(subquery())));
+  }
+
+  /** Returns the query that evaluates the current one at each step of the remembered period. */
+  String subquery() {
+    return "last_over_time((%s)[%s:%s])"
+        .formatted(current(), Durations.printSetting(remember), Durations.printSetting(step));
   }
 
   /** Returns what to ask a source that cannot compute. */
@@ -52,13 +54,35 @@ record Lookup(Query written, List<String> labels, Duration remember, Duration st
     return "group by (%s) (%s)".formatted(Names.labels(labels), query);
   }
 
-  private boolean isSelector() {
+  /**
+   * Returns the query with a look-back on each selector, if it only selects and renames series. A
+   * subquery would instead hold all of its steps in the memory of the server.
+   */
+  private Optional<String> selectorsOver(String period) {
+    StringBuilder query = new StringBuilder(written.text());
     try {
-      // Without the name of a metric, two series could have the same labels after the function.
-      return Selector.parse(written.text()).fixes(Labels.NAME);
-    } catch (IllegalArgumentException computed) {
-      return false;
+      List<PromqlExpression> parts = PromqlParser.parse(written.text()).all();
+      for (int i = parts.size() - 1; i >= 0; i--) {
+        PromqlExpression part = parts.get(i);
+        // Without the name of a metric, two series could have the same labels after the function.
+        if (part instanceof PromqlExpression.Selector selector && selector.name().isPresent()) {
+          query.insert(part.end(), "[" + period + "])").insert(part.start(), "last_over_time(");
+        } else if (!keepsAllSeries(part)) {
+          return Optional.empty();
+        }
+      }
+      return Optional.of(query.toString());
+    } catch (PromqlException otherDialect) {
+      return Optional.empty();
     }
+  }
+
+  private static boolean keepsAllSeries(PromqlExpression part) {
+    return part instanceof PromqlExpression.Text
+        || (part instanceof PromqlExpression.Call call && call.name().equals("label_replace"))
+        || (part instanceof PromqlExpression.Binary or
+            && or.operator().equals("or")
+            && or.matching().isEmpty());
   }
 
   /** Returns the rows of an answer, sorted. A missing label has the empty string as its value. */

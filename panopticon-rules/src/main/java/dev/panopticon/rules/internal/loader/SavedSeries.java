@@ -43,6 +43,9 @@ record SavedSeries(Query selector, DoublePredicate filter) {
       return Optional.of(
           new SavedSeries(Query.of(text.substring(part.start(), part.end())), value -> true));
     }
+    if (part instanceof PromqlExpression.Binary or && addsRenamedSeries(or)) {
+      return of(or.left(), text, labels);
+    }
     if (part instanceof PromqlExpression.Binary comparison) {
       return filter(comparison, text)
           .flatMap(
@@ -57,6 +60,17 @@ record SavedSeries(Query selector, DoublePredicate filter) {
     return keepsLabels && part.operands().size() == 1
         ? of(part.operands().get(0), text, labels)
         : Optional.empty();
+  }
+
+  /** Recognizes {@code m{...} or label_replace(m{...}, ...)}, whose renaming needs a server. */
+  private static boolean addsRenamedSeries(PromqlExpression.Binary or) {
+    return or.operator().equals("or")
+        && or.left() instanceof PromqlExpression.Selector first
+        && or.right() instanceof PromqlExpression.Call call
+        && call.name().equals("label_replace")
+        && !call.operands().isEmpty()
+        && call.operands().get(0) instanceof PromqlExpression.Selector second
+        && first.name().equals(second.name());
   }
 
   private static boolean keepsLabels(PromqlExpression.Call call, List<String> labels) {

@@ -85,9 +85,9 @@ record Targets(Lookup all, Lookup down, String prefix, String suffix) {
     }
     try {
       LabelMatcher matcher = new LabelMatcher(each.labels().get(0), names);
-      // The parentheses make it a subquery, which reads one sample an hour.
-      String query = "(" + MatcherInserter.insert(List.of(matcher), each.written().text()) + ")";
-      return new Lookup(Query.of(query), each.labels(), LOOK_BACK, Duration.ofHours(1)).past();
+      String query = MatcherInserter.insert(List.of(matcher), each.written().text());
+      Lookup hourly = new Lookup(Query.of(query), each.labels(), LOOK_BACK, Duration.ofHours(1));
+      return Optional.of(Query.of(hourly.subquery()));
     } catch (PromqlException otherDialect) {
       return Optional.empty();
     }

@@ -7,6 +7,7 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.samples.cli.ServiceSamples.Calls;
@@ -80,9 +81,9 @@ class FamiliesIT {
             List.of("night", "", ""));
     Stream<List<String>> ofCalls =
         Stream.of(
-            List.of("vanished", "payment", "payment unknown"),
-            List.of("stalled", "payment", "payment unknown"),
-            List.of("dark", "web", "web unknown"));
+            List.of("vanished", "payment", "payment warning"),
+            List.of("stalled", "payment", "payment warning"),
+            List.of("dark", "web", "web warning"));
     return Stream.of(
             ofAll.flatMap(
                 event ->
@@ -91,7 +92,8 @@ class FamiliesIT {
             Stream.of(
                 of(
                     SPRING,
-                    List.of("vanished", "ledger payment", "ledger critical, payment critical"))))
+                    List.of("vanished", "ledger payment", "ledger critical, payment critical")),
+                of(SPRING, List.of("stalled", "payment", "payment warning"))))
         .flatMap(all -> all)
         .filter(FamiliesIT::isRun);
   }
@@ -100,7 +102,8 @@ class FamiliesIT {
   private static boolean isRun(Arguments event) {
     return TestSize.current() == TestSize.LONG
         || event.get()[0].equals("service-graph")
-        || List.of("failing", "slow", "vanished").contains(event.get()[1]);
+        || List.of("failing", "slow", "vanished").contains(event.get()[1])
+        || List.of(event.get()[0], event.get()[1]).equals(List.of(SPRING, "stalled"));
   }
 
   private static Arguments of(String pack, List<String> event) {
@@ -123,6 +126,7 @@ class FamiliesIT {
     ServiceSamples samples = new ServiceSamples();
     events().forEach(event -> addEvent(samples, (String) event.get()[0], (String) event.get()[1]));
     addStacks(samples);
+    addMeshes(samples);
     for (int i = 1; i <= 40; i++) {
       String name = i == 1 ? "payment" : "service-" + i;
       samples.in("namespace", "shop-prod").addDeployment(name, TEAMS.get(i % 5), i == 40 ? 0 : 2);
@@ -184,6 +188,84 @@ class FamiliesIT {
     samples.gauge("kube_node_info{job='kube-state-metrics',instance='ksm:8080'}", 1, Life.ALIVE);
   }
 
+  private static void addMeshes(ServiceSamples samples) {
+    String istio = "istio_requests_total{request_protocol='http',%s}";
+    String edge =
+        "reporter='destination',source_workload='unknown',destination_workload='web',destination_service='web',response_code='%s'";
+    String inbound =
+        "response_total{direction='inbound',tls='no_identity',deployment='%s',classification='%s',route_name='%s'}";
+    samples.in("stack", "edge-fails").counter(istio.formatted(edge.formatted(500)), 5, Life.ALIVE);
+    samples.counter(inbound.formatted("web", "failure", "default"), 5, Life.ALIVE);
+    samples.counter(inbound.formatted("cart", "failure", "probe"), 5, Life.ALIVE);
+    samples.gauge("up{job='istiod',instance='istiod:15014'}", 1, Life.ALIVE);
+    samples
+        .in("stack", "edge-dies")
+        .counter(istio.formatted(edge.formatted(200)), 5, Life.VANISHED);
+    samples.counter(inbound.formatted("web", "success", "default"), 5, Life.VANISHED);
+    for (String pack : List.of("istio-services", "linkerd-services")) {
+      samples.in("stack", "edge-fails").add(pack, new Calls("web", "cart", 5, 0, 0.1, Life.ALIVE));
+      samples
+          .in("stack", "edge-dies")
+          .add(pack, new Calls("web", "cart", 5, 0, 0.1, Life.VANISHED));
+      samples.add(pack, new Calls("cron", "mail", 5, 0, 0.1, Life.ALIVE));
+    }
+
+    // The service reviews has the workloads reviews-v1 and reviews-v2.
+    String toReviews =
+        "reporter='source',source_workload='web',destination_service_name='reviews',destination_workload='%s',response_code='%s',response_flags='%s'";
+    for (String stack : List.of("other-name", "other-subset")) {
+      samples.in("stack", stack);
+      samples.counter(
+          istio.formatted(toReviews.formatted("reviews-v1", 200, "-")), 10, Life.STALLED);
+      samples.counter(istio.formatted(toReviews.formatted("unknown", 503, "UH")), 10, Life.ALIVE);
+      samples.counter(
+          "response_total{direction='outbound',deployment='web',dst_namespace='shop',dst_service='reviews',dst_deployment='reviews-v1'}",
+          10,
+          Life.STALLED);
+      samples.counter(
+          "outbound_http_route_request_statuses_total{deployment='web',parent_namespace='shop',parent_name='reviews',error='FAIL_FAST'}",
+          10,
+          Life.ALIVE);
+    }
+    samples.counter(istio.formatted(toReviews.formatted("reviews-v2", 200, "-")), 10, Life.ALIVE);
+    samples
+        .in("stack", "hangs")
+        .counter(istio.formatted(toReviews.formatted("reviews-v1", 0, "DC")), 10, Life.ALIVE);
+
+    String graph =
+        "traces_service_graph_request_%s{client='web',server='%s',client_http_response_status_code='%s'}";
+    for (String metric : List.of("total", "failed_total")) {
+      samples
+          .in("stack", "not-found")
+          .counter(graph.formatted(metric, "cart", 404), 10, Life.ALIVE);
+      samples.counter(graph.formatted(metric, "mail", 503), 10, Life.ALIVE);
+    }
+
+    samples
+        .in("stack", "scaled-down")
+        .gauge("up{job='istiod',instance='istiod:15014'}", 1, Life.ALIVE);
+    for (String name : List.of("cart", "mail")) {
+      samples.counter(
+          istio.formatted(
+              "reporter='source',source_workload='web',destination_workload='%s',destination_service='%1$s.shop.svc.cluster.local'"
+                  .formatted(name)),
+          10,
+          Life.STALLED);
+      samples.gauge(
+          "kube_deployment_spec_replicas{namespace='shop',deployment='%s'}".formatted(name),
+          name.equals("cart") ? 0 : 2,
+          Life.ALIVE);
+    }
+
+    // Calls were steady for more than a day, and stopped twelve hours ago.
+    samples
+        .in("stack", "long-dead")
+        .add("service-graph", new Calls("user", "web", 10, 0, 0.1, new Life(38 * 60, -9, -9)));
+    Life dead = new Life(38 * 60, 12 * 60, 12 * 60);
+    samples.add("service-graph", new Calls("web", "invoices", 0.3, 0, 0.1, dead));
+    samples.add("service-graph", new Calls("invoices", "archive", 0.3, 0, 0.1, dead));
+  }
+
   @AfterAll
   void stop() {
     if (prometheus != null) {
@@ -230,6 +312,52 @@ class FamiliesIT {
     Cluster cluster = RuleFiles.load(rules(folder, "istio-services", "no-pods"));
 
     assertThat(troubled(cluster.evaluate(source))).isEqualTo("payment critical");
+  }
+
+  @ParameterizedTest(name = "{0}, {1}")
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          istio-services;   edge-fails;   web critical
+          linkerd-services; edge-fails;   web critical
+          istio-trends;     edge-fails;   istio-trends critical
+          istio-services;   edge-dies;    web warning
+          linkerd-services; edge-dies;    web warning
+          istio-services;   other-name;   reviews-v1 critical
+          linkerd-services; other-name;   reviews-v1 critical
+          istio-services;   other-subset; reviews-v1 critical
+          istio-services;   hangs;        reviews-v1 critical
+          istio-services;   scaled-down;  mail warning
+          service-graph;    not-found;    mail critical
+          service-graph;    long-dead;    invoices warning
+          """)
+  void pack_namesOnlyTheServiceThatIsAtFault(
+      String pack, String stack, String troubled, @TempDir Path folder) throws IOException {
+    ClusterStatus status = RuleFiles.load(rules(folder, pack, stack)).evaluate(source);
+
+    assertThat(troubled(status)).as(status.explain()).isEqualTo(troubled);
+  }
+
+  @Test
+  void istioTrends_callsStop_namesOnlyTheServiceThatWantsPods(@TempDir Path folder)
+      throws IOException {
+    ClusterStatus status =
+        RuleFiles.load(rules(folder, "istio-trends", "scaled-down")).evaluate(source);
+
+    assertThat(status.rating()).isEqualTo(Rating.WARNING);
+    assertThat(status.explain()).contains("mail.shop").doesNotContain("cart.shop");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"service-graph", "istio-services", "linkerd-services", SPRING})
+  void family_inARound_readsNoWholeDay(String pack, @TempDir Path folder) throws IOException {
+    Cluster found = RuleFiles.load(rules(folder, pack, pack + "/failing")).discover(source);
+
+    assertThat(found.queries())
+        .map(Query::text)
+        .anyMatch(query -> query.contains("payment"))
+        .noneMatch(Pattern.compile("\\[(\\d+[dw]|\\d{2,}h)").asPredicate());
   }
 
   @Test

@@ -26,9 +26,9 @@ final class ServiceSamples {
    * @param ends when the series disappears
    */
   record Life(int starts, int stops, int ends) {
-    static final Life ALIVE = new Life(35, -FUTURE_MINUTES, -FUTURE_MINUTES);
-    static final Life VANISHED = new Life(35, 10, 10);
-    static final Life STALLED = new Life(35, 10, -FUTURE_MINUTES);
+    static final Life ALIVE = new Life(60, -FUTURE_MINUTES, -FUTURE_MINUTES);
+    static final Life VANISHED = new Life(60, 10, 10);
+    static final Life STALLED = new Life(60, 10, -FUTURE_MINUTES);
   }
 
   /**
@@ -69,8 +69,15 @@ final class ServiceSamples {
       case "spring-services" -> {
         String labels = "job='%s',client_name='%s'".formatted(calls.from(), calls.to());
         addSpring("client", labels, "status='CLIENT_ERROR',outcome='UNKNOWN'", calls);
-        // The failures are only seen by the caller, as if the network lost them.
+        // The failures are only seen by the caller, as if the network lost them. It passes them on.
         addSpringService(calls.to(), calls.life());
+        if (calls.failing() > 0 && !calls.from().equals("user")) {
+          counter(
+              "http_server_requests_seconds_count{job='%s',instance='%1$s-0:8080',uri='/',status='502',outcome='SERVER_ERROR'}"
+                  .formatted(calls.from()),
+              calls.rate() * calls.failing(),
+              calls.life());
+        }
       }
       default -> throw new IllegalArgumentException(pack);
     }
