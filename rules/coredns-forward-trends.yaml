@@ -12,6 +12,10 @@ parameters:
     default: kube-dns
     description: "the job label of the instances, such as `coredns` with kube-prometheus-stack"
     found-by: coredns_plugin_enabled{name="kubernetes"}
+  short_window:
+    type: duration
+    default: 1m
+    description: "the recent time in which a fault must still show; at least three scrape intervals"
 voters: { at-least: coredns_instances }
 roles:
   coredns: { description: CoreDNS itself, optional: true, played-by: coredns }
@@ -25,21 +29,31 @@ checks:
   failures:
     title: SERVFAIL responses from upstream servers
     fault: gets failures from upstream servers
-    symptom: true
-    queries:
-      itself: coredns_build_info{job="${coredns_job}"}
-      answers:
-        - sum by (instance) (rate(coredns_proxy_request_duration_seconds_count{job="${coredns_job}",proxy_name="forward"}[5m]))
-        - sum by (instance) (rate(coredns_forward_responses_total{job="${coredns_job}"}[5m]))
-      failures:
-        - sum by (instance) (rate(coredns_proxy_request_duration_seconds_count{job="${coredns_job}",proxy_name="forward",rcode="SERVFAIL"}[5m]))
-        - sum by (instance) (rate(coredns_forward_responses_total{job="${coredns_job}",rcode="SERVFAIL"}[5m]))
-    absent: 0
-    value: failures
-    healthy: failures <= 0.01 * answers || failures < 0.02    # coredns-mixin; ours: a failure a minute
-    warning: failures <= 0.03 * answers
+    requests:
+      - coredns_proxy_request_duration_seconds_count{job="${coredns_job}",proxy_name="forward"}
+      - coredns_forward_responses_total{job="${coredns_job}"}
+    failed: { rcode: SERVFAIL }
+    targets: coredns_build_info{job="${coredns_job}"}
+    window: short_window
+    healthy: 1%           # coredns-mixin
+    warning: 3%           # coredns-mixin: critical
     combine: &any { healthy: all, warning: any }
-    for: 10m              # as in coredns-mixin
+    for: 10m              # as in coredns-mixin; `all-failures` is quicker
+  all-failures:
+    title: Failed forwarding of all instances
+    fault: gets no useful answers from upstream servers
+    # A query that finds no healthy server is sent to one anyway. If that answers, it counts twice, and half fail.
+    requests: >-
+      coredns_proxy_request_duration_seconds_count{job="${coredns_job}",proxy_name="forward"}
+      or coredns_forward_responses_total{job="${coredns_job}"}
+      or coredns_forward_healthcheck_broken_total{job="${coredns_job}"}
+    failed:
+      - rcode: SERVFAIL
+      - coredns_forward_healthcheck_broken_total{job="${coredns_job}"}
+    by: whole-cluster
+    targets: count(coredns_build_info{job="${coredns_job}"})
+    window: short_window
+    healthy: 75%          # ours
   latency:
     title: Upstream response time (99th percentile)
     fault: has slow upstream servers

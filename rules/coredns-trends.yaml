@@ -33,50 +33,24 @@ checks:
   failures:
     title: SERVFAIL responses
     fault: fails to resolve names
-    symptom: true
-    queries:
-      itself: coredns_build_info{job="${coredns_job}"}
-      answers: sum by (instance) (rate(coredns_dns_responses_total{job="${coredns_job}"}[5m]))
-      failures: sum by (instance) (rate(coredns_dns_responses_total{job="${coredns_job}",rcode="SERVFAIL"}[5m]))
-      recent_requests: sum by (instance) (increase(coredns_dns_responses_total{job="${coredns_job}"}[${short_window}]))
-      recent_failed: sum by (instance) (increase(coredns_dns_responses_total{job="${coredns_job}",rcode="SERVFAIL"}[${short_window}]))
-    absent: 0
-    value: failures
-    idle: recent_requests <= 0 && failures < 0.02
-    # coredns-mixin: 1 %, and 3 % critical. Ours: a failure a minute is a domain of others, and no fault of CoreDNS.
-    healthy: >-
-      failures <= 0.01 * answers || failures < 0.02
-      || (recent_requests >= 5 && recent_failed <= 0.01 * recent_requests)
-    warning: failures <= 0.03 * answers
+    requests: &requests coredns_dns_responses_total{job="${coredns_job}"}
+    failed: &failed { rcode: SERVFAIL }
+    targets: coredns_build_info{job="${coredns_job}"}
+    window: short_window
+    healthy: 1%           # coredns-mixin
+    warning: 3%           # coredns-mixin: critical
     combine: &any { healthy: all, warning: any }
     for: 2m               # ours; `all-failures` is quicker
   all-failures:
     title: Failed requests of all instances
     fault: fails to resolve names
-    symptom: true
-    unit: ratio
-    # All instances together: one that fails everything takes its share of the requests.
-    queries:
-      targets: count(up{job="${coredns_job}"})    # `up` rates them; this gives a vote without requests
-      requests: sum by (instance) (rate(coredns_dns_responses_total{job="${coredns_job}"}[5m]))
-      failed: sum by (instance) (rate(coredns_dns_responses_total{job="${coredns_job}",rcode="SERVFAIL"}[5m]))
-      recent_requests: sum by (instance) (increase(coredns_dns_responses_total{job="${coredns_job}"}[${short_window}]))
-      recent_failed: sum by (instance) (increase(coredns_dns_responses_total{job="${coredns_job}",rcode="SERVFAIL"}[${short_window}]))
+    requests: *requests
+    failed: *failed
     by: whole-cluster
-    fold: sum
-    silent: unknown
-    absent: 0
-    suppress: { PAN-091: no divisor can be 0 }
-    # The share in the short window. If that has fewer than five requests, the share in the long one counts too.
-    value: max(recent_failed / max(5, recent_requests), min(failed / max(requests, 0.001), 5 - recent_requests))
-    idle: recent_requests <= 0 && failed <= 0.02
-    # The critical limits of `failures`.
-    # Ours: if more than 15 % fail in the short window, 1 % in the long one is enough.
-    healthy: >-
-      value <= 0.03 || failed <= 0.02 * targets
-      || (failed <= 0.03 * requests && (recent_failed < 5 || recent_failed <= 0.15 * recent_requests || failed <= 0.01 * requests))
+    targets: &job count(up{job="${coredns_job}"})
+    window: short_window
+    healthy: 3%           # the critical limit of `failures`
     for: short_window     # a brief gap leaves the window before it counts
-    recover-for: 30s      # a short window may miss the failures of a quiet service
   latency:
     title: Response time (99th percentile)
     fault: answers slowly
@@ -107,24 +81,16 @@ checks:
     combine: *any
     for: 2m               # as `up` in coredns.yaml: an update replaces the pods
   mean-latency:
-    title: Mean response time
-    fault: answers slowly
-    symptom: true
-    unit: seconds
     runbook: >-
       First: `dig example.org @UPSTREAM` shows whether the upstream server is slow. If not, CoreDNS may lack CPU.
-    queries:
-      requests: sum by (job) (rate(coredns_dns_request_duration_seconds_count{job="${coredns_job}"}[5m]))
-      seconds: sum by (job) (rate(coredns_dns_request_duration_seconds_sum{job="${coredns_job}"}[5m]))
-      recent_requests: sum by (job) (increase(coredns_dns_request_duration_seconds_count{job="${coredns_job}"}[${short_window}]))
-      recent_seconds: sum by (job) (increase(coredns_dns_request_duration_seconds_sum{job="${coredns_job}"}[${short_window}]))
+    durations: coredns_dns_request_duration_seconds{job="${coredns_job}"}
     by: job
     voters: 0             # no request yet
-    absent: 0             # no request, or no durations
-    # The mean in the short window. If that has fewer than five requests, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= coredns_latency)    # ours: 30 requests in five minutes
-    healthy: value <= coredns_latency || seconds <= 0.2 * coredns_latency * requests    # the long window must show it, too
+    window: short_window
+    healthy: coredns_latency
     else: warning
-    combine: worst
     for: 2m
+  traffic:
+    steady: *requests
+    by: whole-cluster
+    targets: *job

@@ -12,6 +12,10 @@ parameters:
     default: etcd
     description: the job label of the members in Prometheus
     found-by: etcd_server_has_leader
+  short_window:
+    type: duration
+    default: 1m
+    description: "the recent time in which a fault must still show; at least three scrape intervals"
 voters: etcd_members
 roles:
   etcd: { description: etcd itself, optional: true, played-by: etcd }
@@ -22,20 +26,25 @@ needs:
   versions: 3.5 to 3.7
 checks:
   failures:
-    title: Failed requests per method
-    fault: fails requests
-    symptom: true
-    queries:
-      answers: sum by (instance, grpc_method) (rate(grpc_server_handled_total{job="${etcd_job}"}[5m]))
-      failures: sum by (instance, grpc_method) (rate(grpc_server_handled_total{job="${etcd_job}",grpc_code=~"Unknown|FailedPrecondition|ResourceExhausted|Internal|Unavailable|DataLoss|DeadlineExceeded"}[5m]))
-    join-on: [host, grpc_method]
-    absent: 0
-    value: failures
-    # Ours: a failure a minute counts as none, or a single one of a rare method would be all of its requests.
-    idle: answers == 0
-    healthy: failures <= 0.01 * answers || failures < 0.02    # the vendor's mixin, after 10 minutes
-    warning: failures <= 0.05 * answers   # the vendor's mixin: critical on a single member, after 5 minutes
-    for: 10m
+    title: Failed requests by member
+    requests: grpc_server_handled_total{job="${etcd_job}"}
+    failed: &failed { grpc_code: Unknown|FailedPrecondition|ResourceExhausted|Internal|Unavailable|DataLoss|DeadlineExceeded }
+    targets: up{job="${etcd_job}"}
+    window: short_window
+    healthy: 1%           # the vendor's mixin, after 10 minutes
+    warning: 5%           # the vendor's mixin: critical on a single member, after 5 minutes
+    for: 2m               # ours: an election leaves the window before it counts
+  methods:
+    title: Failed requests by method
+    # Streams end with an error at each restart. Requests of administrators may never be repeated after a failure.
+    requests: grpc_server_handled_total{job="${etcd_job}",grpc_type="unary",grpc_service=~"etcdserverpb.(KV|Lease)"}
+    failed: *failed
+    by: grpc_method
+    voters: any
+    window: short_window
+    healthy: 1%           # the vendor's mixin, for each method
+    warning: 50%          # ours
+    for: 2m
   growth:
     title: Database size in four hours
     fault: will reach its quota

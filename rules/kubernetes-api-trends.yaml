@@ -1,9 +1,9 @@
 # Trends of the API of Kubernetes 1.17 or newer that only a Prometheus server can compute: certificates,
-# the error budget, aggregated APIs and dropped requests. Use it with kubernetes-trends.yaml.
+# failed requests, aggregated APIs and dropped requests. Use it with kubernetes-trends.yaml.
 panopticon: 1
 component: kubernetes-api-trends
 title: Kubernetes (API trends)
-description: "Expiring client certificates, the error budget, aggregated APIs and dropped requests."
+description: "Expiring client certificates, failed requests, aggregated APIs and dropped requests."
 runbook: "First: `kubectl get --raw='/readyz?verbose'` against each API server, then read its log."
 parameters:
   kubernetes_servers:
@@ -21,6 +21,10 @@ parameters:
     default: apiserver
     description: the job label of the API servers
     found-by: aggregator_unavailable_apiservice{name="v1.apps"}
+  short_window:
+    type: duration
+    default: 1m
+    description: "the recent time in which a fault must still show; at least three scrape intervals"
 voters: kubernetes_servers
 roles:
   kubernetes: { description: the API servers themselves, optional: true, played-by: kubernetes }
@@ -52,22 +56,39 @@ checks:
   budget:
     title: Error budget consumption
     fault: uses up its error budget
-    symptom: true
     runbook: >-
       First: `kubectl get --raw='/readyz?verbose'`, then find the resource and the verb with code 5xx in
       `apiserver_request_total`. At this rate, the error budget of a month is used up in two days.
-    queries:              # of all servers together; slow answers are rated in kubernetes-trends.yaml
-      answers_5m: sum(rate(apiserver_request_total{job="${kubernetes_api_job}"}[5m]))
-      failures_5m: sum(rate(apiserver_request_total{job="${kubernetes_api_job}",code=~"5.."}[5m]))
-      answers_1h: sum(rate(apiserver_request_total{job="${kubernetes_api_job}"}[1h]))
-      failures_1h: sum(rate(apiserver_request_total{job="${kubernetes_api_job}",code=~"5.."}[1h]))
+    # Of all servers together; slow answers are rated in kubernetes-trends.yaml.
+    requests: &requests apiserver_request_total{job="${kubernetes_api_job}"}
+    failed: &failed { code: 5.. }
     by: whole-cluster
-    absent: 0
-    value: failures_5m
-    idle: answers_5m <= 0
-    # The mixin's fastest pair of windows: critical when both exceed 14.4 times the budget.
-    healthy: failures_5m <= 14.4 * kubernetes_budget * answers_5m || failures_1h <= 14.4 * kubernetes_budget * answers_1h
+    window: short_window
+    healthy: min(1, 14.4 * kubernetes_budget)    # the mixin's fastest rate, critical
     for: 2m               # as in the mixin
+  resources:
+    title: Failed requests by verb and resource
+    runbook: &webhooks >-
+      First: `kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations`, then check the pods behind
+      each webhook for this resource. The log of the API server names the one that fails.
+    requests: apiserver_request_total{job="${kubernetes_api_job}",resource!=""}
+    failed: *failed
+    by: [verb, resource]
+    voters: 0             # no request yet
+    window: short_window
+    healthy: 50%          # ours
+    else: warning
+    for: short_window
+  new-pods:
+    title: Failed creation of pods
+    fault: cannot create pods
+    runbook: *webhooks
+    requests: apiserver_request_total{job="${kubernetes_api_job}",verb="POST",resource="pods",subresource=""}
+    failed: *failed
+    by: job
+    voters: 0             # no request yet
+    window: short_window
+    healthy: 50%          # ours
   aggregated:
     title: Unavailability of aggregated APIs (share)
     fault: has aggregated APIs that are not available
@@ -83,16 +104,15 @@ checks:
   terminated:
     title: Dropped requests
     fault: drops requests
-    symptom: true
     runbook: >-
       First: `kubectl get --raw /debug/api_priority_and_fairness/dump_priority_levels` shows which requests wait or are
       rejected. The API servers are overloaded, or time out while they wait for etcd.
-    queries:
-      answers: sum by (instance) (rate(apiserver_request_total{job="${kubernetes_api_job}"}[10m]))
-      given_up: sum by (instance) (rate(apiserver_request_terminations_total{job="${kubernetes_api_job}"}[10m]))
-    absent: 0
-    value: given_up
-    healthy: given_up <= 0.2 * (answers + given_up)
+    requests: *requests
+    failed: apiserver_request_terminations_total{job="${kubernetes_api_job}"}
+    targets: up{job="${kubernetes_api_job}"}
+    window: short_window
+    healthy: 25%          # the mixin: 20 % of the sum of both counters
     else: warning
+    proves-health: false
     combine: worst
     for: 5m               # as in the mixin; the catalogue of awesome-prometheus-alerts: critical after 2 minutes

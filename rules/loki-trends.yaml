@@ -47,49 +47,26 @@ depends-on:
 needs:
   exporter: Loki's own /metrics, through Prometheus
   versions: 2.9 to 3.7
-# With `itself`, a Loki without requests, failures or refused lines is healthy and not silent.
+# With `itself`, a Loki without failures or refused lines is healthy and not silent.
 checks:
   writes:
-    title: Failed writes per second
+    title: Failed writes
     fault: answers writes with errors
-    symptom: true
-    queries:
-      itself: max(up{job=~"${loki_job}"})
-      all: sum(rate(loki_request_duration_seconds_count{job=~"${loki_job}",route=~".*push|otlp.*"}[5m]))
-      failed: sum(rate(loki_request_duration_seconds_count{job=~"${loki_job}",route=~".*push|otlp.*",status_code=~"5.."}[5m]))
-      recent_requests: sum(increase(loki_request_duration_seconds_count{job=~"${loki_job}",route=~".*push|otlp.*"}[${short_window}]))
-      recent_failed: sum(increase(loki_request_duration_seconds_count{job=~"${loki_job}",route=~".*push|otlp.*",status_code=~"5.."}[${short_window}]))
-    absent: 0
-    value: failed
-    idle: recent_requests <= 0 && failed <= 0.02
-    # Ours: a few failures in 5 minutes are no trend, however few requests there are.
-    # Ours: if more than 15 % fail in the short window, 1 % in the long one is enough.
-    healthy: >-
-      failed <= 0.02
-      || (failed <= loki_errors * all && (recent_failed < 5 || recent_failed <= 0.15 * recent_requests || failed <= 0.01 * all))
-      || (recent_requests >= 5 && recent_failed <= loki_errors * recent_requests)
+    requests: &writes loki_request_duration_seconds_count{job=~"${loki_job}",route=~".*push|otlp.*"}
+    failed: { status_code: 5.. }
+    targets: &job count(up{job=~"${loki_job}"})
+    window: short_window
+    healthy: loki_errors
     for: short_window     # a brief gap leaves the window before it counts
-    recover-for: 30s      # a short window may miss the failures of a quiet service
   reads:
-    title: Failed queries per second
+    title: Failed queries
     fault: answers queries with errors
-    symptom: true
-    queries:
-      itself: max(up{job=~"${loki_job}"})
-      all: sum(rate(loki_request_duration_seconds_count{job=~"${loki_job}",route=~"loki_api_v1_(query|label|series).*"}[5m]))
-      failed: sum(rate(loki_request_duration_seconds_count{job=~"${loki_job}",route=~"loki_api_v1_(query|label|series).*",status_code=~"5.."}[5m]))
-      recent_requests: sum(increase(loki_request_duration_seconds_count{job=~"${loki_job}",route=~"loki_api_v1_(query|label|series).*"}[${short_window}]))
-      recent_failed: sum(increase(loki_request_duration_seconds_count{job=~"${loki_job}",route=~"loki_api_v1_(query|label|series).*",status_code=~"5.."}[${short_window}]))
-    absent: 0
-    value: failed
-    idle: recent_requests <= 0 && failed <= 0.02
-    # Ours: if more than 15 % fail in the short window, 1 % in the long one is enough.
-    healthy: >-
-      failed <= 0.02
-      || (failed <= loki_errors * all && (recent_failed < 5 || recent_failed <= 0.15 * recent_requests || failed <= 0.01 * all))
-      || (recent_requests >= 5 && recent_failed <= loki_errors * recent_requests)
+    requests: loki_request_duration_seconds_count{job=~"${loki_job}",route=~"loki_api_v1_(query|label|series).*"}
+    failed: { status_code: 5.. }
+    targets: *job
+    window: short_window
+    healthy: loki_errors
     for: short_window     # a brief gap leaves the window before it counts
-    recover-for: 30s      # a short window may miss the failures of a quiet service
   refused:
     title: Refused log lines per second
     fault: refuses log lines
@@ -124,40 +101,27 @@ checks:
   write-latency:
     title: Mean response time of writes
     fault: takes log lines slowly
-    symptom: true
-    unit: seconds
     runbook: >-
       First: `kubectl top pods` shows whether the instances lack CPU or memory. Then check the disks of the ingesters.
-    queries:
-      itself: max(up{job=~"${loki_job}"})
-      requests: sum(rate(loki_request_duration_seconds_count{job=~"${loki_job}",route=~".*push|otlp.*"}[5m]))
-      seconds: sum(rate(loki_request_duration_seconds_sum{job=~"${loki_job}",route=~".*push|otlp.*"}[5m]))
-      recent_requests: sum(increase(loki_request_duration_seconds_count{job=~"${loki_job}",route=~".*push|otlp.*"}[${short_window}]))
-      recent_seconds: sum(increase(loki_request_duration_seconds_sum{job=~"${loki_job}",route=~".*push|otlp.*"}[${short_window}]))
-    absent: 0             # no request, or no durations
-    # The mean in the short window. If that has fewer than five requests, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= loki_write_latency)    # ours: 30 requests in five minutes
-    healthy: value <= loki_write_latency || seconds <= 0.2 * loki_write_latency * requests    # the long window must show it, too
+    durations: loki_request_duration_seconds{job=~"${loki_job}",route=~".*push|otlp.*"}
+    targets: *job
+    window: short_window
+    healthy: loki_write_latency
     else: warning
     for: 2m
   read-latency:
     title: Mean response time of queries
     fault: answers queries slowly
-    symptom: true
-    unit: seconds
     runbook: >-
       First: `kubectl top pods` shows whether the instances lack CPU or memory. Then check the object store.
-    queries:
-      itself: max(up{job=~"${loki_job}"})
-      requests: sum(rate(loki_request_duration_seconds_count{job=~"${loki_job}",route=~"loki_api_v1_(query|label|series).*"}[5m]))
-      seconds: sum(rate(loki_request_duration_seconds_sum{job=~"${loki_job}",route=~"loki_api_v1_(query|label|series).*"}[5m]))
-      recent_requests: sum(increase(loki_request_duration_seconds_count{job=~"${loki_job}",route=~"loki_api_v1_(query|label|series).*"}[${short_window}]))
-      recent_seconds: sum(increase(loki_request_duration_seconds_sum{job=~"${loki_job}",route=~"loki_api_v1_(query|label|series).*"}[${short_window}]))
-    absent: 0             # no request, or no durations
-    # The mean in the short window. If that has fewer than five requests, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= loki_read_latency)    # ours: 30 requests in five minutes
-    healthy: value <= loki_read_latency || seconds <= 0.2 * loki_read_latency * requests    # the long window must show it, too
+    durations: loki_request_duration_seconds{job=~"${loki_job}",route=~"loki_api_v1_(query|label|series).*"}
+    targets: *job
+    window: short_window
+    healthy: loki_read_latency
     else: warning
     for: 2m
+  traffic:
+    title: Incoming writes
+    fault: no longer gets log lines
+    steady: *writes
+    targets: *job

@@ -35,59 +35,36 @@ needs:
 # With `up`, an instance without requests is healthy and not silent.
 checks:
   requests:
-    title: Failed requests
+    title: Failed requests by instance
     fault: answers requests with errors
-    symptom: true
-    unit: ratio
-    # Long polls between the parts, and probes, are no work. Each route counts by itself, or the many writes would hide
-    # that all queries fail.
-    queries:
-      running:            # 1 for each route of an instance that is being scraped, or else its `up`
-        - group by (instance, route) (cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"})
-        - up{job="${mimir_job}"}
-      requests: sum by (instance, route) (rate(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"}[5m]))
-      failed: sum by (instance, route) (rate(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*",status_code=~"5.."}[5m])) or 0 * sum by (instance, route) (rate(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"}[5m]))
-      recent_requests: sum by (instance, route) (increase(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"}[${short_window}]))
-      recent_failed: sum by (instance, route) (increase(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*",status_code=~"5.."}[${short_window}])) or 0 * sum by (instance, route) (increase(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"}[${short_window}]))
-    join-on: [instance, route]
-    absent: 0
-    value: failed / max(requests, 0.01)
-    valid: running == 1
-    idle: recent_requests <= 0 && failed <= 0.01
-    # Up to three failed requests in 5 minutes are no trend. Ours.
-    # The vendor's mixin, for each route.
-    healthy: >-
-      failed <= 0.01 || value <= 0.01
-      || (recent_requests >= 5 && recent_failed <= 0.01 * recent_requests)
-    warning: value <= 0.1    # ours: the mixin calls more than 1 % critical, after 15 minutes
+    # Long polls between the parts, and probes, are no work.
+    requests: &requests cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"}
+    failed: &failed { status_code: 5.. }
+    targets: up{job="${mimir_job}"}
+    window: short_window
+    healthy: 1%           # the vendor's mixin
+    warning: 10%          # ours: the mixin calls more than 1 % critical, after 15 minutes
     for: 2m               # ours; `all-requests` is quicker
   all-requests:
     title: Failed requests of all instances
-    fault: fails requests
-    symptom: true
-    unit: ratio
-    # All instances together: one that fails everything takes its share of the requests.
-    queries:
-      targets: count(up{job="${mimir_job}"})    # `up` rates them; this gives a vote without requests
-      requests: sum by (instance, route) (rate(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"}[5m]))
-      failed: sum by (instance, route) (rate(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*",status_code=~"5.."}[5m])) or 0 * sum by (instance, route) (rate(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"}[5m]))
-      recent_requests: sum by (instance, route) (increase(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"}[${short_window}]))
-      recent_failed: sum by (instance, route) (increase(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*",status_code=~"5.."}[${short_window}])) or 0 * sum by (instance, route) (increase(cortex_request_duration_seconds_count{job="${mimir_job}",route!~"ready|metrics|debug_.*|.*_(Process|QuerierLoop|FrontendLoop)|/(frontend|schedulerpb)[.].*"}[${short_window}]))
+    requests: *requests
+    failed: *failed
     by: whole-cluster
-    fold: sum
-    silent: unknown
-    absent: 0
-    suppress: { PAN-091: no divisor can be 0 }
-    # The share in the short window. If that has fewer than five requests, the share in the long one counts too.
-    value: max(recent_failed / max(5, recent_requests), min(failed / max(requests, 0.001), 5 - recent_requests))
-    idle: recent_requests <= 0 && failed <= 0.01
-    # The critical limits of `requests`.
-    # Ours: if more than 15 % fail in the short window, 1 % in the long one is enough.
-    healthy: >-
-      value <= 0.1 || failed <= 0.01 * targets
-      || (failed <= 0.1 * requests && (recent_failed < 5 || recent_failed <= 0.15 * recent_requests || failed <= 0.01 * requests))
+    targets: &job count(up{job="${mimir_job}"})
+    window: short_window
+    healthy: 10%          # the critical limit of `requests`
     for: short_window     # a brief gap leaves the window before it counts
-    recover-for: 30s      # a short window may miss the failures of a quiet service
+  routes:
+    title: Failed requests by route
+    # The many writes would hide that all queries fail.
+    requests: *requests
+    failed: *failed
+    by: route
+    voters: 0             # no request yet
+    window: short_window
+    healthy: 1%           # the vendor's mixin, for each route
+    warning: 10%          # as in `requests`
+    for: 2m
   refused:
     title: Refused samples
     fault: refuses samples
@@ -130,44 +107,28 @@ checks:
   write-latency:
     title: Mean response time of writes
     fault: takes samples slowly
-    symptom: true
-    unit: seconds
     runbook: >-
       First: `kubectl top pods` shows whether the instances lack CPU or memory. Then check the disks of the ingesters.
-    queries:
-      requests: sum by (job) (rate(cortex_request_duration_seconds_count{job="${mimir_job}",route=~".*[Pp]ush|otlp.*"}[5m]))
-      seconds: sum by (job) (rate(cortex_request_duration_seconds_sum{job="${mimir_job}",route=~".*[Pp]ush|otlp.*"}[5m]))
-      recent_requests: sum by (job) (increase(cortex_request_duration_seconds_count{job="${mimir_job}",route=~".*[Pp]ush|otlp.*"}[${short_window}]))
-      recent_seconds: sum by (job) (increase(cortex_request_duration_seconds_sum{job="${mimir_job}",route=~".*[Pp]ush|otlp.*"}[${short_window}]))
+    durations: cortex_request_duration_seconds{job="${mimir_job}",route=~".*[Pp]ush|otlp.*"}
     by: job
     voters: 0             # no request yet
-    absent: 0             # no request, or no durations
-    # The mean in the short window. If that has fewer than five requests, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= mimir_write_latency)    # ours: 30 requests in five minutes
-    healthy: value <= mimir_write_latency || seconds <= 0.2 * mimir_write_latency * requests    # the long window must show it, too
+    window: short_window
+    healthy: mimir_write_latency
     else: warning
-    combine: worst
     for: 2m
   read-latency:
     title: Mean response time of queries
     fault: answers queries slowly
-    symptom: true
-    unit: seconds
     runbook: >-
       First: `kubectl top pods` shows whether the instances lack CPU or memory. Then check the object store.
-    queries:
-      requests: sum by (job) (rate(cortex_request_duration_seconds_count{job="${mimir_job}",route=~".*api_v1_query(_range)?"}[5m]))
-      seconds: sum by (job) (rate(cortex_request_duration_seconds_sum{job="${mimir_job}",route=~".*api_v1_query(_range)?"}[5m]))
-      recent_requests: sum by (job) (increase(cortex_request_duration_seconds_count{job="${mimir_job}",route=~".*api_v1_query(_range)?"}[${short_window}]))
-      recent_seconds: sum by (job) (increase(cortex_request_duration_seconds_sum{job="${mimir_job}",route=~".*api_v1_query(_range)?"}[${short_window}]))
+    durations: cortex_request_duration_seconds{job="${mimir_job}",route=~".*api_v1_query(_range)?"}
     by: job
     voters: 0             # no request yet
-    absent: 0             # no request, or no durations
-    # The mean in the short window. If that has fewer than five requests, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= mimir_read_latency)    # ours: 30 requests in five minutes
-    healthy: value <= mimir_read_latency || seconds <= 0.2 * mimir_read_latency * requests    # the long window must show it, too
+    window: short_window
+    healthy: mimir_read_latency
     else: warning
-    combine: worst
     for: 2m
+  traffic:
+    steady: *requests
+    by: whole-cluster
+    targets: *job

@@ -45,28 +45,19 @@ needs:
 # Most counters appear with their first event. With `itself`, a Tempo that runs and has none is healthy and not silent.
 checks:
   writes:
-    title: Refused spans per second
+    title: Refused spans
     fault: refuses spans
-    symptom: true
     runbook: >-
       First: `curl -s http://localhost:3200/metrics | grep rate_limited` on a distributor. If that number grows, raise the
       limit of the tenant. Otherwise check the ingesters, or Kafka.
-    queries:
-      itself: &itself count(tempo_build_info{job=~"${tempo_jobs}"})
-      accepted: &accepted sum(rate(tempo_receiver_accepted_spans{job=~"${tempo_jobs}"}[5m]))
-      refused: sum(rate(tempo_receiver_refused_spans{job=~"${tempo_jobs}"}[5m]))
-      recent_accepted: sum(increase(tempo_receiver_accepted_spans{job=~"${tempo_jobs}"}[${short_window}]))
-      recent_refused: sum(increase(tempo_receiver_refused_spans{job=~"${tempo_jobs}"}[${short_window}]))
-    absent: 0
-    value: refused
-    idle: accepted + refused <= 0
-    # Both windows must be bad. If the short one has no spans, the long one decides alone.
-    healthy: >-
-      refused <= tempo_errors_healthy * (accepted + refused)
-      || recent_refused < tempo_errors_healthy * (recent_accepted + recent_refused)
-    warning: >-
-      refused <= tempo_errors_warning * (accepted + refused)
-      || recent_refused < tempo_errors_warning * (recent_accepted + recent_refused)
+    requests: &spans >-   # their sum, or the one that exists
+      tempo_receiver_accepted_spans{job=~"${tempo_jobs}"} + tempo_receiver_refused_spans{job=~"${tempo_jobs}"}
+      or tempo_receiver_accepted_spans{job=~"${tempo_jobs}"} or tempo_receiver_refused_spans{job=~"${tempo_jobs}"}
+    failed: tempo_receiver_refused_spans{job=~"${tempo_jobs}"}
+    targets: &itself count(tempo_build_info{job=~"${tempo_jobs}"})
+    window: short_window
+    healthy: tempo_errors_healthy
+    warning: tempo_errors_warning
     for: 2m               # ours: senders try again while an instance restarts
   discarded:
     title: Discarded spans per second
@@ -78,7 +69,7 @@ checks:
     # Tempo accepts these spans and drops them later, so their senders see no error.
     queries:
       itself: *itself
-      accepted: *accepted
+      accepted: sum(rate(tempo_receiver_accepted_spans{job=~"${tempo_jobs}"}[5m]))
       discarded: sum(rate(tempo_discarded_spans_total{job=~"${tempo_jobs}",reason=~"trace_too_large|live_traces_exceeded|unknown_error"}[5m]))
     absent: 0
     value: discarded
@@ -86,29 +77,16 @@ checks:
     warning: discarded <= 0.5 * accepted      # ours
     for: 15m              # ours: one huge trace is over sooner
   reads:
-    title: Failed queries per second
+    title: Failed queries
     fault: answers queries with errors
-    symptom: true
     # HTTP only: streamed queries have no such status. Routes with `querier_` are the parts of a query.
-    queries:
-      itself: *itself
-      all: sum(rate(tempo_request_duration_seconds_count{job=~"${tempo_jobs}",route=~".*api_(v2_)?(traces|search|metrics).*",route!~"querier_.*"}[5m]))
-      failed: sum(rate(tempo_request_duration_seconds_count{job=~"${tempo_jobs}",route=~".*api_(v2_)?(traces|search|metrics).*",route!~"querier_.*",status_code=~"5.."}[5m]))
-      recent_requests: sum(increase(tempo_request_duration_seconds_count{job=~"${tempo_jobs}",route=~".*api_(v2_)?(traces|search|metrics).*",route!~"querier_.*"}[${short_window}]))
-      recent_failed: sum(increase(tempo_request_duration_seconds_count{job=~"${tempo_jobs}",route=~".*api_(v2_)?(traces|search|metrics).*",route!~"querier_.*",status_code=~"5.."}[${short_window}]))
-    absent: 0
-    value: failed
-    idle: recent_requests <= 0 && failed <= 0.01
-    # Ours: up to three failed queries in 5 minutes are no trend, however few queries there are.
-    healthy: >-
-      failed <= tempo_errors_healthy * all || failed <= 0.01
-      || (recent_requests >= 5 && recent_failed <= tempo_errors_healthy * recent_requests)
-    # Ours: if more than 15 % fail in the short window, 1 % in the long one is enough.
-    warning: >-
-      (recent_requests >= 5 && recent_failed <= tempo_errors_warning * recent_requests)
-      || (failed <= tempo_errors_warning * all && (recent_failed < 5 || recent_failed <= 0.15 * recent_requests || failed <= 0.01 * all))
+    requests: tempo_request_duration_seconds_count{job=~"${tempo_jobs}",route=~".*api_(v2_)?(traces|search|metrics).*",route!~"querier_.*"}
+    failed: { status_code: 5.. }
+    targets: *itself
+    window: short_window
+    healthy: tempo_errors_healthy
+    warning: tempo_errors_warning
     for: short_window     # a brief gap leaves the window before it counts
-    recover-for: 30s      # a short window may miss the failures of a quiet service
   partitions:
     title: Partitions without a consumer
     fault: has a partition without a live-store or block builder
@@ -161,20 +139,16 @@ checks:
   read-latency:
     title: Mean response time of queries
     fault: answers queries slowly
-    symptom: true
-    unit: seconds
     runbook: >-
       First: `kubectl top pods` shows whether the instances lack CPU or memory. Then check the object store.
-    queries:
-      itself: *itself
-      requests: sum(rate(tempo_request_duration_seconds_count{job=~"${tempo_jobs}",route=~".*api_(v2_)?(traces|search|metrics).*",route!~"querier_.*"}[5m]))
-      seconds: sum(rate(tempo_request_duration_seconds_sum{job=~"${tempo_jobs}",route=~".*api_(v2_)?(traces|search|metrics).*",route!~"querier_.*"}[5m]))
-      recent_requests: sum(increase(tempo_request_duration_seconds_count{job=~"${tempo_jobs}",route=~".*api_(v2_)?(traces|search|metrics).*",route!~"querier_.*"}[${short_window}]))
-      recent_seconds: sum(increase(tempo_request_duration_seconds_sum{job=~"${tempo_jobs}",route=~".*api_(v2_)?(traces|search|metrics).*",route!~"querier_.*"}[${short_window}]))
-    absent: 0             # no request, or no durations
-    # The mean in the short window. If that has fewer than five requests, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= tempo_read_latency)    # ours: 30 requests in five minutes
-    healthy: value <= tempo_read_latency || seconds <= 0.2 * tempo_read_latency * requests    # the long window must show it, too
+    durations: tempo_request_duration_seconds{job=~"${tempo_jobs}",route=~".*api_(v2_)?(traces|search|metrics).*",route!~"querier_.*"}
+    targets: *itself
+    window: short_window
+    healthy: tempo_read_latency
     else: warning
     for: 2m
+  traffic:
+    title: Incoming spans
+    fault: no longer gets spans
+    steady: *spans
+    targets: *itself

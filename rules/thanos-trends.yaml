@@ -36,84 +36,46 @@ checks:
   requests:
     title: Failed queries and writes
     fault: answers queries or writes with errors
-    symptom: true
-    unit: ratio
-    queries:
-      running: up{job="${thanos_job}"}
-      requests: sum by (instance) (rate(http_requests_total{job="${thanos_job}",handler=~"query|query_range|query-frontend|receive|otlp"}[5m]))
-      failed: sum by (instance) (rate(http_requests_total{job="${thanos_job}",handler=~"query|query_range|query-frontend|receive|otlp",code=~"5.."}[5m]))
-      recent_requests: sum by (instance) (increase(http_requests_total{job="${thanos_job}",handler=~"query|query_range|query-frontend|receive|otlp"}[${short_window}]))
-      recent_failed: sum by (instance) (increase(http_requests_total{job="${thanos_job}",handler=~"query|query_range|query-frontend|receive|otlp",code=~"5.."}[${short_window}]))
-    absent: 0
-    valid: running == 1
-    value: failed / max(requests, 0.01)
-    idle: recent_requests <= 0 && failed <= 0.01
-    # Up to three failed requests in 5 minutes are no trend. Ours.
-    # The vendor's example rules, critical.
-    healthy: >-
-      failed <= 0.01 || value <= 0.05
-      || (recent_requests >= 5 && recent_failed <= 0.05 * recent_requests)
+    requests: &requests http_requests_total{job="${thanos_job}",handler=~"query|query_range|query-frontend|receive|otlp"}
+    failed: &failed { code: 5.. }
+    targets: &up up{job="${thanos_job}"}
+    window: short_window
+    healthy: 5%           # the vendor's example rules, critical
     for: 2m               # ours; `all-requests` is quicker
   all-requests:
     title: Failed requests of all instances
     fault: fails queries or writes
-    symptom: true
-    unit: ratio
-    # All instances together: one that fails everything takes its share of the requests.
-    queries:
-      targets: count(up{job="${thanos_job}"})    # `up` rates them; this gives a vote without requests
-      requests: sum by (instance) (rate(http_requests_total{job="${thanos_job}",handler=~"query|query_range|query-frontend|receive|otlp"}[5m]))
-      failed: sum by (instance) (rate(http_requests_total{job="${thanos_job}",handler=~"query|query_range|query-frontend|receive|otlp",code=~"5.."}[5m]))
-      recent_requests: sum by (instance) (increase(http_requests_total{job="${thanos_job}",handler=~"query|query_range|query-frontend|receive|otlp"}[${short_window}]))
-      recent_failed: sum by (instance) (increase(http_requests_total{job="${thanos_job}",handler=~"query|query_range|query-frontend|receive|otlp",code=~"5.."}[${short_window}]))
+    requests: *requests
+    failed: *failed
     by: whole-cluster
-    fold: sum
-    silent: unknown
-    absent: 0
-    suppress: { PAN-091: no divisor can be 0 }
-    # The share in the short window. If that has fewer than five requests, the share in the long one counts too.
-    value: max(recent_failed / max(5, recent_requests), min(failed / max(requests, 0.001), 5 - recent_requests))
-    idle: recent_requests <= 0 && failed <= 0.01
-    # The critical limits of `requests`.
-    # Ours: if more than 15 % fail in the short window, 1 % in the long one is enough.
-    healthy: >-
-      value <= 0.05 || failed <= 0.01 * targets
-      || (failed <= 0.05 * requests && (recent_failed < 5 || recent_failed <= 0.15 * recent_requests || failed <= 0.01 * requests))
+    targets: &job count(up{job="${thanos_job}"})
+    window: short_window
+    healthy: 5%           # as in `requests`
     for: short_window     # a brief gap leaves the window before it counts
-    recover-for: 30s      # a short window may miss the failures of a quiet service
   reads:
     title: Failed reads of series
     fault: fails to deliver series to the queriers
-    symptom: true
-    unit: ratio
     # Queriers hide these failures: they answer with partial data, or with the status of a wrong query.
-    queries:
-      running: up{job="${thanos_job}"}
-      reads: sum by (instance) (rate(grpc_server_handled_total{job="${thanos_job}",grpc_service="thanos.Store",grpc_method="Series"}[5m]))
-      failed: sum by (instance) (rate(grpc_server_handled_total{job="${thanos_job}",grpc_service="thanos.Store",grpc_method="Series",grpc_code=~"Unknown|Aborted|Internal|Unavailable|DataLoss|DeadlineExceeded"}[5m]))
-    absent: 0
-    valid: running == 1
-    value: failed / max(reads, 0.01)
-    idle: reads <= 0
-    healthy: failed <= 0.01 || value <= 0.05   # as in `requests`
-    warning: value <= 0.5    # ours
-    for: 5m               # as in the vendor's example rules
+    requests: grpc_server_handled_total{job="${thanos_job}",grpc_service="thanos.Store",grpc_method="Series"}
+    failed: { grpc_code: Unknown|Aborted|Internal|Unavailable|DataLoss|DeadlineExceeded }
+    targets: *up
+    window: short_window
+    healthy: 5%           # as in `requests`
+    warning: 50%          # ours
+    for: 2m               # ours; the vendor's example rules: 5 minutes
   object-store:
     title: Failed operations on the object store
     fault: fails to reach its object store
-    unit: ratio
     runbook: >-
       First: `kubectl logs POD --since=1h | grep -E 'level=(warn|error)'` shows the answer of the object store. Then
       check its credentials and limits. Samples that are not uploaded in time are lost.
-    queries:
-      running: up{job="${thanos_job}"}
-      operations: sum by (instance) (rate(thanos_objstore_bucket_operations_total{job="${thanos_job}"}[15m]))
-      failed: sum by (instance) (rate(thanos_objstore_bucket_operation_failures_total{job="${thanos_job}"}[15m]))
-    absent: 0             # queriers have no object store
-    valid: running == 1
-    value: failed / max(operations, 0.0001)
-    healthy: value <= 0.05   # the vendor's example rules
-    warning: value <= 0.5    # ours: hardly anything is read or uploaded
+    symptom: false
+    requests: thanos_objstore_bucket_operations_total{job="${thanos_job}"}
+    failed: thanos_objstore_bucket_operation_failures_total{job="${thanos_job}"}
+    targets: *up          # queriers have no object store
+    window: short_window
+    healthy: 5%           # the vendor's example rules
+    warning: 50%          # ours: hardly anything is read or uploaded
     for: 15m              # as in the example rules
   alerts:
     title: Alerts dropped by rulers
@@ -149,44 +111,28 @@ checks:
   write-latency:
     title: Mean response time of writes
     fault: takes samples slowly
-    symptom: true
-    unit: seconds
     runbook: >-
       First: `kubectl top pods` shows whether the instances lack CPU or memory. Then check the disks of the receivers.
-    queries:
-      requests: sum by (job) (rate(http_request_duration_seconds_count{job="${thanos_job}",handler=~"receive|otlp"}[5m]))
-      seconds: sum by (job) (rate(http_request_duration_seconds_sum{job="${thanos_job}",handler=~"receive|otlp"}[5m]))
-      recent_requests: sum by (job) (increase(http_request_duration_seconds_count{job="${thanos_job}",handler=~"receive|otlp"}[${short_window}]))
-      recent_seconds: sum by (job) (increase(http_request_duration_seconds_sum{job="${thanos_job}",handler=~"receive|otlp"}[${short_window}]))
+    durations: http_request_duration_seconds{job="${thanos_job}",handler=~"receive|otlp"}
     by: job
     voters: 0             # no request yet
-    absent: 0             # no request, or no durations
-    # The mean in the short window. If that has fewer than five requests, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= thanos_write_latency)    # ours: 30 requests in five minutes
-    healthy: value <= thanos_write_latency || seconds <= 0.2 * thanos_write_latency * requests    # the long window must show it, too
+    window: short_window
+    healthy: thanos_write_latency
     else: warning
-    combine: worst
     for: 2m
   read-latency:
     title: Mean response time of queries
     fault: answers queries slowly
-    symptom: true
-    unit: seconds
     runbook: >-
       First: `kubectl top pods` shows whether the instances lack CPU or memory. Then check the object store.
-    queries:
-      requests: sum by (job) (rate(http_request_duration_seconds_count{job="${thanos_job}",handler=~"query|query_range|query-frontend"}[5m]))
-      seconds: sum by (job) (rate(http_request_duration_seconds_sum{job="${thanos_job}",handler=~"query|query_range|query-frontend"}[5m]))
-      recent_requests: sum by (job) (increase(http_request_duration_seconds_count{job="${thanos_job}",handler=~"query|query_range|query-frontend"}[${short_window}]))
-      recent_seconds: sum by (job) (increase(http_request_duration_seconds_sum{job="${thanos_job}",handler=~"query|query_range|query-frontend"}[${short_window}]))
+    durations: http_request_duration_seconds{job="${thanos_job}",handler=~"query|query_range|query-frontend"}
     by: job
     voters: 0             # no request yet
-    absent: 0             # no request, or no durations
-    # The mean in the short window. If that has fewer than five requests, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= thanos_read_latency)    # ours: 30 requests in five minutes
-    healthy: value <= thanos_read_latency || seconds <= 0.2 * thanos_read_latency * requests    # the long window must show it, too
+    window: short_window
+    healthy: thanos_read_latency
     else: warning
-    combine: worst
     for: 2m
+  traffic:
+    steady: *requests
+    by: whole-cluster
+    targets: *job

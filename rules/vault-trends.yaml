@@ -43,20 +43,15 @@ checks:
     runbook: >-
       First: `vault audit list -detailed`, then check the disk or server that each device writes to. A request that no
       audit device can log is refused; if all devices fail, Vault answers nothing.
-    suppress: { PAN-090: a server has one series of each }
-    queries:
-      itself: vault_core_unsealed{job="${vault_job}"}
-      requests: (vault_audit_log_request_failure{job="${vault_job}"} unless vault_audit_log_request_failure{job="${vault_job}"} offset 5m) - min_over_time(vault_audit_log_request_failure{job="${vault_job}"}[5m]) or increase(vault_audit_log_request_failure{job="${vault_job}"}[5m])
-      responses: (vault_audit_log_response_failure{job="${vault_job}"} unless vault_audit_log_response_failure{job="${vault_job}"} offset 5m) - min_over_time(vault_audit_log_response_failure{job="${vault_job}"}[5m]) or increase(vault_audit_log_response_failure{job="${vault_job}"}[5m])
-      attempts: (vault_audit_log_request_count{job="${vault_job}"} unless vault_audit_log_request_count{job="${vault_job}"} offset 5m) - min_over_time(vault_audit_log_request_count{job="${vault_job}"}[5m]) or increase(vault_audit_log_request_count{job="${vault_job}"}[5m])
-    fold: max
-    absent: 0
-    value: requests + responses
-    healthy: value <= 0   # the catalogue
-    warning: requests < 0.5 * attempts || requests < 6    # ours: each of these requests was refused
-    else: critical
+    requests: vault_audit_log_request_count{job="${vault_job}"}
+    failed: >-            # the greater of the two
+      vault_audit_log_request_failure{job="${vault_job}"} > vault_audit_log_response_failure{job="${vault_job}"}
+      or vault_audit_log_response_failure{job="${vault_job}"} or vault_audit_log_request_failure{job="${vault_job}"}
+    targets: &nodes count by (instance) (vault_core_unsealed{job="${vault_job}"})
+    window: short_window
+    healthy: 0%           # the catalogue
+    warning: 50%          # ours: each of these requests was refused
     combine: worst
-    for: 5m               # as in the catalogue
   pending:
     title: Raft log entries waiting to be applied
     fault: has changes that wait
@@ -73,53 +68,27 @@ checks:
     combine: worst
     for: 5m               # as in the catalogue
   answers:
-    title: Failed requests
-    fault: fails requests
-    symptom: true
-    suppress: { PAN-090: a server has one series of each }
-    queries:
-      itself: vault_core_unsealed{job="${vault_job}"}
-      answers: sum by (instance) (rate(vault_core_response_status_code{job="${vault_job}"}[5m]))
-      failures: sum by (instance) (rate(vault_core_response_status_code{job="${vault_job}",type="5xx"}[5m]))
-      active: vault_core_active{job="${vault_job}"}
-      recent_requests: sum by (instance) (increase(vault_core_response_status_code{job="${vault_job}"}[${short_window}]))
-      recent_failed: sum by (instance) (increase(vault_core_response_status_code{job="${vault_job}",type="5xx"}[${short_window}]))
-    fold: max
-    absent: 0
-    value: failures
-    idle: recent_requests <= 0 && failures < 0.02
-    # 5 % is the catalogue's. Fewer than six failures in five minutes are too few for a share (ours).
-    healthy: >-
-      failures <= 0.05 * answers || failures < 0.02
-      || (recent_requests >= 5 && recent_failed <= 0.05 * recent_requests)
+    requests: vault_core_response_status_code{job="${vault_job}"}
+    failed: { type: 5xx }
+    targets: *nodes
     # Ours: when the active node fails, Vault does. A standby or a sealed node does not speak for the others.
-    warning: >-
-      active == 0 || itself == 0
-      || (failures < 0.5 * answers && (recent_failed < 5 || recent_failed < 0.5 * recent_requests))
-    else: critical
+    retried: >-
+      count by (instance) (vault_core_unsealed{job="${vault_job}"})
+      unless on (instance) (vault_core_active{job="${vault_job}"} == 1 and on (instance) vault_core_unsealed{job="${vault_job}"} == 1)
+    window: short_window
+    healthy: 5%           # the catalogue
+    warning: 50%          # ours
+    proves-health: false  # health checks and scrapes are counted, too
     combine: worst
     for: short_window     # a failover leaves the window before it counts
-    recover-for: 30s      # a short window may miss the failures of a quiet service
   latency:
-    title: Mean response time
-    fault: answers slowly
-    symptom: true
-    unit: seconds
     runbook: >-
       First: `iostat -x 5` on the active node shows whether its disk is slow. Then check the audit devices.
-    suppress: { PAN-090: a server has one series of each }
-    queries:
-      itself: vault_core_unsealed{job="${vault_job}"}
-      requests: sum by (instance) (rate(vault_core_handle_request_count{job="${vault_job}"}[5m]))
-      seconds: sum by (instance) (rate(vault_core_handle_request_sum{job="${vault_job}"}[5m])) / 1000
-      recent_requests: sum by (instance) (increase(vault_core_handle_request_count{job="${vault_job}"}[${short_window}]))
-      recent_seconds: sum by (instance) (increase(vault_core_handle_request_sum{job="${vault_job}"}[${short_window}])) / 1000
-    fold: max
-    absent: 0             # no request, or no durations
-    # The mean in the short window. If that has fewer than five requests, the long one stands in for the rest.
-    value: (recent_seconds + max(0, 5 - recent_requests) * seconds / max(requests, 0.001)) / max(5, recent_requests)
-    idle: requests < 0.1 || (recent_requests <= 0 && value <= vault_latency)    # ours: 30 requests in five minutes
-    healthy: value <= vault_latency || seconds <= 0.2 * vault_latency * requests    # the long window must show it, too
+    requests: vault_core_handle_request_count{job="${vault_job}"}
+    durations: vault_core_handle_request_sum{job="${vault_job}"} / 1000
+    targets: *nodes
+    window: short_window
+    healthy: vault_latency
     else: warning
     combine: worst
     for: 2m
