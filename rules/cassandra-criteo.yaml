@@ -52,9 +52,8 @@ checks:
     # Where more are up than expected, as with a second data center, their number proves nothing.
     healthy: value == 0 || alive == cassandra_nodes
     warning: >-
-      value <= cassandra_replicas - quorum(cassandra_replicas)
-      || alive == min(alive, cassandra_nodes)
-      && cassandra_nodes - alive <= cassandra_replicas - quorum(cassandra_replicas)
+      value < cassandra_replicas / 2
+      || alive <= cassandra_nodes && cassandra_nodes - alive < cassandra_replicas / 2
     combine: *replicas
   unavailable:
     title: Requests without enough replicas

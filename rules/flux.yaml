@@ -45,9 +45,9 @@ checks:
     silent: unknown
     absent: -1
     value: answers
-    healthy: >-
-      answers == 1 && source_workers >= 0 && (kustomizations == -1 || kustomize_workers >= 0)
-      && (releases == -1 || helm_workers >= 0)
+    healthy: >-           # without resources of a kind, its controller may be absent too
+      answers == 1 && source_workers >= 0
+      && kustomize_workers >= min(0, kustomizations) && helm_workers >= min(0, releases)
     else: unknown         # the resources keep the state that a dead controller gave them last
     for: 5m
   resources:

@@ -74,7 +74,7 @@ checks:
     # every 10 s, repl-ping-replica-period; the link to a hanging master stays up for 60 s). Ours.
     # A master that refuses its exporter is critical: at maxclients it refuses clients too, and keeps its replicas.
     warning: >-
-      masters == 0 && reachable == redis_servers - 1 && targets == reachable
+      reachable == redis_servers - 1 && targets == reachable
       && link == reachable && link >= 1 && quiet <= 15 * link
     undercount: reachable < redis_servers
   one-master:
