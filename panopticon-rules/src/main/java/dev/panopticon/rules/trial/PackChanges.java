@@ -6,6 +6,7 @@ import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.Answer;
@@ -16,6 +17,7 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
 import dev.panopticon.rules.internal.loader.PartReader;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Place;
 import java.util.ArrayList;
@@ -65,9 +67,32 @@ final class PackChanges {
     return String.join("\n", advice.values());
   }
 
-  /** Returns whether the test answers a query that a family no longer finds its members with. */
+  /** Returns whether a family lacks its members, because its queries have changed. */
   boolean lacksMembers() {
     return lacksMembers;
+  }
+
+  /** Takes note of the families that find no members, because a new query has no answer. */
+  void noteNewDiscovery() {
+    Discovery found = rules.cluster().discovery().orElse(null);
+    if (found == null || found.problems().isEmpty()) {
+      return;
+    }
+    for (LoadedComponent family : declared.components()) {
+      String id = family.component().id();
+      if (List.of().equals(found.members().get(id))
+          && family.source().map().get("each").orElse(null) instanceof Mapping each
+          && each.get("query").orElse(null) instanceof Scalar query
+          && ReleasedCheck.of(query.place(), ReleasedCheck.DISCOVERY)
+              .filter(old -> !old.original().contains(ReleasedCheck.oneLine(query.text())))
+              .isPresent()) {
+        lacksMembers = true;
+        advice.put(
+            id,
+            "%s finds its members with a new query: answer that at %s"
+                .formatted(id, query.place()));
+      }
+    }
   }
 
   /** Returns whether a key is a query that a pack used to send, and if so takes note of it. */

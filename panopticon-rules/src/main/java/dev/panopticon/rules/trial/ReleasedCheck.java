@@ -74,8 +74,12 @@ record ReleasedCheck(boolean isOriginal, List<String> queries, List<String> orig
 
   /** Returns whether one of these queries has this text, with the values of the parameters. */
   static boolean contains(List<String> queries, Map<String, Object> parameters, String text) {
-    String wanted = text.strip().replaceAll("\\s+", " ");
+    String wanted = oneLine(text);
     return queries.stream().anyMatch(query -> matches(query, parameters, wanted));
+  }
+
+  static String oneLine(String query) {
+    return query.strip().replaceAll("\\s+", " ");
   }
 
   private static boolean matches(String query, Map<String, Object> parameters, String text) {

@@ -74,6 +74,9 @@ public final class RuleTest {
     this.place = place;
     this.setup = setup;
     this.steps = List.copyOf(steps);
+    if (problems.stream().anyMatch(one -> one.code() == Code.TEST_PATH)) {
+      setup.packs().ifPresent(PackChanges::noteNewDiscovery);
+    }
     boolean lacksMembers = setup.packs().filter(PackChanges::lacksMembers).isPresent();
     this.problems =
         problems.stream().filter(one -> !lacksMembers || !OF_MEMBERS.contains(one.code())).toList();
