@@ -88,6 +88,7 @@ checks:
           or response_total{direction="outbound",dst_deployment="${name}"} offset 1d)), "deployment", "others", "deployment", "")
       served: label_replace(sum by (deployment) (increase(response_total{direction="outbound",dst_deployment="${name}"}[${short_window}])), "deployment", "others", "deployment", "")
     by: deployment
+    join-on: [deployment]
     voters: 0             # no such call yet
     absent: 0
     value: refused
