@@ -42,6 +42,7 @@ checks:
       helm_workers: controller_runtime_active_workers{job="${flux_controller_job}",controller="helmrelease"}
     by: whole-cluster
     fold: min             # each controller has resources of its own
+    suppress: { PAN-090: it only matters whether each has any series }
     silent: unknown
     absent: -1
     value: answers
