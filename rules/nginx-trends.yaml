@@ -36,5 +36,5 @@ checks:
     for: 1m
   traffic:
     steady: nginx_http_requests_total{job="${nginx_job}"}    # includes those of the exporter
-    by: whole-cluster
-    targets: count(up{job="${nginx_job}"})
+    by: job
+    voters: 0

@@ -79,3 +79,13 @@ tests:
     steps:
       - { at: 0s, expect: { nginx-trends/dropped/w1: healthy } }
       - { at: 1m, set: { 'handled{pod="new"}': 0 }, expect: { nginx-trends/dropped/w1: critical } }
+  steady traffic stops:
+    answer: *well
+    steps:
+      - { at: 0s, traffic: { nginx-trends/traffic/nginx: 60 a second }, expect: { nginx-trends/traffic: healthy } }
+      - { at: 1m, traffic: { nginx-trends/traffic/nginx: 4 a minute } }
+      - { at: 7m, expect: { nginx-trends/traffic: warning } }
+  everyday event, a night without requests:
+    answer: *well
+    traffic: { nginx-trends/traffic/nginx: none }
+    expect: { nginx-trends/traffic/nginx: idle }

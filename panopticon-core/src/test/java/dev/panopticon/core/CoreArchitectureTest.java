@@ -40,6 +40,7 @@ class CoreArchitectureTest {
             ROOT + "promql",
             ROOT + "sample",
             ROOT + "rating",
+            ROOT + "traffic",
             ROOT + "check",
             ROOT + "fingerprint",
             ROOT + "cluster",

@@ -39,7 +39,7 @@ public record FailureRule(Duration window, Limits limits, boolean successesProve
   public static final int TOLERATED_RECENTLY = 3;
 
   /** A count below this is a rounding error, and no request. */
-  public static final double NOTHING = 0.5;
+  public static final double NOTHING = 0.001;
 
   /** The share of the usual requests that must succeed to prove that a service works. */
   private static final double FAIR_SHARE = 0.25;

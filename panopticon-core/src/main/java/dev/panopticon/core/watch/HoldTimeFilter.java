@@ -42,7 +42,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
             voters(List.of(), raw),
             LastVotes.of(raw, Map.of()),
             List.of(),
-            Optional.empty());
+            Map.of());
     return new HoldTimeFilter(raw, memory);
   }
 
@@ -73,7 +73,11 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     Rating now = mustWait ? inEffect : reached(inEffect, standing, at, times);
     Waits waits =
         Waits.next(
-            before, raw, Rating.worst(now, measured), between(now, measured, standing, at), at);
+            before,
+            raw,
+            Rating.worst(inEffect, measured),
+            between(now, measured, standing, at),
+            at);
     boolean isHeld = now == inEffect && now != measured;
     CheckMemory memory =
         new CheckMemory(
@@ -205,7 +209,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
                 measured.word(),
                 beyond,
                 since,
-                isWorse && !at.isBefore(since.plus(hold))
+                isWorse && Duration.between(since, at).compareTo(hold) >= 0
                     ? "but with fewer failures in the last scrape"
                     : "and not yet for " + Durations.print(hold));
     return grace.isEmpty() ? held : held + ", " + grace;

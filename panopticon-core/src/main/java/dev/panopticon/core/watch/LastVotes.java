@@ -31,7 +31,7 @@ final class LastVotes {
     boolean hasGap =
         known == null
             || known.evidence() != Evidence.PROVED
-            || known.at().plus(MAX_GAP).isBefore(at);
+            || Duration.between(known.at(), at).compareTo(MAX_GAP) > 0;
     return raw.after(
         voter -> {
           Rating last = memory.votes().getOrDefault(voter.voter(), Rating.HEALTHY);

@@ -125,7 +125,7 @@ public record TrackerState(
    * @param votes the last rating of each instance that was not healthy, which it keeps while it is
    *     idle. The map is empty if the check has no idle condition
    * @param failing the instances that have failed while a worse rating waits for its {@code for}
-   * @param interrupted the time since which the measured rating is better than one that waits. The
+   * @param interrupted for ratings that wait, the time since which the measured one is better. The
    *     wait ends when that has lasted for {@code recover-for}
    */
   public record CheckMemory(
@@ -137,7 +137,7 @@ public record TrackerState(
       List<String> voters,
       Map<String, Rating> votes,
       List<String> failing,
-      Optional<Instant> interrupted) {
+      Map<Rating, Instant> interrupted) {
     /** Creates the record of a check without remembered votes, and without an interrupted wait. */
     public CheckMemory(
         Rating measured,
@@ -146,16 +146,7 @@ public record TrackerState(
         Map<Rating, Instant> standing,
         Changes changes,
         List<String> voters) {
-      this(
-          measured,
-          evidence,
-          known,
-          standing,
-          changes,
-          voters,
-          Map.of(),
-          List.of(),
-          Optional.empty());
+      this(measured, evidence, known, standing, changes, voters, Map.of(), List.of(), Map.of());
     }
 
     /**
@@ -174,17 +165,17 @@ public record TrackerState(
      * @param voters the names of the instances that the check has seen, used to name missing ones
      * @param votes the last rating of each instance that was not healthy
      * @param failing the instances that have failed while a worse rating waits
-     * @param interrupted the time since which the measured rating is better than one that waits
+     * @param interrupted for ratings that wait, the time since which the measured one is better
      */
     public CheckMemory {
       Objects.requireNonNull(measured, "measured");
       Objects.requireNonNull(evidence, "evidence");
       Objects.requireNonNull(known, "known");
       Objects.requireNonNull(changes, "changes");
-      Objects.requireNonNull(interrupted, "interrupted");
       voters = List.copyOf(voters);
       votes = Collections.unmodifiableMap(new TreeMap<>(votes));
       failing = List.copyOf(failing);
+      interrupted = Collections.unmodifiableMap(new TreeMap<>(interrupted));
       Map<Rating, Instant> ordered = new LinkedHashMap<>();
       for (Rating rating : Rating.values()) {
         Instant since = standing.get(rating);
@@ -344,7 +335,7 @@ public record TrackerState(
                     check.voters(),
                     check.votes(),
                     List.of(),
-                    Optional.empty())));
+                    Map.of())));
     return new TrackerState(
         cluster, Optional.of(to), clamped, fresh, maintenance, FaultHistory.rewound(faults, to));
   }

@@ -4,13 +4,13 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
+import dev.panopticon.core.rating.Votes;
 import dev.panopticon.core.watch.TrackerState.CheckMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -21,9 +21,10 @@ import java.util.TreeSet;
  *
  * @param standing since when each rating has been waiting
  * @param failing the voters that have failed during the wait
- * @param interrupted since when the measured rating has been better than one that waits
+ * @param interrupted for ratings that wait, since when the measured one has been better
  */
-record Waits(Map<Rating, Instant> standing, List<String> failing, Optional<Instant> interrupted) {
+record Waits(
+    Map<Rating, Instant> standing, List<String> failing, Map<Rating, Instant> interrupted) {
 
   /** Returns the waits that a new measurement may continue. */
   static Map<Rating, Instant> resumed(CheckMemory before, CheckStatus raw) {
@@ -31,43 +32,48 @@ record Waits(Map<Rating, Instant> standing, List<String> failing, Optional<Insta
       return before.standing();
     }
     Map<Rating, Instant> uninterrupted = new HashMap<>(before.standing());
-    uninterrupted.keySet().removeIf(rating -> rating.isWorseThan(before.measured()));
+    uninterrupted.keySet().removeAll(before.interrupted().keySet());
     return uninterrupted;
   }
 
   private static boolean isSameFault(CheckMemory before, CheckStatus raw) {
-    boolean areAllNamed =
-        raw.votes().filter(votes -> votes.expected() == raw.voters().size()).isPresent();
-    return areAllNamed && Set.copyOf(before.failing()).containsAll(failing(raw));
+    int expected = raw.votes().map(Votes::expected).orElse(0);
+    return expected <= 1
+        || (expected == raw.voters().size()
+            && Set.copyOf(before.failing()).containsAll(failing(raw)));
   }
 
   /**
    * Returns the waits after a measurement.
    *
-   * @param worst the worse of the measured rating and the one in effect
-   * @param current the waits of the ratings between those two
+   * @param worst the worse of the measured rating and the one that was in effect
+   * @param current the waits of the ratings up to the measured one
    */
   static Waits next(
       CheckMemory before, CheckStatus raw, Rating worst, Map<Rating, Instant> current, Instant at) {
     Duration recoverFor = raw.check().holdTimes().better();
     if (recoverFor.isZero()) {
-      return new Waits(current, List.of(), Optional.empty());
+      return new Waits(current, List.of(), Map.of());
     }
-    Instant since = before.interrupted().orElse(at);
-    Map<Rating, Instant> standing = new HashMap<>();
-    if (!before.failing().isEmpty() && at.isBefore(since.plus(recoverFor))) {
-      standing.putAll(before.standing());
-      standing.keySet().removeIf(rating -> !rating.isWorseThan(worst));
-    }
-    boolean isInterrupted = !standing.isEmpty();
-    standing.putAll(current);
+    Map<Rating, Instant> standing = new HashMap<>(current);
+    Map<Rating, Instant> interrupted = new HashMap<>();
+    before
+        .standing()
+        .forEach(
+            (rating, start) -> {
+              Instant since = before.interrupted().getOrDefault(rating, at);
+              if (rating.isWorseThan(worst)
+                  && Duration.between(since, at).compareTo(recoverFor) < 0) {
+                standing.put(rating, start);
+                interrupted.put(rating, since);
+              }
+            });
     Set<String> failing = new TreeSet<>();
-    if (isInterrupted || (raw.rating() == worst && !current.isEmpty())) {
+    if (standing.keySet().stream().anyMatch(rating -> !worst.isWorseThan(rating))) {
       failing.addAll(before.failing());
       failing.addAll(failing(raw));
     }
-    return new Waits(
-        standing, List.copyOf(failing), isInterrupted ? Optional.of(since) : Optional.empty());
+    return new Waits(standing, List.copyOf(failing), interrupted);
   }
 
   private static List<String> failing(CheckStatus raw) {

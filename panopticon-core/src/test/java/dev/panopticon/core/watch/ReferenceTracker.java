@@ -71,31 +71,44 @@ final class ReferenceTracker {
     List<Rating> worstFirst = new ArrayList<>(List.of(Rating.values()));
     java.util.Collections.reverse(worstFirst);
     for (Rating rating : worstFirst) {
-      if (rating.isWorseThan(before) && stoodSince(rating, true, now, times.worse())) {
+      if (rating.isWorseThan(before) && hasRecurred(rating, now)) {
         return rating;
       }
     }
     for (Rating rating : Rating.values()) {
-      if (before.isWorseThan(rating)
-          && !isStoodInFor(now)
-          && stoodSince(rating, false, now, times.better())) {
+      if (before.isWorseThan(rating) && !isStoodInFor(now) && hasRecovered(rating, now)) {
         return rating;
       }
     }
     return before;
   }
 
-  /** Returns whether this rating, or one beyond it, was measured without a break for so long. */
-  private boolean stoodSince(Rating rating, boolean orWorse, Instant now, Duration span) {
-    int first = measured.size();
-    while (first > 0 && isBeyond(measured.get(first - 1), rating, orWorse)) {
-      first--;
+  /**
+   * Returns whether this rating or a worse one is measured now, and began long enough ago. Only a
+   * break of {@code recover-for} makes it begin again.
+   */
+  private boolean hasRecurred(Rating rating, Instant now) {
+    int start = -1;
+    int pause = -1;
+    for (int i = 0; i < measured.size(); i++) {
+      if (!rating.isWorseThan(measured.get(i))) {
+        start = start < 0 ? i : start;
+        pause = -1;
+      } else {
+        pause = pause < 0 ? i : pause;
+        start = age(pause, at.get(i)).compareTo(times.better()) >= 0 ? -1 : start;
+      }
     }
-    return first < measured.size() && age(first, now).compareTo(span) >= 0;
+    return pause < 0 && age(start, now).compareTo(times.worse()) >= 0;
   }
 
-  private static boolean isBeyond(Rating found, Rating rating, boolean orWorse) {
-    return orWorse ? !rating.isWorseThan(found) : !found.isWorseThan(rating);
+  /** Returns whether this rating or a better one was measured without a break for long enough. */
+  private boolean hasRecovered(Rating rating, Instant now) {
+    int first = measured.size();
+    while (first > 0 && !measured.get(first - 1).isWorseThan(rating)) {
+      first--;
+    }
+    return first < measured.size() && age(first, now).compareTo(times.better()) >= 0;
   }
 
   private Duration age(int i, Instant now) {

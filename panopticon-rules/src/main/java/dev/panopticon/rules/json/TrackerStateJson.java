@@ -131,7 +131,11 @@ public final class TrackerStateJson {
     if (!memory.failing().isEmpty()) {
       texts("failing", memory.failing());
     }
-    memory.interrupted().ifPresent(since -> instant("interrupted", since));
+    if (!memory.interrupted().isEmpty()) {
+      json.writeObjectPropertyStart("interrupted");
+      memory.interrupted().forEach((rating, since) -> instant(rating.word(), since));
+      json.writeEndObject();
+    }
     json.writeEndObject();
   }
 

@@ -104,21 +104,24 @@ final class TrackerStateReader {
     Map<String, Rating> votes = new LinkedHashMap<>();
     json.find("votes")
         .ifPresent(all -> all.fields().forEach((voter, vote) -> votes.put(voter, vote.rating())));
-    Map<Rating, Instant> standing = new EnumMap<>(Rating.class);
-    json.get("standing")
-        .withKeys("healthy", "warning", "unknown", "critical")
-        .fields()
-        .forEach((word, since) -> standing.put(rating(word), since.instantUntil(at)));
     return new CheckMemory(
         json.get("measured").rating(),
         json.get("evidence").word(Evidence.class),
         json.find("known").map(this::known),
-        standing,
+        byRating(json.get("standing")),
         new Changes(changes(json.get("changes")), json.get("flapping").isTrue()),
         json.find("voters").map(JsonValue::texts).orElse(List.of()),
         votes,
         json.find("failing").map(JsonValue::texts).orElse(List.of()),
-        json.find("interrupted").map(since -> since.instantUntil(at)));
+        json.find("interrupted").map(this::byRating).orElse(Map.of()));
+  }
+
+  private Map<Rating, Instant> byRating(JsonValue json) {
+    Map<Rating, Instant> times = new EnumMap<>(Rating.class);
+    json.withKeys("healthy", "warning", "unknown", "critical")
+        .fields()
+        .forEach((word, since) -> times.put(rating(word), since.instantUntil(at)));
+    return times;
   }
 
   private static Rating rating(String word) {

@@ -166,11 +166,9 @@ final class ComponentReader {
 
   /** The voters of a component are its instances, so they say nothing about routes or callers. */
   private static Mapping withVoters(Mapping check) {
-    Node by = check.get("by").orElse(null);
+    Node by = check.get("by").orElse(new Node.Sequence(List.of(), check.place()));
     boolean isByOthers =
-        by != null
-            && !UpChecks.isByTarget(by)
-            && !(by instanceof Node.Sequence none && none.items().isEmpty());
+        !UpChecks.isByTarget(by) && !(by instanceof Node.Sequence none && none.items().isEmpty());
     return RequestReader.isRequestCheck(check) && isByOthers && check.get(VOTERS).isEmpty()
         ? check.with(
             new Scalar(VOTERS, true, Layout.at(by.place())), VotersReader.atLeast("1", by.place()))
