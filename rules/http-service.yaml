@@ -39,7 +39,7 @@ checks:
   restarts:
     title: Restarts in 15 minutes
     fault: keeps restarting
-    query: changes(process_start_time_seconds{job="${http_job}"}[15m])
+    query: resets((-process_start_time_seconds{job="${http_job}"})[15m:30s])
     voters: 0
     healthy: value < 4
     else: warning
@@ -96,7 +96,9 @@ checks:
       - counter: http_client_request_duration_seconds_count{server_address=~"(${http_job}|${http_names})([.][^.]+[.]svc([.].+)?)?",server_address=~"[^.].*"}
         failed: error_type!~"|4.."
     retried: >-           # by callers whose own requests do not fail
-      count by (job) (up) unless sum by (job) (rate(http_server_requests_seconds_count{status=~"5.."}[${short_window}])
+      sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*"}[${short_window}])
+      or rate(http_server_request_duration_seconds_count[${short_window}]))
+      unless sum by (job) (rate(http_server_requests_seconds_count{status=~"5.."}[${short_window}])
       or rate(http_server_request_duration_seconds_count{http_response_status_code=~"5.."}[${short_window}])) > 0
     by: job
     voters: 0

@@ -63,7 +63,7 @@ checks:
   restarts:
     title: Restarts in 15 minutes
     fault: keeps restarting
-    query: changes(process_start_time_seconds{job="${service_job}"}[15m])
+    query: resets((-process_start_time_seconds{job="${service_job}"})[15m:30s])
     voters: 0
     healthy: value < 4    # ours: a release, its rollback and a second release are three
     else: warning
@@ -113,7 +113,9 @@ checks:
       - counter: http_client_request_duration_seconds_count{server_address=~"(${service_job}|${service_names})([.][^.]+[.]svc([.].+)?)?",server_address=~"[^.].*"}
         failed: error_type!~"|4.."
     retried: >-           # by callers whose own requests do not fail
-      count by (job) (up) unless sum by (job) (rate(http_server_requests_seconds_count{status=~"5.."}[${short_window}])
+      sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*"}[${short_window}])
+      or rate(http_server_request_duration_seconds_count[${short_window}]))
+      unless sum by (job) (rate(http_server_requests_seconds_count{status=~"5.."}[${short_window}])
       or rate(http_server_request_duration_seconds_count{http_response_status_code=~"5.."}[${short_window}])) > 0
     by: job
     voters: 0             # no call yet

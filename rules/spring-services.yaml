@@ -69,7 +69,7 @@ checks:
   restarts:
     title: Restarts in 15 minutes
     fault: keeps restarting
-    query: changes(process_start_time_seconds{job="${name}"}[15m])
+    query: resets((-process_start_time_seconds{job="${name}"})[15m:30s])
     voters: 0
     healthy: value < 4    # ours: a release, its rollback and a second release are three
     else: warning

@@ -81,6 +81,18 @@ components:
         max-age: wait
         healthy: up > down
         combine: worst
+      failures:
+        requests: [{ counter: web_requests_total, failed: { code: 5.. }, relabel: { route: path } }, web_calls_total]
+        failed: [{ status: [500, 502] }, web_failures_total]
+        relabel: { route: uri }
+        by: route
+        window: wait
+        targets: web_routes
+        retried: web_retries
+        proves-health: false
+        healthy: 1%
+      times: { durations: web_seconds, healthy: 1s, warning: 2 }
+      traffic: { steady: web_requests_total, unless: web_paused }
       leader: { query: web_leads, healthy: value == 1, combine: { exactly: 1 } }
   plain:
     checks: { works: { query: plain_up, healthy: value == 1 } }

@@ -121,6 +121,19 @@ class ReleasedOverridesIT {
     assertThat(bands("host.yaml", "memory", keys).warning()).isPresent();
   }
 
+  @Test
+  void override_ofARequestCheck_setsALimitOrACondition_orReplacesANewCheck() throws IOException {
+    String file = "http-service.yaml";
+
+    assertThat(bands(file, "requests", "warning: 10%").warning().orElseThrow().text())
+        .isEqualTo("at most 10 % failed requests");
+    Bands released = bands(file, "requests", "healthy: recent_failed <= 0.1 * recent_requests");
+    assertThat(released.healthy().text()).isEqualTo("recent_failed <= 0.1 * recent_requests");
+    assertThat(released.warning().orElseThrow().text()).startsWith("value <= http_errors_warning");
+    assertThat(bands(file, "traffic", "query: visitors, healthy: value > 0").healthy().text())
+        .isEqualTo("value > 0");
+  }
+
   private Bands bands(String file, String id, String keys) throws IOException {
     Pack pack = Pack.all().stream().filter(one -> one.file().equals(file)).findFirst().get();
     String component = Pack.text(pack.keys(), "component");

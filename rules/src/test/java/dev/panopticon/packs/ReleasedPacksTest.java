@@ -1,12 +1,14 @@
 package dev.panopticon.packs;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.testing.Released;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,12 +28,18 @@ class ReleasedPacksTest {
     Released.assertNothingMissing("packs.txt", items);
   }
 
+  /** An override of its conditions gives a request check the queries that it was released with. */
   @Test
   void checks_keepTheNamesOfTheirNumbers(@TempDir Path folder) throws IOException {
     SortedSet<String> items = new TreeSet<>();
     for (Pack pack : Pack.all().stream().filter(Pack::isAlone).toList()) {
       String component = Pack.text(pack.keys(), "component");
-      for (Check check : pack.alone(folder, 3).component(component).orElseThrow().checks()) {
+      String overrides =
+          pack.map("checks").keySet().stream()
+              .map(id -> "  %s/%s: { expect: ~ }\n".formatted(component, id))
+              .collect(Collectors.joining());
+      Cluster cluster = pack.alone(folder, 3, overrides.isEmpty() ? "" : "override:\n" + overrides);
+      for (Check check : cluster.component(component).orElseThrow().checks()) {
         check.question().names().forEach(name -> items.add(pack + ": " + check.id() + " " + name));
       }
     }

@@ -2,6 +2,7 @@ package dev.panopticon.core.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
@@ -77,6 +78,63 @@ class WatchedFamiliesTest extends WatchedSource {
       clock.round();
       assertThat(watch.lastRound().orElseThrow().transitions()).anyMatch(Transition::isRemoval);
       assertThat(watch.status().ratingOf("a")).isEqualTo(Rating.UNKNOWN);
+    }
+  }
+
+  @Test
+  void step_memberThatJoins_startsHealthy_unlessTheFamilyWasNotKnown() {
+    Component family =
+        Component.builder("family").check(Given.check("family", "c", HoldTimes.none())).build();
+    Component member =
+        Component.builder("a").check(Given.check("a", "c", Given.times(60, 0, 0, 0))).build();
+    Cluster joined =
+        Cluster.of("test", List.of(family, member))
+            .withDiscovery(new Joined(List.of(family, member)));
+    Snapshot failing =
+        Given.snapshot(
+            Given.at(15),
+            Map.of(
+                Given.query("family", "c"),
+                Given.answer("healthy"),
+                Given.query("a", "c"),
+                Given.answer("critical")));
+    Map.of("healthy", Rating.HEALTHY, "failed", Rating.CRITICAL)
+        .forEach(
+            (discovery, expected) -> {
+              Snapshot first =
+                  Given.snapshot(
+                      Given.at(0), Map.of(Given.query("family", "c"), Given.answer(discovery)));
+              TrackerState before =
+                  TrackerState.empty()
+                      .step(Cluster.of("test", List.of(family)), first)
+                      .orElseThrow()
+                      .state();
+
+              assertThat(before.step(joined, failing).orElseThrow().status().ratingOf("a"))
+                  .isEqualTo(expected);
+            });
+  }
+
+  /** Has found the member {@code a}. */
+  private record Joined(List<Component> components) implements Discovery {
+    @Override
+    public Set<Query> queries() {
+      return Set.of();
+    }
+
+    @Override
+    public Map<String, List<String>> members() {
+      return Map.of("family", List.of("a"));
+    }
+
+    @Override
+    public List<String> problems() {
+      return List.of();
+    }
+
+    @Override
+    public Discovery refresh(SampleSource source, Discovery previous) {
+      return this;
     }
   }
 

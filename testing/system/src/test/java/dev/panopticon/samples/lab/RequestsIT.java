@@ -70,7 +70,7 @@ class RequestsIT {
       haproxy | haproxy-trends | haproxy_backend_http_responses_total{proxy='shop',code='%s'} | 2xx | 5xx
       haproxy-aborts | haproxy-trends | haproxy_backend_http_responses_total{proxy='shop',code='%s'} | 2xx | 4xx
       envoy | envoy-trends | envoy_http_downstream_rq_xx{envoy_http_conn_manager_prefix='h',envoy_response_code_class='%s'} | 2 | 5
-      envoy-resets | envoy-trends | envoy_http_downstream_rq_%s{envoy_http_conn_manager_prefix='h'} | xx | rx_reset
+      envoy-resets | envoy-trends | envoy_http_downstream_rq_%senvoy_http_conn_manager_prefix='h'} | xx{envoy_response_code_class='2', | rx_reset{
       vts | nginx-vts | nginx_vts_server_requests_total{host='shop',code='%s'} | 2xx | 5xx
       """
           .lines()

@@ -1,0 +1,127 @@
+package dev.panopticon.prometheus.adapt;
+
+import static java.util.stream.Collectors.toMap;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.SampleText;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a source need not send again in each round. */
+class SparedQueriesTest {
+  private static final Query YESTERDAY = Query.of("min_over_time(rate(a[10m])[1h:10m] offset 1d)");
+  private static final Query EITHER = Query.of("rate(a[1m]) or rate(b[1m])");
+
+  private final Set<String> metrics = new HashSet<>(Set.of("a"));
+  private final List<String> sent = new ArrayList<>();
+  private final UnusedAlternatives alternatives = new UnusedAlternatives();
+  private boolean isDown;
+
+  /** Answers with a sample for each metric that a query names and the server has. */
+  private Map<Query, Answer> send(Set<Query> queries) {
+    queries.stream()
+        .map(Query::text)
+        .filter(text -> !text.contains("\"metric\""))
+        .forEach(sent::add);
+    return queries.stream().collect(toMap(Function.identity(), this::answer));
+  }
+
+  private Answer answer(Query query) {
+    return isDown
+        ? Answer.failed("down")
+        : Answer.of(
+            metrics.stream()
+                .filter(metric -> query.text().contains("(" + metric + "["))
+                .flatMap(metric -> SampleText.parse("n{metric=\"" + metric + "\"} 1").stream())
+                .toList());
+  }
+
+  private Answer round(Query query) {
+    sent.clear();
+    return alternatives
+        .around(this::send)
+        .apply(Set.of(query))
+        .getOrDefault(query, Answer.failed("lost"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          sum(rate(b[1m])) or sum by (x) (rate(a[1m]) or rate(c[1m])) | sum by (x) (rate(a[1m]))
+          label_replace(increase(a[30m]) or increase(b[30m]), "x", "", "x", "") | label_replace(increase(a[30m]), "x", "", "x", "")
+          rate(b[1m]) or rate(c[1m]) |
+          rate(a[1m]) or rate(b[1h]) | rate(a[1m]) or rate(b[1h])
+          rate(a[1m]) or rate(b[1m] offset 1h) | rate(a[1m]) or rate(b[1m] offset 1h)
+          rate(a[1m]) or absent_over_time(b[1m]) | rate(a[1m]) or absent_over_time(b[1m])
+          rate(a[1m]) or on (x) rate(b[1m]) | rate(a[1m]) or on (x) rate(b[1m])
+          """)
+  void alternatives_inLaterRounds_areThoseThatTheServerHas(String written, String expected) {
+    Query query = Query.of(written);
+    for (int i = 0; i < 3; i++) {
+      assertThat(round(query)).isEqualTo(answer(query));
+    }
+
+    assertThat(sent).isEqualTo(expected == null ? List.of() : List.of(expected));
+  }
+
+  @Test
+  void alternative_thatAppears_isReadInTheSameRound_andAFailureIsNoEmptyAnswer() {
+    Query absent = Query.of("rate(b[1m]) or rate(c[1m])");
+    for (int i = 0; i < 3; i++) {
+      assertThat(round(EITHER)).isEqualTo(answer(EITHER));
+    }
+    isDown = true;
+    assertThat(round(absent)).isEqualTo(Answer.failed("down"));
+
+    isDown = false;
+    metrics.add("b");
+    assertThat(round(EITHER)).isEqualTo(answer(EITHER));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          min_over_time(a[1h:10m] offset 1d) * (count_over_time(a[1h:10m] offset 1d) >= bool 6) | 2
+          min_over_time(a[1h:10m] offset 1d) or 0 * count_over_time(a[4h:1h] offset 24h30m) | 2
+          min_over_time(a[1h:10m] offset 1d) / a | 3
+          min_over_time(a[1h:10m] offset 1d) - time() | 3
+          min_over_time(a[65m:10m] offset 1d) | 3
+          min_over_time(a[1h:10m] offset 0) | 3
+          min_over_time(a[1h:10m]) | 3
+          """)
+  void past_withinTenMinutes_isAskedOnceIfItCannotChange(String query, int times) {
+    PastAnswers past = new PastAnswers();
+    for (int second : List.of(0, 599, 600)) {
+      assertThat(
+              past.around(this::send, Instant.ofEpochSecond(second)).apply(Set.of(Query.of(query))))
+          .containsOnlyKeys(Query.of(query));
+    }
+
+    assertThat(sent).hasSize(times);
+  }
+
+  @Test
+  void past_ofAServerThatIsDown_failsToo() {
+    PastAnswers past = new PastAnswers();
+    Set<Query> both = Set.of(YESTERDAY, EITHER);
+    assertThat(past.around(this::send, Instant.EPOCH).apply(both)).hasSize(2);
+    isDown = true;
+
+    assertThat(past.around(this::send, Instant.EPOCH).apply(both).values())
+        .containsOnly(Answer.failed("down"));
+  }
+}
