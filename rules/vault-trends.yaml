@@ -51,6 +51,7 @@ checks:
     window: short_window
     healthy: 0%           # the catalogue
     warning: 50%          # ours: each of these requests was refused
+    else: critical
     combine: worst
   pending:
     title: Raft log entries waiting to be applied
@@ -78,6 +79,7 @@ checks:
     window: short_window
     healthy: 5%           # the catalogue
     warning: 50%          # ours
+    else: critical
     proves-health: false  # health checks and scrapes are counted, too
     combine: worst
     for: short_window     # a failover leaves the window before it counts

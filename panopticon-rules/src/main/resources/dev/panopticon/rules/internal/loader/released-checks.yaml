@@ -1,18 +1,5 @@
 # The shipped request checks as they were released, for overrides that change their queries or conditions.
 # Never edit these: such overrides depend on every name and formula.
-blackbox/duration:
-  symptom: true
-  unit: seconds
-  queries:
-    duration: probe_duration_seconds{job="${probe_job}"}
-    success: probe_success{job="${probe_job}"}
-  join-on: [instance, module]
-  value: duration
-  healthy: duration <= probe_seconds || success == 0
-  else: warning
-  combine: worst
-  silent: unknown
-  for: 5m
 coredns-forward-trends/failures:
   symptom: true
   queries:
@@ -27,35 +14,6 @@ coredns-forward-trends/failures:
   value: failures
   healthy: failures <= 0.01 * answers || failures < 0.02
   warning: failures <= 0.03 * answers
-  combine:
-    healthy: all
-    warning: any
-  for: 10m
-coredns-forward-trends/latency:
-  symptom: true
-  queries:
-    itself: coredns_build_info{job="${coredns_job}"}
-    answers:
-    - sum by (instance) (rate(coredns_proxy_request_duration_seconds_count{job="${coredns_job}",proxy_name="forward"}[5m]))
-    - sum by (instance) (rate(coredns_forward_request_duration_seconds_count{job="${coredns_job}"}[5m]))
-    fast:
-    - sum by (instance) (rate(coredns_proxy_request_duration_seconds_bucket{job="${coredns_job}",proxy_name="forward",le="4.096"}[5m]))
-    - sum by (instance) (rate(coredns_forward_request_duration_seconds_bucket{job="${coredns_job}",le="4.096"}[5m]))
-  absent: 0
-  value: fast
-  healthy: fast >= 0.99 * answers
-  combine:
-    healthy: all
-    warning: any
-  for: 10m
-coredns-forward-trends/rejected:
-  symptom: true
-  queries:
-    itself: coredns_build_info{job="${coredns_job}"}
-    rejected: sum by (instance) (rate(coredns_forward_max_concurrent_rejects_total{job="${coredns_job}"}[5m]))
-  absent: 0
-  value: rejected
-  healthy: rejected < 0.02
   combine:
     healthy: all
     warning: any
@@ -97,20 +55,6 @@ coredns-trends/all-failures:
   healthy: value <= 0.03 || failed <= 0.02 * targets || (failed <= 0.03 * requests && (recent_failed < 5 || recent_failed <= 0.15 * recent_requests || failed <= 0.01 * requests))
   for: short_window
   recover-for: 30s
-coredns-trends/latency:
-  symptom: true
-  queries:
-    itself: coredns_build_info{job="${coredns_job}"}
-    answers: sum by (instance) (rate(coredns_dns_request_duration_seconds_count{job="${coredns_job}"}[5m]))
-    fast: sum by (instance) (rate(coredns_dns_request_duration_seconds_bucket{job="${coredns_job}",le="4.096"}[5m]))
-  absent: 0
-  value: fast
-  idle: answers <= 0
-  healthy: fast >= 0.99 * answers
-  combine:
-    healthy: all
-    warning: any
-  for: 10m
 coredns-trends/mean-latency:
   symptom: true
   unit: seconds
@@ -128,19 +72,6 @@ coredns-trends/mean-latency:
   else: warning
   combine: worst
   for: 2m
-elasticsearch-trends/rejections:
-  unit: tasks
-  symptom: true
-  queries:
-    done: max by (name, type) (rate(elasticsearch_thread_pool_completed_count{job="${elasticsearch_job}"}[5m]))
-    turned_away: max by (name, type) (rate(elasticsearch_thread_pool_rejected_count{job="${elasticsearch_job}"}[5m]))
-  join-on: [name, type]
-  value: turned_away
-  healthy: turned_away <= 0.05 * (done + turned_away)
-  warning: turned_away <= done || !oneOf(labels.type, "write", "search")
-  else: critical
-  combine: worst
-  for: 10m
 envoy-trends/errors:
   symptom: true
   unit: requests a second
@@ -162,19 +93,6 @@ envoy-trends/errors:
   warning: failed < 0.02 || (recent_requests >= 5 && recent_failed < 0.5 * recent_requests) || (recent_requests < 5 && failed < 0.5 * requests)
   combine: worst
   for: short_window
-envoy-trends/no-host:
-  symptom: true
-  unit: requests a second
-  queries:
-    refused: sum by (envoy_cluster_name) (rate(envoy_cluster_upstream_cx_none_healthy{job="${envoy_job}"}[5m]))
-    usable: sum by (envoy_cluster_name) (envoy_cluster_membership_healthy{job="${envoy_job}"})
-  by: envoy_cluster_name
-  voters: 0
-  absent: 1
-  value: refused
-  healthy: refused < 0.02 || usable > 0
-  combine: worst
-  for: 1m
 envoy-trends/upstreams:
   symptom: true
   unit: requests a second
@@ -208,22 +126,6 @@ envoy-trends/latency:
   else: warning
   combine: worst
   for: 2m
-envoy/clusters:
-  symptom: true
-  unit: hosts
-  queries:
-    all_hosts: envoy_cluster_membership_total{job="${envoy_job}"}
-    usable: envoy_cluster_membership_healthy{job="${envoy_job}"}
-    degraded: envoy_cluster_membership_degraded{job="${envoy_job}"}
-  absent: 0
-  by: envoy_cluster_name
-  fold: sum
-  voters: any
-  value: usable
-  healthy: usable >= envoy_hosts * all_hosts
-  warning: usable + degraded > 0
-  combine: worst
-  for: 1m
 etcd-requests-trends/failures:
   symptom: true
   queries:
@@ -272,20 +174,6 @@ haproxy-trends/frontends:
   healthy: failed < 0.02 || (recent_requests >= 5 && (recent_failed < 0.5 * recent_requests || failed <= 0.05 * requests)) || (recent_requests < 5 && failed < 0.5 * requests) || (scrapes >= 2 && requests >= 0.3 && recent_failed <= 0)
   combine: worst
   for: short_window
-haproxy/backends:
-  symptom: true
-  unit: instances
-  queries:
-    lost: haproxy_backend_status{job="${haproxy_job}",proxy!~"${haproxy_idle_backends}",state="DOWN"}
-    usable: haproxy_backend_status{job="${haproxy_job}",proxy!~"${haproxy_idle_backends}",state="UP"}
-  by: proxy
-  fold: sum
-  voters: any
-  value: lost
-  healthy: lost == 0
-  warning: usable > 0
-  combine: worst
-  for: 1m
 http-service/errors:
   symptom: true
   unit: ratio
@@ -605,30 +493,6 @@ jvm-service-trends/latency:
   else: warning
   silent: unknown
   for: 1m
-jvm-service/database-connections:
-  symptom: true
-  unit: threads
-  queries:
-    running:
-    - hikaricp_connections_pending{job="${service_job}"}
-    - hikaricp_pending_threads{job="${service_job}"}
-    - up{job="${service_job}"}
-    waiting:
-    - hikaricp_connections_pending{job="${service_job}"}
-    - hikaricp_pending_threads{job="${service_job}"}
-    most:
-    - hikaricp_connections_max{job="${service_job}"}
-    - hikaricp_max_connections{job="${service_job}"}
-  join-on: [instance, pool]
-  absent: 0
-  value: waiting
-  valid: running == 1 || labels.pool != ""
-  healthy: waiting <= 0.5 * most
-  warning: waiting < most
-  combine:
-    healthy: all
-    warning: service_needed
-  for: 2m
 keycloak-trends/errors:
   symptom: true
   unit: requests a second
@@ -770,17 +634,6 @@ loki-trends/reads:
   healthy: failed <= 0.02 || (failed <= loki_errors * all && (recent_failed < 5 || recent_failed <= 0.15 * recent_requests || failed <= 0.01 * all)) || (recent_requests >= 5 && recent_failed <= loki_errors * recent_requests)
   for: short_window
   recover-for: 30s
-loki-trends/refused:
-  symptom: true
-  queries:
-    itself: max(up{job=~"${loki_job}"})
-    taken: sum(rate(loki_distributor_lines_received_total{job=~"${loki_job}"}[5m]))
-    refused: sum(rate(loki_discarded_samples_total{job=~"${loki_job}"}[5m]))
-  absent: 0
-  value: refused
-  healthy: refused <= loki_refused * taken
-  warning: refused <= 0.5 * taken
-  for: 15m
 loki-trends/write-latency:
   symptom: true
   unit: seconds
@@ -850,33 +703,6 @@ mimir-trends/all-requests:
   healthy: value <= 0.1 || failed <= 0.01 * targets || (failed <= 0.1 * requests && (recent_failed < 5 || recent_failed <= 0.15 * recent_requests || failed <= 0.01 * requests))
   for: short_window
   recover-for: 30s
-mimir-trends/refused:
-  symptom: true
-  unit: ratio
-  queries:
-    running: up{job="${mimir_job}"}
-    limited: sum by (instance) (rate(cortex_discarded_samples_total{job="${mimir_job}",reason="rate_limited"}[5m]))
-    received: sum by (instance) (rate(cortex_distributor_received_samples_total{job="${mimir_job}"}[5m]))
-    rejected: sum by (instance) (rate(cortex_ingester_ingested_samples_failures_total{job="${mimir_job}"}[5m]))
-    ingested: sum by (instance) (rate(cortex_ingester_ingested_samples_total{job="${mimir_job}"}[5m]))
-  absent: 0
-  value: max(limited / max(limited + received, 0.01), rejected / max(rejected + ingested, 0.01))
-  valid: running == 1
-  healthy: value <= 0.01
-  warning: value <= 0.5
-  for: 15m
-mimir-trends/waiting:
-  symptom: true
-  unit: queries
-  queries:
-    running: up{job="${mimir_job}"}
-    frontend: sum by (instance) (min_over_time(cortex_query_frontend_queue_length{job="${mimir_job}"}[1m]))
-    scheduler: sum by (instance) (min_over_time(cortex_query_scheduler_queue_length{job="${mimir_job}"}[1m]))
-  absent: 0
-  value: frontend + scheduler
-  valid: running == 1
-  healthy: value <= 0
-  for: 5m
 mimir-trends/write-latency:
   symptom: true
   unit: seconds
@@ -966,97 +792,6 @@ nginx-vts/latency:
   else: warning
   combine: worst
   for: 2m
-opensearch-trends/rejections:
-  symptom: true
-  queries:
-    done: sum by (instance) (rate(opensearch_threadpool_threads_count{job="${opensearch_job}",name=~"bulk|write",type="completed"}[5m]))
-    turned_away: sum by (instance) (rate(opensearch_threadpool_threads_count{job="${opensearch_job}",name=~"bulk|write",type="rejected"}[5m]))
-  value: turned_away
-  healthy: turned_away <= 0.05 * done
-  warning: turned_away <= done
-  else: critical
-  combine: worst
-  for: 5m
-otel-collector-trends/traces:
-  symptom: true
-  unit: ratio
-  queries:
-    running: up{job="${otel_job}"}
-    sent: sum by (instance) (rate(otelcol_exporter_sent_spans{job="${otel_job}",exporter!~"(debug|logging)(/.*)?"}[5m]) or rate(otelcol_exporter_sent_spans_total{job="${otel_job}",exporter!~"(debug|logging)(/.*)?"}[5m]))
-    failed: sum by (instance) (rate(otelcol_exporter_send_failed_spans{job="${otel_job}"}[5m]) or rate(otelcol_exporter_send_failed_spans_total{job="${otel_job}"}[5m]))
-    dropped: sum by (instance) (rate(otelcol_exporter_enqueue_failed_spans{job="${otel_job}"}[5m]) or rate(otelcol_exporter_enqueue_failed_spans_total{job="${otel_job}"}[5m]))
-  absent: 0
-  value: (failed + dropped) / max(0.001, sent + failed + dropped)
-  valid: running == 1
-  idle: sent + failed + dropped <= 0
-  healthy: value <= otel_lost
-  warning: value <= 0.5
-  for: 5m
-otel-collector-trends/metrics:
-  symptom: true
-  unit: ratio
-  queries:
-    running: up{job="${otel_job}"}
-    sent: sum by (instance) (rate(otelcol_exporter_sent_metric_points{job="${otel_job}",exporter!~"(debug|logging)(/.*)?"}[5m]) or rate(otelcol_exporter_sent_metric_points_total{job="${otel_job}",exporter!~"(debug|logging)(/.*)?"}[5m]))
-    failed: sum by (instance) (rate(otelcol_exporter_send_failed_metric_points{job="${otel_job}"}[5m]) or rate(otelcol_exporter_send_failed_metric_points_total{job="${otel_job}"}[5m]))
-    dropped: sum by (instance) (rate(otelcol_exporter_enqueue_failed_metric_points{job="${otel_job}"}[5m]) or rate(otelcol_exporter_enqueue_failed_metric_points_total{job="${otel_job}"}[5m]))
-  absent: 0
-  value: (failed + dropped) / max(0.001, sent + failed + dropped)
-  valid: running == 1
-  idle: sent + failed + dropped <= 0
-  healthy: value <= otel_lost
-  warning: value <= 0.5
-  for: 5m
-otel-collector-trends/logs:
-  symptom: true
-  unit: ratio
-  queries:
-    running: up{job="${otel_job}"}
-    sent: sum by (instance) (rate(otelcol_exporter_sent_log_records{job="${otel_job}",exporter!~"(debug|logging)(/.*)?"}[5m]) or rate(otelcol_exporter_sent_log_records_total{job="${otel_job}",exporter!~"(debug|logging)(/.*)?"}[5m]))
-    failed: sum by (instance) (rate(otelcol_exporter_send_failed_log_records{job="${otel_job}"}[5m]) or rate(otelcol_exporter_send_failed_log_records_total{job="${otel_job}"}[5m]))
-    dropped: sum by (instance) (rate(otelcol_exporter_enqueue_failed_log_records{job="${otel_job}"}[5m]) or rate(otelcol_exporter_enqueue_failed_log_records_total{job="${otel_job}"}[5m]))
-  absent: 0
-  value: (failed + dropped) / max(0.001, sent + failed + dropped)
-  valid: running == 1
-  idle: sent + failed + dropped <= 0
-  healthy: value <= otel_lost
-  warning: value <= 0.5
-  for: 5m
-otel-collector-trends/refused:
-  symptom: true
-  unit: items
-  queries:
-    running: up{job="${otel_job}"}
-    traces: sum by (instance) (rate(otelcol_receiver_refused_spans{job="${otel_job}"}[5m]) or rate(otelcol_receiver_refused_spans_total{job="${otel_job}"}[5m]))
-    metrics: sum by (instance) (rate(otelcol_receiver_refused_metric_points{job="${otel_job}"}[5m]) or rate(otelcol_receiver_refused_metric_points_total{job="${otel_job}"}[5m]))
-    logs: sum by (instance) (rate(otelcol_receiver_refused_log_records{job="${otel_job}"}[5m]) or rate(otelcol_receiver_refused_log_records_total{job="${otel_job}"}[5m]))
-    accepted_traces: sum by (instance) (rate(otelcol_receiver_accepted_spans{job="${otel_job}"}[5m]) or rate(otelcol_receiver_accepted_spans_total{job="${otel_job}"}[5m]))
-    accepted_metrics: sum by (instance) (rate(otelcol_receiver_accepted_metric_points{job="${otel_job}"}[5m]) or rate(otelcol_receiver_accepted_metric_points_total{job="${otel_job}"}[5m]))
-    accepted_logs: sum by (instance) (rate(otelcol_receiver_accepted_log_records{job="${otel_job}"}[5m]) or rate(otelcol_receiver_accepted_log_records_total{job="${otel_job}"}[5m]))
-  absent: 0
-  value: traces + metrics + logs
-  valid: running == 1
-  healthy: value <= 0
-  warning: traces <= accepted_traces && metrics <= accepted_metrics && logs <= accepted_logs
-  for: 5m
-pgbouncer-trends/transactions:
-  symptom: true
-  queries:
-    completed: (rate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="${pgbouncer_job}",database!="pgbouncer"}[${short_window}]) or irate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="${pgbouncer_job}",database!="pgbouncer"}[5m])) and pgbouncer_stats_totals_server_in_transaction_seconds_total{job="${pgbouncer_job}",database!="pgbouncer"}
-    started: increase(pgbouncer_stats_totals_sql_transactions_pooled_total{job="${pgbouncer_job}",database!="pgbouncer"}[${short_window}]) or idelta(pgbouncer_stats_totals_sql_transactions_pooled_total{job="${pgbouncer_job}",database!="pgbouncer"}[5m])
-    waiting: sum without (user) (max_over_time(pgbouncer_pools_client_waiting_connections{job="${pgbouncer_job}",database!="pgbouncer"}[${short_window}]) or pgbouncer_pools_client_waiting_connections{job="${pgbouncer_job}",database!="pgbouncer"})
-    stopped: count without (database) ((rate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="${pgbouncer_job}",database!="pgbouncer"}[${short_window}]) or irate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="${pgbouncer_job}",database!="pgbouncer"}[5m])) == 0 and rate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="${pgbouncer_job}",database!="pgbouncer"}[1h]) > 0) + ignoring (database) group_right () 0 * pgbouncer_stats_totals_server_in_transaction_seconds_total{job="${pgbouncer_job}",database!="pgbouncer"}
-  join-on: [instance, database]
-  absent: 0
-  value: completed
-  idle: waiting == 0 && started < 5 && completed == 0 || completed > 0 && stopped > 0
-  healthy: completed > 0
-  combine:
-    healthy: all
-    warning: any
-  silent: unknown
-  for: 90s
-  recover-for: 30s
 service-graph/calls:
   symptom: true
   unit: ratio
@@ -1195,17 +930,6 @@ tempo-trends/writes:
   healthy: refused <= tempo_errors_healthy * (accepted + refused) || recent_refused < tempo_errors_healthy * (recent_accepted + recent_refused)
   warning: refused <= tempo_errors_warning * (accepted + refused) || recent_refused < tempo_errors_warning * (recent_accepted + recent_refused)
   for: 2m
-tempo-trends/discarded:
-  symptom: true
-  queries:
-    itself: count(tempo_build_info{job=~"${tempo_jobs}"})
-    accepted: sum(rate(tempo_receiver_accepted_spans{job=~"${tempo_jobs}"}[5m]))
-    discarded: sum(rate(tempo_discarded_spans_total{job=~"${tempo_jobs}",reason=~"trace_too_large|live_traces_exceeded|unknown_error"}[5m]))
-  absent: 0
-  value: discarded
-  healthy: discarded <= tempo_errors_healthy * accepted
-  warning: discarded <= 0.5 * accepted
-  for: 15m
 tempo-trends/reads:
   symptom: true
   queries:
@@ -1285,6 +1009,18 @@ thanos-trends/reads:
   healthy: failed <= 0.01 || value <= 0.05
   warning: value <= 0.5
   for: 5m
+thanos-trends/object-store:
+  unit: ratio
+  queries:
+    running: up{job="${thanos_job}"}
+    operations: sum by (instance) (rate(thanos_objstore_bucket_operations_total{job="${thanos_job}"}[15m]))
+    failed: sum by (instance) (rate(thanos_objstore_bucket_operation_failures_total{job="${thanos_job}"}[15m]))
+  absent: 0
+  valid: running == 1
+  value: failed / max(operations, 0.0001)
+  healthy: value <= 0.05
+  warning: value <= 0.5
+  for: 15m
 thanos-trends/write-latency:
   symptom: true
   unit: seconds
@@ -1390,6 +1126,22 @@ traefik-trends/latency:
   else: warning
   combine: worst
   for: 2m
+vault-trends/audit:
+  suppress:
+    PAN-090: a server has one series of each
+  queries:
+    itself: vault_core_unsealed{job="${vault_job}"}
+    requests: (vault_audit_log_request_failure{job="${vault_job}"} unless vault_audit_log_request_failure{job="${vault_job}"} offset 5m) - min_over_time(vault_audit_log_request_failure{job="${vault_job}"}[5m]) or increase(vault_audit_log_request_failure{job="${vault_job}"}[5m])
+    responses: (vault_audit_log_response_failure{job="${vault_job}"} unless vault_audit_log_response_failure{job="${vault_job}"} offset 5m) - min_over_time(vault_audit_log_response_failure{job="${vault_job}"}[5m]) or increase(vault_audit_log_response_failure{job="${vault_job}"}[5m])
+    attempts: (vault_audit_log_request_count{job="${vault_job}"} unless vault_audit_log_request_count{job="${vault_job}"} offset 5m) - min_over_time(vault_audit_log_request_count{job="${vault_job}"}[5m]) or increase(vault_audit_log_request_count{job="${vault_job}"}[5m])
+  fold: max
+  absent: 0
+  value: requests + responses
+  healthy: value <= 0
+  warning: requests < 0.5 * attempts || requests < 6
+  else: critical
+  combine: worst
+  for: 5m
 vault-trends/answers:
   symptom: true
   suppress:
@@ -1430,17 +1182,3 @@ vault-trends/latency:
   else: warning
   combine: worst
   for: 2m
-zookeeper-trends/latency:
-  symptom: true
-  queries:
-    itself: znode_count{job="${zookeeper_job}"}
-    spent: rate(readlatency_sum{job="${zookeeper_job}"}[5m]) + rate(updatelatency_sum{job="${zookeeper_job}"}[5m])
-    done: rate(readlatency_count{job="${zookeeper_job}"}[5m]) + rate(updatelatency_count{job="${zookeeper_job}"}[5m])
-  join-on: [instance]
-  fold: sum
-  absent: 0
-  value: spent
-  idle: done == 0 && spent == 0
-  healthy: spent <= zookeeper_latency * done
-  else: warning
-  combine: worst
