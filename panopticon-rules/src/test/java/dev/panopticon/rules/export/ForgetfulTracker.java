@@ -1,38 +1,59 @@
 package dev.panopticon.rules.export;
 
+import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.core.watch.TrackerState.CheckMemory;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A tracker that remembers what exported rules do: the ratings of checks, but nothing about their
- * voters. So an idle voter is healthy, and a good round restarts {@code for}.
+ * voters. So each vote is that of a single evaluation, and a good round restarts {@code for}.
  */
 final class ForgetfulTracker {
   private TrackerState state = TrackerState.empty();
 
   ClusterStatus track(Cluster cluster, Snapshot snapshot) {
-    Round round = state.step(cluster, snapshot).orElseThrow();
-    TrackerState next = round.state();
-    Map<Subject, CheckMemory> checks = new LinkedHashMap<>(next.checks());
-    checks.replaceAll(
-        (subject, all) ->
-            new CheckMemory(
-                all.measured(),
-                all.evidence(),
-                all.known(),
-                all.standing(),
-                all.changes(),
-                all.voters()));
-    state =
+    Map<Subject, CheckMemory> checks = new LinkedHashMap<>(state.checks());
+    for (ComponentStatus component : cluster.evaluate(snapshot).components()) {
+      for (CheckStatus check : component.checks()) {
+        checks.computeIfPresent(
+            Subject.check(component.component().id(), check.check().id()),
+            (subject, memory) -> withoutVoters(memory, check));
+      }
+    }
+    Round round =
         new TrackerState(
-            next.cluster(), next.at(), next.subjects(), checks, next.maintenance(), next.faults());
+                state.cluster(), state.at(), state.subjects(), checks, List.of(), state.faults())
+            .step(cluster, snapshot)
+            .orElseThrow();
+    state = round.state();
     return round.status();
+  }
+
+  /** Replaces the last votes with the new ones, so that they have no effect. */
+  private static CheckMemory withoutVoters(CheckMemory memory, CheckStatus now) {
+    Map<String, Rating> votes = new HashMap<>();
+    now.voters().forEach(voter -> votes.put(voter.voter(), voter.rating()));
+    return new CheckMemory(
+        memory.measured(),
+        memory.evidence(),
+        memory.known(),
+        memory.standing(),
+        memory.changes(),
+        memory.voters(),
+        votes,
+        List.of(),
+        Optional.empty());
   }
 }
