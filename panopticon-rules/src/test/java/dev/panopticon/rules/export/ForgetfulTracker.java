@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * A tracker that remembers what exported rules do: the ratings of checks, but nothing about their
@@ -54,6 +53,6 @@ final class ForgetfulTracker {
         memory.voters(),
         votes,
         List.of(),
-        Optional.empty());
+        Map.of());
   }
 }
