@@ -106,6 +106,8 @@ public final class Gate {
    *   <li>The cluster would be critical or unknown {@linkplain WhatIf#without without the nodes}.
    *   <li>A query such as {@code count(up == 1)} appears to count nodes, and subtracting these
    *       nodes from its result would make the cluster critical.
+   *   <li>A check is failing that the simulation cannot change, such as one for under-replicated
+   *       partitions, in a component that has one of the nodes or depends on one that has.
    *   <li>A fresh scrape of every target does not arrive within the {@linkplain #withMaxWait
    *       maximum wait}, or the thread is interrupted.
    * </ul>
@@ -172,6 +174,13 @@ public final class Gate {
       String advice =
           "to be certain, query the series of each node, or declare the total with counts-nodes";
       return refusal(names, Rating.UNKNOWN, why, explainWithout(names, counted) + advice);
+    }
+    List<String> faults = GateFaults.find(now, then, loss);
+    if (!faults.isEmpty()) {
+      String why =
+          "%s, and the effect on what is already failing cannot be simulated: %s"
+              .formatted(now, Text.list(faults, MAX_NAMED));
+      return refusal(names, Rating.UNKNOWN, why, now.explain());
     }
     String remarks =
         then.scenario().remarks().stream()

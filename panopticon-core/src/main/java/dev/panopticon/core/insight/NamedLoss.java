@@ -1,9 +1,11 @@
 package dev.panopticon.core.insight;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Change.Scenario;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
@@ -72,6 +74,27 @@ final class NamedLoss {
   /** Returns a remark for each name that may belong to several machines. */
   List<String> ambiguities() {
     return loss.machines().ambiguities(hosts);
+  }
+
+  /** Returns whether a component has samples of one of the nodes, or a number that counts it. */
+  boolean touches(Component component) {
+    List<Query> queries =
+        component.checks().stream().flatMap(check -> check.queries().stream()).toList();
+    return loss.sampleNodes().allNodes(queries).intersects(loss.places().of(machines))
+        || queries.stream()
+            .flatMap(query -> loss.counts(query).stream())
+            .anyMatch(count -> machines.stream().anyMatch(count.counted()::contains));
+  }
+
+  /** Returns whether the voters of a check are hosts, or one is named after one of the nodes. */
+  boolean hasNodesAsVoters(Check check) {
+    SampleNodes samples = loss.sampleNodes();
+    List<String> by = check.voters().by();
+    return by.stream().anyMatch(samples::isOfHost)
+        || check.queries().stream()
+            .flatMap(query -> loss.samples(query).stream())
+            .flatMap(sample -> by.stream().map(sample.labels()::value))
+            .anyMatch(name -> machines.contains(loss.machines().machine(Voters.host(name))));
   }
 
   /** Returns the scenario after the loss. */

@@ -14,7 +14,10 @@ import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
+import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.rating.Rung;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -29,6 +32,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -190,6 +194,80 @@ class GateTest {
     if (!isAllowed) {
       assertThat(decision.rating()).isEqualTo(Rating.UNKNOWN);
       assertThat(decision.reason()).contains(component + "/total", "with counts-nodes");
+    }
+  }
+
+  /** Each value is that of n1, n2 and n3: 2 is healthy, 1 a warning, 0 critical, and - silent. */
+  @ParameterizedTest(name = "{1} with {2} in {0}: {3}")
+  @CsvSource({
+    "db,      worst,   2 1 1, false", // as Kafka while n1 catches up
+    "db,      worst,   2 1 2, false", // the only witness is the node that would go
+    "db,      any,     2 2 1, false",
+    "db,      whole,   1 1 1, false", // as a yellow Elasticsearch
+    "db,      capped,  2 2 0, false",
+    "db,      worst,   2 2 2, true",
+    "db,      any,     2 2 0, true", // a lost instance
+    "db,      any,     2 2 -, true",
+    "db,      counted, 3 3 3, true",
+    "hosts,   worst,   2 1 2, true",
+    "hosts,   worst,   2 2 1, false",
+    "proxy,   worst,   2 2 1, false",
+    "edge,    worst,   2 2 1, false", // depends on the proxy
+    "edge,    worst,   2 2 2, true",
+    "reports, worst,   2 2 1, true" // has nothing to do with the node
+  })
+  void mayLose_checkIsFailing_isRefusedUnlessTheSimulationCoversIt(
+      String where, String kind, String values, boolean isAllowed) {
+    Voters voters =
+        kind.equals("whole")
+            ? new Voters(List.of(), 1, List.of(), Voters.hosts(1).silence())
+            : Voters.hosts(3);
+    Bands bands =
+        Bands.healthy(Condition.atLeast(kind.equals("counted") ? 4 : 2))
+            .withWarning(Condition.atLeast(1));
+    Check.Builder copies = Check.builder("copies", "copies", voters, bands);
+    switch (kind) {
+      case "worst" -> copies.combine(Combination.worst());
+      case "any" -> copies.combine(Combination.ladder(Rung.all(), Rung.any()));
+      case "capped" -> copies.atMost(Rating.WARNING);
+      case "counted" -> copies.countsNodes("value");
+      default -> {}
+    }
+    Map<String, Component.Builder> components = new LinkedHashMap<>();
+    components.put("db", component("db", check("up", "up", 3, 1)));
+    components.put("hosts", component("hosts", check("up", "up", 3, 1)).machines());
+    for (String id : List.of("edge", "proxy", "reports")) {
+      components.put(id, component(id, check("alive", "alive", 1, 1)));
+    }
+    Objects.requireNonNull(components.get("edge")).dependsOn("proxy", Impact.soft());
+    Objects.requireNonNull(components.get("proxy")).dependsOn("db", Impact.soft());
+    Objects.requireNonNull(components.get(where)).check(copies.build());
+    String prefix = where.equals("db") || where.equals("hosts") ? "n" : "other";
+    List<Sample> samples = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      char value = values.charAt(2 * i);
+      if (value != '-') {
+        samples.add(Sample.of(Labels.none().with("instance", prefix + (i + 1)), value - '0'));
+      }
+    }
+    SampleSource source =
+        queries -> {
+          Snapshot all = server.fetch(queries);
+          Map<Query, Answer> answers = new LinkedHashMap<>(all.answers());
+          answers.replace(Query.of("copies"), Answer.of(samples));
+          answers.replace(
+              Query.of("alive"), Answer.of(Sample.of(Labels.none().with("instance", "lb"), 1)));
+          return all.with(answers);
+        };
+    Cluster cluster =
+        Cluster.of("store", components.values().stream().map(Component.Builder::build).toList());
+
+    Gate.Decision decision = Gate.of(cluster, source).withClock(server).mayLose("n2");
+
+    assertThat(decision.isAllowed()).as(decision.reason()).isEqualTo(isAllowed);
+    if (!isAllowed) {
+      assertThat(decision.rating()).isEqualTo(Rating.UNKNOWN);
+      assertThat(decision.reason()).contains("cannot be simulated: " + where + "/copies\n");
     }
   }
 
