@@ -25,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.zip.GZIPOutputStream;
 
 /** A server on the loopback that writes, byte for byte, what a test says: one reply each time. */
@@ -71,6 +72,8 @@ public final class FakeServer implements AutoCloseable {
   private final List<Socket> connections = Collections.synchronizedList(new ArrayList<>());
   private final AtomicInteger peak;
   private final Writer writer;
+  private final AtomicInteger freshnessProbes = new AtomicInteger();
+  private volatile UnaryOperator<String> newestSample = time -> number(time, time);
 
   private FakeServer(AtomicInteger peak, Writer writer) throws IOException {
     this.peak = peak;
@@ -142,6 +145,21 @@ public final class FakeServer implements AutoCloseable {
         .withClock(Clock.fixed(Instant.ofEpochSecond(1), ZoneOffset.UTC));
   }
 
+  /** Makes this a server whose newest sample has this age, or that has none if it is negative. */
+  FakeServer withSampleAge(int seconds) {
+    newestSample =
+        time ->
+            seconds < 0
+                ? vector("")
+                : number(time, String.valueOf(Double.parseDouble(time) - seconds));
+    return this;
+  }
+
+  /** Returns how often it was asked for its newest sample. These are not among the requests. */
+  int freshnessProbes() {
+    return freshnessProbes.get();
+  }
+
   public URI base() {
     return URI.create("http://" + address());
   }
@@ -192,11 +210,15 @@ public final class FakeServer implements AutoCloseable {
    * Returns the reply to what a source asks on its own: there are no replicas, and empty answers
    * stay empty.
    */
-  private static Optional<byte[]> toTheSourceItself(Request request) {
+  private Optional<byte[]> toTheSourceItself(Request request) {
     if (!request.path().startsWith("/api/v1/query")) {
       return Optional.empty();
     }
     String query = String.valueOf(request.parameters().get("query"));
+    if (query.equals("max(timestamp(up))")) {
+      freshnessProbes.incrementAndGet();
+      return Optional.of(json(newestSample.apply(request.time())));
+    }
     if (query.equals("group by (job) (up)") || query.startsWith("max by (prometheus_replica")) {
       String type = request.path().endsWith("range") ? "matrix" : "vector";
       return Optional.of(json(vector("").replace("vector", type)));

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Several equal servers, and what is learnt of each. */
@@ -51,6 +52,81 @@ class ServersTest {
       assertThat(snapshot.remarks()).isEmpty();
       assertThat(two.requests()).isEmpty();
     }
+  }
+
+  /** An age of -1 means that the server has no samples. */
+  @ParameterizedTest
+  @CsvSource({"120, 5, 2", "-1, 5, 2", "60, 5, 1", "120, 90, 1", "120, -1, 1", "-1, -1, 1"})
+  void fetch_samplesOfSomeAge_comeFromTheFirstServerWithNewOnes(int first, int second, int used)
+      throws Exception {
+    try (FakeServer one = giving("1").withSampleAge(first);
+        FakeServer two = giving("2").withSampleAge(second)) {
+      Snapshot snapshot = source(one, two).fetch(QUERIES);
+
+      assertThat(snapshot.answers().values()).containsOnly(value(used));
+      if (used == 1) {
+        assertThat(snapshot.remarks()).isEmpty();
+        assertThat(two.requests()).isEmpty();
+      } else {
+        assertThat(snapshot.remarks())
+            .containsExactly(
+                "the answers come from %s: %s has no samples from the last minute"
+                    .formatted(two.address(), one.address()));
+      }
+    }
+  }
+
+  @Test
+  void fetch_oneHasOldSamplesAndTheOtherLacksAnAnswer_newSamplesCountInEitherOrder()
+      throws Exception {
+    try (FakeServer old = giving("1").withSampleAge(120);
+        FakeServer current = failingFor("c", "2")) {
+      for (PrometheusSource source : List.of(source(old, current), source(current, old))) {
+        Snapshot snapshot = source.fetch(QUERIES);
+
+        assertThat(snapshot.answer(Query.of("a"))).isEqualTo(value(2));
+        assertThat(snapshot.answer(Query.of("c"))).isInstanceOf(Answer.Failed.class);
+      }
+    }
+  }
+
+  @Test
+  void fetch_firstHasOldSamplesAndSecondIsDown_firstCounts() throws Exception {
+    try (FakeServer one = giving("1").withSampleAge(120);
+        FakeServer two = failingFor("a,b,c", "2")) {
+      assertThat(source(one, two).fetch(QUERIES).answers().values()).containsOnly(value(1));
+    }
+  }
+
+  @Test
+  void fetch_firstStopsStoringAndResumes_isProbedOnlyWhenItsKnownSamplesAreOld() throws Exception {
+    try (FakeServer one = FakeServer.replying(request -> json(number(request.time(), "1")));
+        FakeServer two = FakeServer.replying(request -> json(number(request.time(), "2")))) {
+      PrometheusSource source = source(one, two);
+      assertThat(List.of(valueAt(source, 0), valueAt(source, 30), valueAt(source, 59)))
+          .containsOnly(1.0);
+      assertThat(one.freshnessProbes()).isEqualTo(1);
+      assertThat(two.freshnessProbes()).isZero();
+
+      one.withSampleAge(61);
+      assertThat(valueAt(source, 61)).isEqualTo(2);
+      one.withSampleAge(0);
+      assertThat(valueAt(source, 62)).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void fetch_onlyServer_isNotAskedForItsNewestSample() throws Exception {
+    try (FakeServer one = giving("1").withSampleAge(120)) {
+      assertThat(source(one).fetch(QUERIES).answers().values()).containsOnly(value(1));
+      assertThat(one.freshnessProbes()).isZero();
+    }
+  }
+
+  private static double valueAt(PrometheusSource source, int seconds) {
+    Clock clock = Clock.fixed(NOW.plusSeconds(seconds), ZoneOffset.UTC);
+    Answer answer = source.withClock(clock).fetch(QUERIES).answer(Query.of("a"));
+    return ((Answer.Samples) answer).samples().get(0).value();
   }
 
   @Test

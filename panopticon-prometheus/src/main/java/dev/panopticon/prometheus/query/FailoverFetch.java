@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * One fetch from several equal servers: tries one after the other until one gives all answers.
  *
  * <p>Each may take an equal share of the time that is left. All answers of a snapshot come from one
- * server, the one that gave most: equal servers scrape at different moments.
+ * server, the one that gave most: equal servers scrape at different moments. A server whose samples
+ * are {@linkplain Freshness old} is only used if no other has new ones.
  */
 public final class FailoverFetch {
   private static final Duration TENTH = Duration.ofMillis(100);
@@ -40,6 +41,7 @@ public final class FailoverFetch {
   public record Upstream(
       Server server,
       Breaker breaker,
+      Freshness freshness,
       ServerClock clock,
       OptionalParameters parameters,
       MergeSupport merging,
@@ -49,6 +51,7 @@ public final class FailoverFetch {
       return new Upstream(
           Server.at(base),
           new Breaker(),
+          new Freshness(),
           new ServerClock(),
           new OptionalParameters(),
           new MergeSupport(),
@@ -60,15 +63,16 @@ public final class FailoverFetch {
       return breaker.isOpen(nanos);
     }
 
-    /** Returns a copy whose failures do not count against this server. */
+    /** Returns a copy whose failures and old samples do not count against this server. */
     public Upstream withOwnBreaker() {
-      return new Upstream(server, new Breaker(), clock, parameters, merging, queue);
+      return new Upstream(
+          server, new Breaker(), new Freshness(), clock, parameters, merging, queue);
     }
 
     /** Returns a copy that has its own limit of requests in flight. */
     public Upstream withMaxInFlight(int maxInFlight) {
       return new Upstream(
-          server, breaker, clock, parameters, merging, new RequestQueue(maxInFlight));
+          server, breaker, freshness, clock, parameters, merging, new RequestQueue(maxInFlight));
     }
   }
 
@@ -104,13 +108,20 @@ public final class FailoverFetch {
     }
     boolean areAllOpen = servers.stream().allMatch(this::isOpen);
     Attempts attempts = new Attempts();
-    for (int i = 0; i < servers.size() && !attempts.isWhole() && !isInterrupted(); i++) {
+    for (int i = 0; i < servers.size() && !attempts.isFinished() && !isInterrupted(); i++) {
       Upstream server = servers.get(i);
       Breaker.Pass pass = server.breaker().pass(options.retries().nanos());
       if (pass == Breaker.Pass.LEAVE_OUT && !areAllOpen) {
         attempts.leaveOut(server);
       } else {
-        attempts.add(attempt(server, pass, fetch(servers, i), queries));
+        ServerFetch fetch = fetch(servers, i);
+        if (attempts.hasWhole() && isStale(server, fetch)) {
+          server.breaker().answered(); // it has nothing better, so it is spared the queries
+        } else {
+          Attempt attempt = attempt(server, pass, fetch, queries);
+          boolean isStale = servers.size() > 1 && attempt.settled() > 0 && isStale(server, fetch);
+          attempts.add(isStale ? attempt.asStale() : attempt);
+        }
       }
     }
     if (attempts.isEmpty()) {
@@ -121,6 +132,17 @@ public final class FailoverFetch {
 
   private boolean isOpen(Upstream server) {
     return server.isSkipped(options.retries().nanos());
+  }
+
+  private boolean isStale(Upstream server, ServerFetch fetch) {
+    try {
+      Instant at = requests.of(server.server(), now(server), fetch.limit()).steps().last();
+      QueryRequests instant = QueryRequests.at(server.server(), at, fetch.limit());
+      return server.freshness().isStale(at, query -> fetch.askAlone(instant, query));
+    } catch (Error machine) {
+      server.breaker().released();
+      throw machine;
+    }
   }
 
   private boolean isInterrupted() {
@@ -186,10 +208,11 @@ public final class FailoverFetch {
       if (isMissing(probe)) {
         Map<Query, Answer> answers = new LinkedHashMap<>();
         queries.forEach(query -> answers.put(query, probe));
-        return new Attempt(server, at, answers);
+        return new Attempt(server, at, answers, /* isStale= */ false);
       }
     }
-    return new Attempt(server, at, plan.ask(each -> fetch.ask(built, each), queries));
+    return new Attempt(
+        server, at, plan.ask(each -> fetch.ask(built, each), queries), /* isStale= */ false);
   }
 
   /** Returns whether the server did not answer. A query that it rejects counts as answered. */
@@ -217,7 +240,12 @@ public final class FailoverFetch {
   }
 
   /** The answers of one server. */
-  private record Attempt(Upstream upstream, Instant at, Map<Query, Answer> answers) {
+  private record Attempt(
+      Upstream upstream, Instant at, Map<Query, Answer> answers, boolean isStale) {
+    Attempt asStale() {
+      return new Attempt(upstream, at, answers, /* isStale= */ true);
+    }
+
     long answered() {
       return answers.values().stream().filter(answer -> !isMissing(answer)).count();
     }
@@ -240,6 +268,9 @@ public final class FailoverFetch {
     }
 
     boolean isBetterThan(Attempt other) {
+      if (isStale != other.isStale && settled() > 0 && other.settled() > 0) {
+        return other.isStale;
+      }
       return isWhole()
           || settled() > other.settled()
           || (settled() == other.settled() && answered() > other.answered());
@@ -268,11 +299,15 @@ public final class FailoverFetch {
       return all.isEmpty();
     }
 
-    boolean isWhole() {
-      return !all.isEmpty() && all.get(all.size() - 1).isWhole();
+    boolean hasWhole() {
+      return all.stream().anyMatch(Attempt::isWhole);
     }
 
-    /** Returns the answers of the server that gave most, the first of several. */
+    boolean isFinished() {
+      return all.stream().anyMatch(attempt -> attempt.isWhole() && !attempt.isStale());
+    }
+
+    /** Returns the answers of the server that gave most, the first of several. New samples win. */
     Snapshot snapshot() {
       Attempt best = all.get(0);
       for (Attempt attempt : all) {
@@ -311,9 +346,15 @@ public final class FailoverFetch {
     private List<String> failuresBeside(Attempt best) {
       return all.stream()
           .filter(attempt -> !attempt.upstream().equals(best.upstream()))
-          .flatMap(attempt -> ownFailure(attempt).stream())
+          .flatMap(attempt -> ownFailure(attempt).or(() -> staleness(attempt)).stream())
           .map(cause -> "the answers come from %s: %s".formatted(best.server(), cause))
           .toList();
+    }
+
+    private static Optional<String> staleness(Attempt attempt) {
+      return attempt.isStale()
+          ? Optional.of(attempt.server() + " has no samples from the last minute")
+          : Optional.empty();
     }
 
     /** Returns the first failure of a server for which the query is not to blame. */

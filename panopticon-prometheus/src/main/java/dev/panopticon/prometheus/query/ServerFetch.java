@@ -81,7 +81,7 @@ final class ServerFetch {
     return ask(requests, queries, isMerged ? merged : alone);
   }
 
-  private Answer askAlone(QueryRequests requests, Query query) {
+  Answer askAlone(QueryRequests requests, Query query) {
     return ask(requests, Set.of(query), List.of(MergedQuery.alone(query)))
         .values()
         .iterator()
