@@ -10,9 +10,11 @@ import dev.panopticon.prometheus.query.RetryPolicy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -90,7 +92,55 @@ class MergedFetchTest {
     try (FakeServer server =
         engine(jobs -> jobs.size() > 8 ? faulty("422", jobs) : samples(jobs))) {
       assertAnswered(source(server).fetch(QUERIES), QUERIES);
-      assertThat(server.requests()).hasSize(1 + 1 + 2 + 4);
+      assertThat(server.requests())
+          .as("the probe, the whole, its halves, one member, and the quarters")
+          .hasSize(1 + 1 + 2 + 1 + 4);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"400", "422", "warning"})
+  void fetch_bothHalvesFailLikeTheWhole_stopsSplitting(String fault) throws IOException {
+    try (FakeServer server = engine(jobs -> faulty(fault, jobs))) {
+      Snapshot merged = source(server).withMaxInFlight(1).fetch(QUERIES);
+
+      assertThat(server.requests())
+          .as("the probe, the whole, its halves, the quarters of the first, and each member")
+          .hasSizeLessThanOrEqualTo(1 + 1 + 2 + 2 + QUERIES.size());
+      assertThat(merged.answers())
+          .isEqualTo(source(server).withQueryMerging(false).fetch(QUERIES).answers());
+    }
+  }
+
+  @Test
+  void fetch_badMemberInEachHalf_affectsOnlyThese() throws IOException {
+    try (FakeServer server =
+        engine(
+            jobs ->
+                jobs.contains("10") || jobs.contains("41") ? faulty("422", jobs) : samples(jobs))) {
+      assertAnswered(source(server).fetch(QUERIES), QUERIES.subList(1, QUERIES.size() - 1));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Orders Invoices", "Orders invoices", "Orders orders"})
+  void fetch_serverThatAnswersInLowerCase_givesEachMemberItsSamples(String names)
+      throws IOException {
+    List<Query> queries =
+        Stream.of(names.split(" ", -1)).map(job -> Query.of("load{job=\"" + job + "\"}")).toList();
+    Engine ignoringCase =
+        jobs ->
+            FakeServer.json(
+                FakeServer.vector(
+                    jobs.stream()
+                        .map(job -> job.toLowerCase(Locale.ROOT))
+                        .distinct()
+                        .map("{\"metric\":{\"job\":\"%s\"},\"value\":[1,\"5\"]}"::formatted)
+                        .collect(Collectors.joining(","))));
+    try (FakeServer server = engine(ignoringCase)) {
+      assertThat(source(server).fetch(queries).answers().values())
+          .hasSize(2)
+          .allSatisfy(answer -> assertThat(((Answer.Samples) answer).samples()).hasSize(1));
     }
   }
 

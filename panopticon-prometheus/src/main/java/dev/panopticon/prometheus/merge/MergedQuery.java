@@ -14,10 +14,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * One query that is sent in place of several, its members. A query that has no partner is the only
@@ -100,6 +102,10 @@ public final class MergedQuery {
       for (Member member : members) {
         values.add(member.values().get(i));
       }
+      if (values.stream().map(one -> one.toLowerCase(Locale.ROOT)).distinct().count()
+          < values.size()) {
+        return Optional.empty(); // a server that ignores case would answer only one of them
+      }
       if (values.size() > 1) {
         Optional<Widened> widened = widen(text, variables.get(i), values);
         if (widened.isEmpty() || (first.isTimed() && widened.get().isKeyAdded())) {
@@ -151,6 +157,24 @@ public final class MergedQuery {
   /** Returns smaller queries with the same members. Call it only if this one is merged. */
   public List<MergedQuery> halves() {
     return inParts(variables, members, 2);
+  }
+
+  /**
+   * Returns whether an answer has a label value that no member asked for, so that it cannot be
+   * split. Azure Monitor, for example, ignores case in matchers and may answer in another case.
+   */
+  public boolean hasUnaskedValue(Answer answer) {
+    if (answer instanceof Answer.Samples all) {
+      for (Map.Entry<Integer, Widened> key : keys.entrySet()) {
+        String label = key.getValue().key();
+        Set<String> asked =
+            members.stream().map(one -> one.values().get(key.getKey())).collect(Collectors.toSet());
+        if (!all.samples().stream().allMatch(one -> asked.contains(one.labels().value(label)))) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /**

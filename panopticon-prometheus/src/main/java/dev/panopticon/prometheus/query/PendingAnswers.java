@@ -4,6 +4,7 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.prometheus.exchange.MemoryBudget;
 import dev.panopticon.prometheus.merge.MergedQuery;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,15 +12,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the answers to some queries from one server, and decides which requests to send for
  * them. Thread-safe.
  *
  * <p>A merged query that fails, is incomplete or has a warning is sent again in halves, until the
- * problem only affects the queries that cause it. The first answer to a query counts.
+ * problem only affects the queries that cause it. Its members are sent alone instead if the problem
+ * seems to affect all of them, or if its answer cannot be split. The first answer to a query
+ * counts.
  */
 final class PendingAnswers {
   private static final Query PROBE = Query.of("1");
@@ -45,12 +51,28 @@ final class PendingAnswers {
       return isClean(values) && times.map(Result::isClean).orElse(true);
     }
 
+    boolean failsLike(Result other) {
+      return !isClean()
+          && (values instanceof Answer.Samples own && other.values instanceof Answer.Samples theirs
+              ? own.isPartial() == theirs.isPartial() && own.warnings().equals(theirs.warnings())
+              : values.equals(other.values));
+    }
+
     private static boolean isClean(Answer answer) {
       return answer instanceof Answer.Samples samples
           && !samples.isPartial()
           && samples.warnings().isEmpty();
     }
   }
+
+  /**
+   * A merged query that has been sent again in halves.
+   *
+   * @param unlike the number of halves that have not failed like the whole so far
+   * @param isProbed whether a member of the original merged query has been tried alone
+   */
+  private record Halved(
+      MergedQuery whole, Result result, AtomicInteger unlike, AtomicBoolean isProbed) {}
 
   /**
    * Creates a collection without answers.
@@ -72,6 +94,10 @@ final class PendingAnswers {
 
   /** Queues a request for each of these. */
   void ask(List<MergedQuery> requests) {
+    ask(requests, null);
+  }
+
+  private void ask(List<MergedQuery> requests, @Nullable Halved parent) {
     for (MergedQuery request : requests) {
       if (request.isMerged()) {
         merged.addAll(request.members());
@@ -79,7 +105,7 @@ final class PendingAnswers {
         merged.remove(request.query());
       }
     }
-    queue.accept(requests.stream().<Runnable>map(request -> () -> run(request)).toList());
+    queue.accept(requests.stream().<Runnable>map(request -> () -> run(request, parent)).toList());
   }
 
   /**
@@ -87,8 +113,12 @@ final class PendingAnswers {
    * member may hold up. The merged requests go on.
    */
   void askTheRestAlone() {
+    askAlone(queries);
+  }
+
+  private void askAlone(Collection<Query> members) {
     ask(
-        queries.stream()
+        members.stream()
             .filter(query -> merged.contains(query) && !results.containsKey(query))
             .map(MergedQuery::alone)
             .toList());
@@ -100,10 +130,10 @@ final class PendingAnswers {
   }
 
   /** Turns even a JVM error, such as running out of memory, into a failed answer. */
-  private void run(MergedQuery request) {
+  private void run(MergedQuery request, @Nullable Halved parent) {
     try {
       if (!request.members().stream().allMatch(results::containsKey)) {
-        answer(request);
+        answer(request, parent);
       }
     } catch (RuntimeException | Error error) {
       Answer failed = Answer.failed("the answer could not be read: " + error);
@@ -116,9 +146,15 @@ final class PendingAnswers {
     }
   }
 
-  private void answer(MergedQuery request) {
+  private void answer(MergedQuery request, @Nullable Halved parent) {
     MemoryBudget part = memory.part();
     Result result = send(request.query(), part);
+    if (request.hasUnaskedValue(result.values())
+        || result.times().filter(request::hasUnaskedValue).isPresent()) {
+      part.giveAllBack();
+      askAlone(request.members());
+      return;
+    }
     boolean isFinal =
         !request.isMerged() || result.isClean() || !maySmallerOnesHelp(result.values());
     if (isFinal) {
@@ -136,9 +172,30 @@ final class PendingAnswers {
       provisional.putAll(split(request, result));
     }
     part.giveAllBack();
-    if (request.members().stream().anyMatch(merged::contains)) {
-      ask(request.halves());
+    if (parent != null && affectsAll(parent, result)) {
+      askAlone(parent.whole().members());
+    } else if (request.members().stream().anyMatch(merged::contains)) {
+      List<MergedQuery> halves = request.halves();
+      AtomicBoolean isProbed = parent == null ? new AtomicBoolean() : parent.isProbed();
+      ask(halves, new Halved(request, result, new AtomicInteger(halves.size()), isProbed));
     }
+  }
+
+  /**
+   * Notes the failure of a half, and returns whether both have failed like the whole. A single
+   * member must fail like that too, or else the cause may be a size limit, which smaller parts
+   * meet.
+   */
+  private boolean affectsAll(Halved parent, Result half) {
+    if (!half.failsLike(parent.result())
+        || parent.unlike().decrementAndGet() > 0
+        || parent.isProbed().getAndSet(true)) {
+      return false;
+    }
+    Query member = parent.whole().members().get(0);
+    Result alone = send(member, memory.part());
+    results.putIfAbsent(member, alone);
+    return alone.failsLike(half);
   }
 
   /** Fetches the times of a timed query before its values, as {@link MeasuredTimes} needs. */
