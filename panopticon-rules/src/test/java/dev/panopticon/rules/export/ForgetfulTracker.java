@@ -10,6 +10,7 @@ import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.core.watch.TrackerState.CheckMemory;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,15 +41,20 @@ final class ForgetfulTracker {
     return round.status();
   }
 
-  /** Replaces the last votes with the new ones, so that they have no effect. */
+  /**
+   * Replaces the last votes with the new ones, so that they have no effect, and ends interrupted
+   * waits.
+   */
   private static CheckMemory withoutVoters(CheckMemory memory, CheckStatus now) {
     Map<String, Rating> votes = new HashMap<>();
     now.voters().forEach(voter -> votes.put(voter.voter(), voter.rating()));
+    Map<Rating, Instant> standing = new HashMap<>(memory.standing());
+    standing.keySet().removeAll(memory.interrupted().keySet());
     return new CheckMemory(
         memory.measured(),
         memory.evidence(),
         memory.known(),
-        memory.standing(),
+        standing,
         memory.changes(),
         memory.voters(),
         votes,
