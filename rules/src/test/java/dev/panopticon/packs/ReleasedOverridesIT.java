@@ -3,6 +3,7 @@ package dev.panopticon.packs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.check.Bands;
+import dev.panopticon.core.rating.Rating;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,6 +133,8 @@ class ReleasedOverridesIT {
     assertThat(released.warning().orElseThrow().text()).startsWith("value <= http_errors_warning");
     assertThat(bands(file, "traffic", "query: visitors, healthy: value > 0").healthy().text())
         .isEqualTo("value > 0");
+    assertThat(bands(file, "restarts", "query: crashes, healthy: value < 1").otherwise())
+        .isEqualTo(Rating.CRITICAL);
   }
 
   private Bands bands(String file, String id, String keys) throws IOException {

@@ -24,8 +24,8 @@ final class CheckOverride {
 
   /**
    * Returns a component that is ready for changes to its checks. A shipped request check gets its
-   * released form if they touch its queries or conditions. One that has no released form gives way
-   * to a check with queries of its own, which had the id first.
+   * released form if they touch its queries or conditions. A check that a pack has gained since
+   * gives way to a complete check of the user, which had the id first.
    */
   static Mapping prepare(Mapping component, Mapping changes) {
     Entry checks = component.entries().get("checks");
@@ -37,16 +37,21 @@ final class CheckOverride {
       Entry old = all.entries().get(change.key().text());
       if (old != null
           && old.value() instanceof Mapping check
-          && RequestReader.isRequestCheck(check)
-          && change.value() instanceof Mapping keys
-          && changesFormula(keys)) {
-        boolean hasQuery = keys.get(QUERY).isPresent() || keys.get(QUERIES).isPresent();
-        Mapping otherwise = hasQuery ? new Mapping(Map.of(), keys.place()) : check;
-        prepared =
-            prepared.with(old.key(), ReleasedChecks.of(old.key().text(), check).orElse(otherwise));
+          && change.value() instanceof Mapping keys) {
+        prepared = prepared.with(old.key(), prepare(old.key().text(), check, keys));
       }
     }
     return component.with(checks.key(), prepared);
+  }
+
+  private static Mapping prepare(String id, Mapping check, Mapping changes) {
+    boolean hasQuery = changes.get(QUERY).isPresent() || changes.get(QUERIES).isPresent();
+    Mapping nothing = new Mapping(Map.of(), changes.place());
+    if (RequestReader.isRequestCheck(check) && changesFormula(changes)) {
+      return ReleasedChecks.of(id, check).orElse(hasQuery ? nothing : check);
+    }
+    boolean isComplete = hasQuery && changes.get("healthy").isPresent();
+    return isComplete && ReleasedChecks.isLater(id, check) ? nothing : check;
   }
 
   private static boolean changesFormula(Mapping keys) {

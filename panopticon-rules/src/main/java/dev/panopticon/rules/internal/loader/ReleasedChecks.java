@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Layout;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
@@ -43,18 +44,31 @@ final class ReleasedChecks {
     }
   }
 
-  /** Returns a check in its released form, if it has one. */
-  static Optional<Mapping> of(String id, Mapping check) {
-    Place place =
-        RequestReader.COUNTERS.stream()
-            .filter(key -> check.get(key).isPresent())
-            .map(check::keyPlace)
-            .findFirst()
-            .orElseThrow();
+  /** Returns whether a pack has gained this check since it was released. */
+  static boolean isLater(String id, Mapping check) {
+    return find(id, place(check)).filter(keys -> keys.entries().isEmpty()).isPresent();
+  }
+
+  private static Place place(Mapping check) {
+    return Level.OF_SOURCES.stream()
+        .filter(key -> check.get(key).isPresent())
+        .map(check::keyPlace)
+        .findFirst()
+        .orElse(check.place());
+  }
+
+  private static Optional<Mapping> find(String id, Place place) {
     String pack = place.source().name().replaceAll("^.*[:/\\\\]|\\.yaml$", "");
     // A check whose id another file has taken is named FILE-ID.
     String own = id.startsWith(pack + "-") ? id.substring(pack.length() + 1) : id;
-    if (!(BY_PACK.get(pack + "/" + own).orElse(null) instanceof Mapping released)) {
+    return BY_PACK.get(pack + "/" + own).map(Mapping.class::cast);
+  }
+
+  /** Returns a request check in its released form, if it has one. */
+  static Optional<Mapping> of(String id, Mapping check) {
+    Place place = place(check);
+    Mapping released = find(id, place).orElse(null);
+    if (released == null) {
       return Optional.empty();
     }
     Map<String, Entry> keys = new LinkedHashMap<>(((Mapping) moved(released, place)).entries());

@@ -1,5 +1,6 @@
 # The shipped request checks as they were released, for overrides that change their queries or conditions.
-# Never edit these: such overrides depend on every name and formula.
+# Never edit these: such overrides depend on every name and formula. An empty entry is a check with queries that its
+# pack has gained since.
 coredns-forward-trends/failures:
   symptom: true
   queries:
@@ -272,6 +273,7 @@ http-service/latency:
   else: warning
   silent: unknown
   for: 1m
+http-service/restarts: {}
 ingress-nginx-trends/errors:
   symptom: true
   unit: requests a second
@@ -493,6 +495,8 @@ jvm-service-trends/latency:
   else: warning
   silent: unknown
   for: 1m
+jvm-service-trends/restarts: {}
+kafka-exporter/unconsumed: {}
 keycloak-trends/errors:
   symptom: true
   unit: requests a second
@@ -606,6 +610,7 @@ linkerd-services/traffic:
   silent: unknown
   else: unknown
   for: 1m
+linkerd-services/endpoints: {}
 loki-trends/writes:
   symptom: true
   queries:
@@ -737,6 +742,7 @@ mimir-trends/read-latency:
   else: warning
   combine: worst
   for: 2m
+nats-jetstream/unconsumed: {}
 nginx-vts/errors:
   symptom: true
   unit: requests a second
@@ -792,6 +798,10 @@ nginx-vts/latency:
   else: warning
   combine: worst
   for: 2m
+rabbitmq-exporter/unconsumed: {}
+rabbitmq-trends/stalled: {}
+rabbitmq/unconsumed: {}
+rabbitmq/consumers: {}
 service-graph/calls:
   symptom: true
   unit: ratio
@@ -916,6 +926,7 @@ spring-services/call-latency:
   else: warning
   combine: worst
   for: 1m
+spring-services/restarts: {}
 tempo-trends/writes:
   symptom: true
   queries:
