@@ -17,6 +17,10 @@ parameters:
     default: apiserver
     description: the job label of the API servers
     found-by: aggregator_unavailable_apiservice{name="v1.apps"}
+  short_window:
+    type: duration
+    default: 1m
+    description: "the recent time in which a fault must still show; at least three scrape intervals"
 voters: kubernetes_servers
 roles:
   kubernetes: { description: the API servers themselves, optional: true, played-by: kubernetes }
@@ -28,14 +32,13 @@ needs:
 checks:
   failures:
     title: Failed requests
-    fault: fails requests
-    queries:
-      answers: sum by (instance) (rate(apiserver_request_total{job="${kubernetes_api_job}"}[5m]))
-      failures: sum by (instance) (rate(apiserver_request_total{job="${kubernetes_api_job}",code=~"5.."}[5m]))
-    absent: 0
-    # The catalogue of awesome-prometheus-alerts; ours: a failure a minute counts as none.
-    healthy: failures <= 0.03 * answers || failures < 0.02
-    warning: failures <= 0.5 * answers    # ours
+    requests: apiserver_request_total{job="${kubernetes_api_job}"}
+    failed: { code: 5.. }
+    targets: up{job="${kubernetes_api_job}"}
+    window: short_window
+    healthy: 3%           # the catalogue of awesome-prometheus-alerts
+    warning: 50%          # ours
+    symptom: false        # kubernetes-api-trends.yaml rates what clients get from all servers together
     combine: &any { healthy: all, warning: any }
     for: 2m
   latency:

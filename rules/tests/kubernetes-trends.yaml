@@ -1,20 +1,15 @@
-# Trends of three API servers. Samples answer none of its queries.
+# Trends of three API servers.
 panopticon-tests: 1
 rules: ../kubernetes-trends.yaml
 samples: |
   up{job="apiserver",instance="k1:6443"} 1
+  up{job="apiserver",instance="k2:6443"} 1
+  up{job="apiserver",instance="k3:6443"} 1
+traffic: { kubernetes-trends: 300 a second }
 tests:
   all is well:
     parameters: &usual { kubernetes_servers: 3 }
     answer: &well
-      'sum by (instance) (rate(apiserver_request_total{job="apiserver"}[5m]))': |
-        answers{instance="k1:6443"} 100
-        answers{instance="k2:6443"} 100
-        answers{instance="k3:6443"} 100
-      'sum by (instance) (rate(apiserver_request_total{job="apiserver",code=~"5.."}[5m]))': |
-        failures{instance="k1:6443"} 0
-        failures{instance="k2:6443"} 0
-        failures{instance="k3:6443"} 0
       'sum by (instance) (rate(apiserver_request_duration_seconds_count{job="apiserver",verb!~"WATCH|CONNECT"}[5m]))': |
         timed{instance="k1:6443"} 100
         timed{instance="k2:6443"} 100
@@ -28,41 +23,42 @@ tests:
   no traffic, and nothing failed ever:
     parameters: *usual
     answer: *well
-    remove: [failures]
-    set: { answers: 0, timed: 0, fast: 0 }
-    expect: { cluster: healthy }
+    traffic: { kubernetes-trends: none }
+    set: { timed: 0, fast: 0 }
+    expect: { cluster: healthy, kubernetes-trends/failures/k1: idle }
   nobody can compute anything:
     parameters: *usual
+    fail: { kubernetes-trends/failures/requests_5m: timeout }
     expect: { cluster: unknown, kubernetes-trends/failures: unknown, kubernetes-trends/latency: unknown }
   3 % fail:
     parameters: *usual
     answer: *well
-    set: { failures: 3 }
+    traffic: { kubernetes-trends: 3 % fail }
     expect: { kubernetes-trends/failures: healthy }
-  3.1 % fail on one:
+  5 % fail on one:
     parameters: *usual
     answer: *well
-    set: { 'failures{instance="k2:6443"}': 3.1 }
+    traffic: { 'kubernetes-trends{instance="k2:6443"}': 5 % fail }
     expect: { kubernetes-trends/failures: warning }
   half of the answers fail:
     parameters: *usual
     answer: *well
-    set: { failures: 50 }
+    traffic: { kubernetes-trends: 50 % fail }
     expect: { kubernetes-trends/failures: warning }
   more than half of the answers fail:
     parameters: *usual
     answer: *well
-    set: { failures: 51 }
+    traffic: { kubernetes-trends: 55 % fail }
     expect: { kubernetes-trends/failures: critical }
   outage, all answers of one server fail:
     parameters: *usual
     answer: *well
-    set: { 'failures{instance="k2:6443"}': 100 }
+    traffic: { 'kubernetes-trends{instance="k2:6443"}': all fail }
     expect: { kubernetes-trends/failures: warning }
   outage, all answers fail:
     parameters: *usual
     answer: *well
-    set: { failures: 100 }
+    traffic: { kubernetes-trends: all fail }
     expect: { kubernetes-trends/failures: critical }
   99 % in time:
     parameters: *usual
@@ -77,51 +73,52 @@ tests:
   nobody tells:
     parameters: *usual
     answer: *well
-    remove: [answers, failures, timed, fast]
+    remove: [up, timed, fast]
     expect: { kubernetes-trends/failures: critical, kubernetes-trends/latency: critical }
   trouble that stays:
     parameters: *usual
     answer: *well
     steps:
+      - { at: 0s, expect: { kubernetes-trends: healthy } }
+      - { at: 45s, traffic: { kubernetes-trends: 50 % fail } }
       - at: 1m
-        set: { failures: 50, fast: 50 }
+        set: { fast: 50 }
         expect: { kubernetes-trends: healthy }
       - { at: 2m59s, expect: { kubernetes-trends/failures: healthy, kubernetes-trends/latency: healthy } }
       - { at: 3m, expect: { kubernetes-trends/failures: warning, kubernetes-trends/latency: warning } }
-  everyday event, a quiet server fails a request each minute:
+  everyday event, a quiet server fails a request now and then:
     parameters: *usual
     answer: *well
-    set: { answers: 0.1, failures: 0.0199 }
+    traffic: { kubernetes-trends: "18 a minute, 5 % fail" }
     expect: { cluster: healthy, kubernetes-trends/failures: healthy }
   a quiet server fails a fifth of its requests:
     parameters: *usual
     answer: *well
-    set: { answers: 0.1, failures: 0.02 }
+    traffic: { kubernetes-trends: "18 a minute, 20 % fail" }
     expect: { kubernetes-trends/failures: warning }
   one of three servers answers well:
     parameters: { kubernetes_servers: 3 }
     answer: *well
+    traffic: { 'kubernetes-trends{instance="k2:6443"}': 90 % fail, 'kubernetes-trends{instance="k3:6443"}': 90 % fail }
     set:
-      'failures{instance="k2:6443"}': 90
-      'failures{instance="k3:6443"}': 90
       'fast{instance="k2:6443"}': 50
       'fast{instance="k3:6443"}': 50
     expect: { kubernetes-trends/failures: warning, kubernetes-trends/latency: warning }
   two of three servers do not tell:
     parameters: { kubernetes_servers: 3 }
     answer: *well
-    remove: ['answers{instance="k2:6443"}', 'answers{instance="k3:6443"}', 'failures{instance="k2:6443"}', 'failures{instance="k3:6443"}', 'timed{instance="k2:6443"}', 'timed{instance="k3:6443"}', 'fast{instance="k2:6443"}', 'fast{instance="k3:6443"}']
-    set: { answers: 9, timed: 9, fast: 9 }
+    remove: ['up{instance="k2:6443"}', 'up{instance="k3:6443"}', 'timed{instance="k2:6443"}', 'timed{instance="k3:6443"}', 'fast{instance="k2:6443"}', 'fast{instance="k3:6443"}']
+    set: { timed: 9, fast: 9 }
     expect: { kubernetes-trends/failures: warning, kubernetes-trends/latency: warning }
   outage, etcd has lost its majority, and requests wait for their timeout:
     parameters: *usual
     answer: *well
-    set: { answers: 0.48, timed: 0.48, fast: 0.43 }
+    set: { timed: 0.48, fast: 0.43 }
     expect: { kubernetes-trends/latency: warning }
   everyday event, an API server answers /readyz with 500 while it starts:
     parameters: *usual
     answer: *well
-    set: { 'answers{instance="k1:6443"}': 4, 'failures{instance="k1:6443"}': 0.033 }
+    traffic: { 'kubernetes-trends{instance="k1:6443"}': "4 a second, 1 % fail" }
     expect: { cluster: healthy }
   everyday event, a backup lists all resources, and some lists take seconds:
     parameters: *usual

@@ -556,6 +556,17 @@ kubernetes-api-trends/terminated:
   else: warning
   combine: worst
   for: 5m
+kubernetes-trends/failures:
+  queries:
+    answers: sum by (instance) (rate(apiserver_request_total{job="${kubernetes_api_job}"}[5m]))
+    failures: sum by (instance) (rate(apiserver_request_total{job="${kubernetes_api_job}",code=~"5.."}[5m]))
+  absent: 0
+  healthy: failures <= 0.03 * answers || failures < 0.02
+  warning: failures <= 0.5 * answers
+  combine:
+    healthy: all
+    warning: any
+  for: 2m
 linkerd-services/calls:
   symptom: true
   unit: ratio

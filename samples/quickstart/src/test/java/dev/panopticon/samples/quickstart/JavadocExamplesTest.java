@@ -2,6 +2,9 @@ package dev.panopticon.samples.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.RequestCheck;
+import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
@@ -136,6 +139,17 @@ class JavadocExamplesTest {
       FakeWatch watch = FakeWatch.of(cluster);
       watch.onTransition(transitions::add);
       watch.rate("database", Rating.CRITICAL);
+    }
+
+    default Check requests() {
+      Check errors =
+          RequestCheck.builder("errors", Voters.wholeCluster())
+              .counter("http_requests_total{job=\"shop\"}")
+              .failedIf("code=~\"5..\"")
+              .warning(0.05)
+              .failures(0.01)
+              .build();
+      return errors;
     }
 
     default ScrapeSource exporters() {

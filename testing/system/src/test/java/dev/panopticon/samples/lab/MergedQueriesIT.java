@@ -221,7 +221,9 @@ class MergedQueriesIT {
       Compared compared = compare(server, List.of(queries));
 
       assertThat(compared.merged()).isGreaterThan(queries.size() * 99 / 100);
-      assertThat(compared.withSamples()).isGreaterThan(queries.size() * 98 / 100);
+      // The servers have no samples of earlier hours and days.
+      long ofNow = queries.stream().filter(query -> !query.text().contains(":10m] offset")).count();
+      assertThat(compared.withSamples()).isGreaterThan((int) ofNow * 98 / 100);
     }
   }
 
