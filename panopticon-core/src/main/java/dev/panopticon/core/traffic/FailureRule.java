@@ -44,7 +44,7 @@ public record FailureRule(Duration window, Limits limits, boolean successesProve
   /** The share of the usual requests that must succeed to prove that a service works. */
   private static final double FAIR_SHARE = 0.25;
 
-  /** Failures are fading if the last scrape has this many standard deviations fewer of them. */
+  /** Failures are fading if the last scrape has none, or this many standard deviations fewer. */
   private static final double FADING = 1.5;
 
   private static final int SCRAPES_PER_WINDOW = 3;
@@ -151,9 +151,10 @@ public record FailureRule(Duration window, Limits limits, boolean successesProve
 
   @Override
   public boolean isFading(Numbers numbers) {
-    double usual = Window.recent(window).failed(numbers) / SCRAPES_PER_WINDOW;
+    Window recent = Window.recent(window);
+    double usual = recent.failed(numbers) / SCRAPES_PER_WINDOW;
     double last = numbers.get(FAILING) * window.toSeconds() / SCRAPES_PER_WINDOW;
-    return last < usual - FADING * Math.sqrt(usual);
+    return last < usual - FADING * Math.sqrt(usual) || (last == 0 && recent.hasEnough(numbers));
   }
 
   @Override
