@@ -163,7 +163,7 @@ final class Diagnosis {
   List<Fault> confirmed() {
     BitSet symptoms = new BitSet();
     for (Trouble trouble : upcoming.graph.troubles()) {
-      if (trouble.isSymptom() && trouble.isOwn() && !isWaiting(trouble)) {
+      if (trouble.isSymptom() && trouble.isOwn() && isInEffect(trouble)) {
         symptoms.set(trouble.index());
       }
     }
@@ -173,6 +173,11 @@ final class Diagnosis {
                 isWaiting(trouble) && upcoming.graph.effects(trouble, true).intersects(symptoms))
         .flatMap(trouble -> Stream.ofNullable(trouble.history()))
         .toList();
+  }
+
+  /** A warning is in effect too while the same check waits to become critical. */
+  private static boolean isInEffect(Trouble trouble) {
+    return trouble.check() == null || !trouble.check().rating().isHealthy();
   }
 
   private static boolean isWaiting(Trouble trouble) {
