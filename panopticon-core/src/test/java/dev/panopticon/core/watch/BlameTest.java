@@ -97,6 +97,7 @@ class BlameTest {
           an effect that is still held   | app for 120: db maybe; db | 15 > 60 db/up critical, app/errors critical > 120 db/up healthy > 15 app/errors healthy | 15 db critical > 75 db critical recovering > 195 none
           a blip is no root cause        | app for 120: db maybe; db for 60 | 15 > 30 db/up critical, app/errors critical > 30 db/up healthy > 15 app/errors healthy | ''
           a symptom confirms its cause   | app for 30: db maybe; db for 300 | 15 > 60 db/up critical, app/errors critical | 45 db critical
+          also a warning that gets worse | app for 30: db maybe; db for 300 | 15 > 45 app/errors warning > 30 db/up critical, app/errors critical | 45 app warning > 60 db critical
           other checks do not            | app for 30: db hard; db for 300 | 15 > 60 db/up critical, app/disk critical | 45 app critical
           nor for a later outage         | app: store maybe; store | 15 > 150 store/up critical > 15 app/errors critical | 15 store unknown > 165 app critical, store critical
           fast scrapes prove that sooner | app[30s]: store maybe; store | 15 > 75 store/up critical > 15 app/errors critical | 15 store unknown > 90 app critical, store critical
