@@ -52,10 +52,13 @@ final class PendingAnswers {
     }
 
     boolean failsLike(Result other) {
-      return !isClean()
-          && (values instanceof Answer.Samples own && other.values instanceof Answer.Samples theirs
-              ? own.isPartial() == theirs.isPartial() && own.warnings().equals(theirs.warnings())
-              : values.equals(other.values));
+      if (isClean()) {
+        return false;
+      }
+      if (values instanceof Answer.Samples own && other.values instanceof Answer.Samples theirs) {
+        return own.isPartial() == theirs.isPartial() && own.warnings().equals(theirs.warnings());
+      }
+      return values.equals(other.values);
     }
 
     private static boolean isClean(Answer answer) {
