@@ -80,7 +80,7 @@ final class CheckOverride {
     boolean isRepeated =
         isCritical(old) && isCritical(changed) && !old.get(ELSE).equals(changed.get(ELSE));
     return isRepeated && old.get(WARNING).equals(changed.get(WARNING))
-        ? changed.without(WARNING)
+        ? changed.without(WARNING).without("retried")
         : changed;
   }
 
