@@ -58,6 +58,7 @@ class RequestChecksTest {
       textBlock =
           """
           requests: r, failed: { code: 5.. }, healthy: 1% | recent_failed | sum by (instance) (increase(r{code=~"5.."}[1m]))
+          requests: r, failed: { code: [5xx, 429] }, healthy: 1% | recent_failed | `sum by (instance) (increase(r{code=~"5..|429"}[1m]))`
           requests: r, failed: { code: 5.. }, healthy: 1%, where: { site: a } | failed_5m | sum by (instance) (increase(r{site="a",code=~"5.."}[5m]))
           requests: r, failed: [{ a: 1, b: 2 }, c!="ok"], healthy: 1% | failing | sum by (instance) (irate(r{a=~"1",b=~"2"}[1m]) or irate(r{c!="ok"}[1m]))
           requests: a + b, failed: b, healthy: 1%, window: 45s | recent_requests | sum by (instance) (increase(a[45s]) + increase(b[45s]))
@@ -96,6 +97,7 @@ class RequestChecksTest {
           """
           requests: r, healthy: 1% | say which of these requests failed
           requests: r, failed: f | the check needs 'healthy': the share
+          requests: r, failed: f, healthy: 1%, critical: 5% | still a warning: `warning: 5%`
           requests: r, failed: f, healthy: 5 | from 0% to 100%; was '5'
           requests: r, failed: f, healthy: 1 | from 0% to 100%; was '1'
           requests: r, failed: f, healthy: 1s | from 0% to 100%; was '1s'

@@ -33,6 +33,9 @@ final class CounterReader {
   private static final Pattern MATCHERS =
       Pattern.compile("(?s)\\{?\\s*(?!__name__)(\\w+|\"[^\"]+\")\\s*(=~?|![=~])\\s*[\"'`].*");
 
+  /** Exporters write either 5xx or 503. Taken literally, the first would miss the second. */
+  private static final Pattern STATUS_CLASS = Pattern.compile("^([1-5])(?:xx|XX)$");
+
   private final MappingReader fields;
   private final Context context;
   private final RequestCheck check;
@@ -123,7 +126,7 @@ final class CounterReader {
     for (Node.Entry entry : labels.entries().values()) {
       String pattern =
           values.someScalars(entry.key().text()).stream()
-              .map(value -> value.text().strip())
+              .map(value -> STATUS_CLASS.matcher(value.text().strip()).replaceFirst("$1.."))
               .collect(Collectors.joining("|"));
       matchers.add(Names.label(label(entry.key())) + "=~" + Names.quoted(pattern));
     }

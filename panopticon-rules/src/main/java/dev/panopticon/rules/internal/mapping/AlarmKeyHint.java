@@ -26,6 +26,10 @@ final class AlarmKeyHint {
   private static final Set<String> KEYS = Set.of("critical", "otherwise");
   private static final Pattern COMPARISON =
       Pattern.compile("([^<>=!&|]+?)\\s*(<=|>=|==|!=|<|>)\\s*([^<>=!&|]+)");
+
+  /** The limit of a request check is the same from both sides. */
+  private static final Pattern LIMIT = Pattern.compile("[0-9.]+ ?(%|ms|s)");
+
   private static final Map<String, String> TURNED =
       Map.of("<", ">=", "<=", ">", ">", "<=", ">=", "<", "==", "!=", "!=", "==");
 
@@ -56,7 +60,8 @@ final class AlarmKeyHint {
     boolean isTurned = entry.key().text().equals("critical") && !condition.isEmpty();
     boolean isForWarning = map.get(HEALTHY).isPresent() && map.get(WARNING).isEmpty();
     String key = isForWarning ? WARNING : HEALTHY;
-    String healthy = isTurned ? key + ": " + quoted(turned(condition)) : "";
+    String limit = LIMIT.matcher(condition).matches() ? condition : turned(condition);
+    String healthy = isTurned ? key + ": " + quoted(limit) : "";
     boolean isRepair = level == Level.CHECK;
     problems.add(
         Code.CRITICAL_CONDITION,

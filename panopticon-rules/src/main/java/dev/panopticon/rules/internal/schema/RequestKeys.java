@@ -81,7 +81,7 @@ final class RequestKeys {
   private static Key relabel() {
     return Key.optional(
         "relabel",
-        Named.of(Notation.LABEL_NAME, Notation.LABEL),
+        Named.of(Notation.LABEL_NAME, Notation.LABEL_VALUE),
         "Takes a label of `by` from another label, in the series that have that one: "
             + "`{ service: exported_service }`.");
   }
