@@ -147,11 +147,11 @@ checks:
       First: `rabbitmqctl list_queues -p VHOST name messages_ready consumers`, then start the consumers. Delete an
       abandoned queue. If messages are meant to wait, add the queue to `rabbitmq_ignored_queues`.
     queries:
-      consumers: rabbitmq_queue_consumers{job="${rabbitmq_job}",queue!="",queue!~"${rabbitmq_ignored_queues}",queue!~"(?i)(.*[^a-z])?(dlq|dlx|dead|dead.?letters?|errors?|retry|delay(ed)?)([^a-z].*)?"}
+      consumers:          # of each queue, or else 1. The nodes vote, because a queue moves when its node goes down.
+        - rabbitmq_queue_consumers{job="${rabbitmq_job}",queue!="",queue!~"${rabbitmq_ignored_queues}",queue!~"(?i)(.*[^a-z])?(dlq|dlx|dead|dead.?letters?|errors?|retry|delay(ed)?)([^a-z].*)?"}
+        - rabbitmq_build_info{job="${rabbitmq_job}"}
       ready: rabbitmq_queue_messages_ready{job="${rabbitmq_job}",queue!=""}
-    by: [vhost, queue]
-    voters: 0             # there may be no queue
-    fold: max
+    join-on: [instance, vhost, queue]
     absent: 0
     value: ready
     healthy: consumers > 0 || ready <= 0

@@ -273,4 +273,4 @@ tests:
     parameters: *three
     set: { rabbitmq_queue_consumers: NaN }
     add: { 'rabbitmq_queue_consumers{job="rabbitmq",instance="r1:15692"}': NaN }
-    expect: { rabbitmq/unconsumed: unknown, rabbitmq/consumers: unknown }
+    expect: { rabbitmq/unconsumed/r1: silent, rabbitmq/consumers: unknown }

@@ -105,7 +105,7 @@ class AbsentNodeIT {
             mysql.yaml db1: writable
             mysql.yaml db2: one-primary
             mysql.yaml db3: one-primary
-            nats-jetstream.yaml n2: pending
+            nats-jetstream.yaml n2: pending, unconsumed
             nats-jetstream.yaml n3: streams
             nomad-jobs.yaml n1: lost, queued, running, starting
             nomad.yaml s1: autopilot, blocked, one-leader, tolerance
@@ -113,6 +113,7 @@ class AbsentNodeIT {
             pgbouncer.yaml b1: clients
             pgbouncer.yaml b2: clients
             postgres-exporter.yaml p1: one-primary, replicas
+            rabbitmq-exporter.yaml e1: unconsumed
             redis.yaml d1: append-only, full, has-master, loading, one-master, replicas, replication
             traefik.yaml t1: certificates
             traefik.yaml t2: certificates
