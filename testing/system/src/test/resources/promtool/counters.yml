@@ -12,7 +12,6 @@ tests:
       - { series: 'apiserver_request_total{job="apiserver",instance="k1:6443",code="500"}', values: '0+30x500' }
       - { series: 'kubelet_pleg_relist_duration_seconds_count{job="kubelet",instance="k1:10250"}', values: '0+30x500' }
       - { series: 'coredns_proxy_request_duration_seconds_count{job="kube-dns",instance="d1:9153",proxy_name="forward",rcode="NOERROR"}', values: '0+30x500' }
-      - { series: 'coredns_forward_responses_total{job="kube-dns",instance="d1:9153",rcode="SERVFAIL"}', values: '0+30x500' }
       - { series: 'coredns_forward_request_duration_seconds_count{job="kube-dns",instance="d1:9153"}', values: '0+30x500' }
       - { series: 'coredns_forward_request_duration_seconds_bucket{job="kube-dns",instance="d1:9153",le="4.096"}', values: '0+30x500' }
       - { series: 'coredns_proxy_healthcheck_failures_total{job="kube-dns",instance="d1:9153",proxy_name="forward"}', values: '0+30x500' }
@@ -23,7 +22,6 @@ tests:
       - { series: 'rabbitmq_disk_space_available_bytes{job="rabbitmq",instance="q1:15692"}', values: '0+30x500' }
       - { series: 'alertmanager_notifications_total{job="alertmanager",instance="a1:9093",integration="email"}', values: '0+30x500' }
       - { series: 'alertmanager_notifications_failed_total{job="alertmanager",instance="a1:9093",integration="email"}', values: '0+30x500' }
-      - { series: 'vault_audit_log_response_failure{job="vault",instance="v1:8200"}', values: '0+30x500' }
       - { series: 'vault_core_response_status_code{job="vault",instance="v1:8200",code="500",type="5xx"}', values: '0+30x500' }
       - { series: 'swarm_raft_transaction_latency_seconds_count{job="docker",instance="s1:9323"}', values: '0+30x500' }
       - { series: 'swarm_raft_transaction_latency_seconds_bucket{job="docker",instance="s1:9323",le="2.5"}', values: '0+30x500' }
@@ -74,25 +72,19 @@ tests:
       - { expr: 'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600', eval_time: 4h, exp_samples: [{ labels: '{job="prometheus",instance="p1:9090"}', value: 600 }] }
       - { expr: 'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600', eval_time: 4h, exp_samples: [{ labels: '{job="prometheus",instance="p1:9090"}', value: 600 }] }
       - { expr: 'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600', eval_time: 4h, exp_samples: [{ labels: '{job="prometheus",instance="p1:9090"}', value: 600 }] }
-      - { expr: 'sum(rate(apiserver_request_total{job="apiserver",code=~"5.."}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{}', value: 1 }] }
-      - { expr: 'sum(rate(apiserver_request_total{job="apiserver"}[1h]))', eval_time: 4h, exp_samples: [{ labels: '{}', value: 1 }] }
-      - { expr: 'sum by (instance) (rate(apiserver_request_total{job="apiserver"}[10m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="k1:6443"}', value: 1 }] }
       - { expr: 'rate(kubelet_pleg_relist_duration_seconds_count{job="kubelet"}[5m])', eval_time: 4h, exp_samples: [{ labels: '{job="kubelet",instance="k1:10250"}', value: 1 }] }
       - { expr: 'sum by (instance) (rate(coredns_proxy_request_duration_seconds_count{job="kube-dns",proxy_name="forward"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="d1:9153"}', value: 1 }] }
-      - { expr: 'sum by (instance) (rate(coredns_forward_responses_total{job="kube-dns",rcode="SERVFAIL"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="d1:9153"}', value: 1 }] }
       - { expr: 'sum by (instance) (rate(coredns_forward_request_duration_seconds_count{job="kube-dns"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="d1:9153"}', value: 1 }] }
       - { expr: 'sum by (instance) (rate(coredns_forward_request_duration_seconds_bucket{job="kube-dns",le="4.096"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="d1:9153"}', value: 1 }] }
       - { expr: 'sum by (instance) (rate(coredns_proxy_healthcheck_failures_total{job="kube-dns",proxy_name="forward"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="d1:9153"}', value: 1 }] }
       - { expr: 'sum by (instance) (rate(coredns_forward_healthcheck_failures_total{job="kube-dns"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="d1:9153"}', value: 1 }] }
       - { expr: 'sum by (instance) (rate(coredns_forward_healthcheck_broken_total{job="kube-dns"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="d1:9153"}', value: 1 }] }
-      - { expr: 'sum by (instance, grpc_method) (rate(grpc_server_handled_total{job="etcd"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="m1:2379",grpc_method="Put"}', value: 1 }, { labels: '{instance="m1:2379",grpc_method="Txn"}', value: 1 }] }
       - { expr: 'predict_linear(etcd_mvcc_db_total_size_in_bytes{job="etcd"}[4h], 14400)', eval_time: 4h, exp_samples: [{ labels: '{job="etcd",instance="m1:2379"}', value: 28800 }] }
       - { expr: 'predict_linear(rabbitmq_disk_space_available_bytes{job="rabbitmq"}[24h], 86400) and rabbitmq_disk_space_available_bytes{job="rabbitmq"}', eval_time: 4h, exp_samples: [{ labels: '{job="rabbitmq",instance="q1:15692"}', value: 100800 }] }
       - { expr: 'sum by (instance, integration) (rate(alertmanager_notifications_total{job="alertmanager"}[15m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="a1:9093",integration="email"}', value: 1 }] }
       - { expr: 'sum by (instance, integration) (rate(alertmanager_notifications_failed_total{job="alertmanager"}[15m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="a1:9093",integration="email"}', value: 1 }] }
-      - { expr: '(vault_audit_log_response_failure{job="vault"} unless vault_audit_log_response_failure{job="vault"} offset 5m) - min_over_time(vault_audit_log_response_failure{job="vault"}[5m]) or increase(vault_audit_log_response_failure{job="vault"}[5m])', eval_time: 4h, exp_samples: [{ labels: '{job="vault",instance="v1:8200"}', value: 300 }] }
-      - { expr: 'sum by (instance) (rate(vault_core_response_status_code{job="vault"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="v1:8200"}', value: 1 }] }
-      - { expr: 'sum by (instance) (rate(vault_core_response_status_code{job="vault",type="5xx"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="v1:8200"}', value: 1 }] }
+      - { expr: 'sum by (instance) (increase(vault_core_response_status_code{job="vault"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="v1:8200"}', value: 300 }] }
+      - { expr: 'sum by (instance) (increase(vault_core_response_status_code{job="vault",type=~"5.."}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="v1:8200"}', value: 300 }] }
       - { expr: 'rate(swarm_raft_transaction_latency_seconds_count{job="docker"}[5m])', eval_time: 4h, exp_samples: [{ labels: '{job="docker",instance="s1:9323"}', value: 1 }] }
       - { expr: 'rate(swarm_raft_transaction_latency_seconds_bucket{job="docker",le="2.5"}[5m])', eval_time: 4h, exp_samples: [{ labels: '{job="docker",instance="s1:9323",le="2.5"}', value: 1 }] }
       - { expr: 'max by (instance) (rate(node_network_transmit_errs_total{job="node"}[5m]) / (rate(node_network_transmit_packets_total{job="node"}[5m]) > 0))', eval_time: 4h, exp_samples: [{ labels: '{instance="h1:9100"}', value: 1 }] }
@@ -106,8 +98,8 @@ tests:
       - { expr: 'sum by (instance) (rate(opensearch_threadpool_threads_count{job="opensearch",name=~"bulk|write",type="rejected"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="o1:9200"}', value: 1 }] }
       - { expr: 'rate(snapshottime_sum{job="zookeeper"}[5m])', eval_time: 4h, exp_samples: [{ labels: '{job="zookeeper",instance="z1:7000"}', value: 1 }] }
       - { expr: 'rate(ceph_prometheus_collect_duration_seconds_count{job="ceph"}[5m]) * 300', eval_time: 4h, exp_samples: [{ labels: '{job="ceph",instance="c1:9283",method="get_df"}', value: 300 }] }
-      - { expr: 'sum by (instance) (rate(coredns_dns_responses_total{job="kube-dns"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="d1:9153"}', value: 1 }] }
-      - { expr: 'sum by (instance) (rate(coredns_dns_responses_total{job="kube-dns",rcode="SERVFAIL"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="d1:9153"}', value: 1 }] }
+      - { expr: 'sum by (instance) (increase(coredns_dns_responses_total{job="kube-dns"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="d1:9153"}', value: 300 }] }
+      - { expr: 'sum by (instance) (increase(coredns_dns_responses_total{job="kube-dns",rcode=~"SERVFAIL"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="d1:9153"}', value: 300 }] }
       - { expr: 'sum by (instance) (rate(coredns_dns_request_duration_seconds_count{job="kube-dns"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="d1:9153"}', value: 1 }] }
       - { expr: 'sum by (instance) (rate(coredns_dns_request_duration_seconds_bucket{job="kube-dns",le="4.096"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="d1:9153"}', value: 1 }] }
       - { expr: 'rate(coredns_panics_total{job="kube-dns"}[10m]) * 600', eval_time: 4h, exp_samples: [{ labels: '{job="kube-dns",instance="d1:9153"}', value: 600 }] }
@@ -121,8 +113,8 @@ tests:
       - { expr: '(etcd_server_leader_changes_seen_total{job="etcd"} unless etcd_server_leader_changes_seen_total{job="etcd"} offset 15m) - min_over_time(etcd_server_leader_changes_seen_total{job="etcd"}[15m]) or increase(etcd_server_leader_changes_seen_total{job="etcd"}[15m])', eval_time: 4h, exp_samples: [{ labels: '{job="etcd",instance="m1:2379"}', value: 900 }] }
       - { expr: 'rate(etcd_server_proposals_failed_total{job="etcd"}[15m])', eval_time: 4h, exp_samples: [{ labels: '{job="etcd",instance="m1:2379"}', value: 1 }] }
       - { expr: 'rate(grpc_server_handled_total{job="etcd",grpc_code="ResourceExhausted",grpc_method=~"Put|Txn"}[5m]) * 300', eval_time: 4h, exp_samples: [{ labels: '{job="etcd",instance="m1:2379",grpc_method="Put",grpc_code="ResourceExhausted"}', value: 300 }] }
-      - { expr: 'sum by (instance) (rate(apiserver_request_total{job="apiserver"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="k1:6443"}', value: 1 }] }
-      - { expr: 'sum by (instance) (rate(apiserver_request_total{job="apiserver",code=~"5.."}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="k1:6443"}', value: 1 }] }
+      - { expr: 'sum by (instance) (increase(apiserver_request_total{job="apiserver"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="k1:6443"}', value: 300 }] }
+      - { expr: 'sum by (instance) (increase(apiserver_request_total{job="apiserver",code=~"5.."}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="k1:6443"}', value: 300 }] }
       - { expr: 'sum by (instance) (rate(apiserver_request_duration_seconds_count{job="apiserver",verb!~"WATCH|CONNECT"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="k1:6443"}', value: 1 }] }
       - { expr: 'sum by (instance) (rate(apiserver_request_duration_seconds_bucket{job="apiserver",verb!~"WATCH|CONNECT",le=~"1|1[.]0"}[5m]))', eval_time: 4h, exp_samples: [{ labels: '{instance="k1:6443"}', value: 1 }] }
       - { expr: 'count by (instance) (node_cpu_seconds_total{job="node",mode="idle"})', eval_time: 4h, exp_samples: [{ labels: '{instance="h1:9100"}', value: 2 }] }

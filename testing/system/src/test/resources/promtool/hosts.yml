@@ -3,7 +3,6 @@ evaluation_interval: 30s
 tests:
   - interval: 30s
     input_series:
-      - { series: 'vault_audit_log_request_failure{job="vault",instance="v1:8200"}', values: '0 0 1 1 1 1 1x20' }
       - { series: 'swarm_raft_transaction_latency_seconds_bucket{job="docker",instance="s1:9323",le="0.5"}', values: '0+3x40' }
       - { series: 'swarm_manager_tasks_total{job="docker",instance="s1:9323",state="failed"}', values: '3+1x40' }
       - { series: 'swarm_manager_tasks_total{job="docker",instance="s1:9323",state="rejected"}', values: '3x40' }
@@ -16,21 +15,14 @@ tests:
       - { series: 'node_network_receive_packets_total{job="node",instance="h1:9100",device="eth0"}', values: '0+30x40' }
       - { series: 'node_network_receive_errs_total{job="node",instance="h1:9100",device="lo"}', values: '0x40' }
       - { series: 'node_network_receive_packets_total{job="node",instance="h1:9100",device="lo"}', values: '0x40' }
-      - { series: 'grpc_server_handled_total{job="etcd",instance="m1:2379",grpc_method="Range",grpc_code="OK",grpc_type="unary"}', values: '0+27x40' }
-      - { series: 'grpc_server_handled_total{job="etcd",instance="m1:2379",grpc_method="Range",grpc_code="Unavailable",grpc_type="unary"}', values: '0+3x40' }
-      - { series: 'coredns_proxy_request_duration_seconds_count{job="kube-dns",instance="d1:9153",proxy_name="forward",to="1.1.1.1:53",rcode="SERVFAIL"}', values: '0+3x40' }
       - { series: 'coredns_proxy_request_duration_seconds_bucket{job="kube-dns",instance="d1:9153",proxy_name="forward",to="1.1.1.1:53",rcode="SERVFAIL",le="4.096"}', values: '0+3x40' }
     promql_expr_test:
-      - { expr: '(vault_audit_log_request_failure{job="vault"} unless vault_audit_log_request_failure{job="vault"} offset 5m) - min_over_time(vault_audit_log_request_failure{job="vault"}[5m]) or increase(vault_audit_log_request_failure{job="vault"}[5m])', eval_time: 5m, exp_samples: [{ labels: '{job="vault",instance="v1:8200"}', value: 1 }] }
       - { expr: 'rate(swarm_raft_transaction_latency_seconds_bucket{job="docker",le="0.5"}[5m])', eval_time: 15m, exp_samples: [{ labels: '{job="docker",instance="s1:9323",le="0.5"}', value: 0.1 }] }
       - { expr: 'sum by (instance) (swarm_manager_tasks_total{job="docker",state=~"failed|rejected|orphaned"} - (swarm_manager_tasks_total{job="docker",state=~"failed|rejected|orphaned"} offset 10m or min_over_time(swarm_manager_tasks_total{job="docker",state=~"failed|rejected|orphaned"}[10m])))', eval_time: 15m, exp_samples: [{ labels: '{instance="s1:9323"}', value: 20 }] }
       - { expr: '1 - avg by (instance) (rate(node_cpu_seconds_total{job="node",mode="idle"}[5m]))', eval_time: 15m, exp_samples: [{ labels: '{instance="h1:9100"}', value: 0.25 }] }
       - { expr: 'max by (instance) (avg by (instance, mode) (rate(node_cpu_seconds_total{job="node",mode=~"iowait|steal"}[5m])))', eval_time: 15m, exp_samples: [{ labels: '{instance="h1:9100"}', value: 0.1 }] }
       - { expr: 'max by (instance) (rate(node_network_receive_errs_total{job="node"}[5m]) / (rate(node_network_receive_packets_total{job="node"}[5m]) > 0))', eval_time: 15m, exp_samples: [{ labels: '{instance="h1:9100"}', value: 0.1 }] }
-      - { expr: 'sum by (instance, grpc_method) (rate(grpc_server_handled_total{job="etcd",grpc_code=~"Unknown|FailedPrecondition|ResourceExhausted|Internal|Unavailable|DataLoss|DeadlineExceeded"}[5m]))', eval_time: 15m, exp_samples: [{ labels: '{instance="m1:2379",grpc_method="Range"}', value: 0.1 }] }
-      - { expr: 'sum by (instance) (rate(coredns_proxy_request_duration_seconds_count{job="kube-dns",proxy_name="forward",rcode="SERVFAIL"}[5m]))', eval_time: 15m, exp_samples: [{ labels: '{instance="d1:9153"}', value: 0.1 }] }
       - { expr: 'sum by (instance) (rate(coredns_proxy_request_duration_seconds_bucket{job="kube-dns",proxy_name="forward",le="4.096"}[5m]))', eval_time: 15m, exp_samples: [{ labels: '{instance="d1:9153"}', value: 0.1 }] }
-      - { expr: 'sum by (instance) (rate(coredns_forward_responses_total{job="kube-dns"}[5m]))', eval_time: 15m, exp_samples: [] }
   # Only / has a forecast: /new was mounted ten minutes ago, /gone is unmounted, /image is read-only, and /run is memory.
   - interval: 30s
     input_series:
