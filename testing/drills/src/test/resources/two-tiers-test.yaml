@@ -1,5 +1,3 @@
-# TwoTiersTest replaces RATES with answers named SERVICE_INPUT, such as api_failed, and api_callers_INPUT for the calls
-# of the web tier. These start at 0. Rates are per second, and recent_ values count the last three minutes.
 panopticon-tests: 1
 rules: two-tiers.yaml
 samples: |
@@ -17,9 +15,14 @@ samples: |
   memcached_up{job="memcached",instance="cache1:9150"} 1
   memcached_current_connections{job="memcached",instance="cache1:9150"} 1
   memcached_max_connections{job="memcached",instance="cache1:9150"} 1000
+traffic: { web: none, api: none }
+answer:
+  web/restarts: 'web_restarts{instance="web1:8080"} 0'
+  api/restarts: 'api_restarts{instance="api1:8080"} 0'
+  web/hanging/unless: web_few_in_progress 2
+  api/hanging/unless: api_few_in_progress 2
 tests:
   Redis dies in an idle hour:
-    answer: RATES
     steps:
       - { at: 0m, expect: { cluster: healthy }, service: { cluster: not-measured } }
       - at: 20m
@@ -28,16 +31,12 @@ tests:
         expect: { cluster: healthy }
       - { at: 21m, expect: { cluster: critical }, root-causes: [redis], service: { cluster: not-measured } }
       - at: 25m    # the first users arrive
-        set: &all-fail
-          { web_requests: 1, web_recent_requests: 300, web_failed: 1, web_recent_failed: 300,
-            api_requests: 1, api_recent_requests: 300, api_failed: 1, api_recent_failed: 300,
-            api_callers_requests: 2, api_callers_recent_requests: 600, api_callers_failed: 2, api_callers_recent_failed: 600 }
+        traffic: &all-fail { web/requests: '2 a second, all fail', api/requests: '2 a second, all fail', api/callers/web: '2 a second, all fail' }
         root-causes: [redis]
       - { at: 26m, expect: { cluster: critical }, root-causes: [redis], service: { cluster: failing } }
       - { at: 30m, expect: { cluster: critical }, root-causes: [redis] }
 
   the API dies in an idle hour:
-    answer: RATES
     steps:
       - { at: 0m, expect: { cluster: healthy } }
       - { at: 20m, set: { 'up{instance="api1:8080"}': 0 }, expect: { cluster: healthy } }
@@ -46,7 +45,6 @@ tests:
       - { at: 31m, expect: { cluster: critical }, root-causes: [api] }
 
   an exporter dies in an idle hour, and only requests show that Redis works:
-    answer: RATES
     steps:
       - { at: 0m, expect: { cluster: healthy } }
       - at: 20m
@@ -55,16 +53,12 @@ tests:
         expect: { cluster: healthy }
       - { at: 21m, expect: { cluster: critical }, root-causes: [redis] }
       - at: 60m
-        set: &busy
-          { web_requests: 5, web_recent_requests: 900, api_requests: 5, api_recent_requests: 900,
-            api_callers_requests: 10, api_callers_recent_requests: 1800 }
-        expect: { cluster: warning, redis: unknown }
-        service: { cluster: working }
+        traffic: &busy { web/requests: 10 a second, api/requests: 10 a second, api/callers/web: 10 a second }
+      - { at: 61m, expect: { cluster: warning, redis: unknown }, service: { cluster: working } }
 
   a store that nothing uses dies, and does not take the blame for a later bad release:
-    answer: RATES
     steps:
-      - { at: 0m, set: *busy, expect: { cluster: healthy }, service: { cluster: working } }
+      - { at: 0m, traffic: *busy, expect: { cluster: healthy }, service: { cluster: working } }
       - at: 20m
         set: { memcached_up: 0 }
         remove: [memcached_current_connections, memcached_max_connections]
@@ -73,19 +67,26 @@ tests:
         expect: { cluster: warning, memcached: critical, web: healthy, api: healthy }
         root-causes: [memcached]
         service: { cluster: working }
-      - { at: 40m, set: *all-fail, root-causes: [memcached] }
+      - { at: 40m, traffic: *all-fail, root-causes: [memcached] }
       - { at: 41m, expect: { cluster: critical }, root-causes: [api, memcached], service: { cluster: failing } }
 
   the web tier is scraped first after a bad release of the API:
-    answer: RATES
     steps:
-      - { at: 0m, set: *busy, expect: { cluster: healthy } }
+      - { at: 0m, traffic: *busy, expect: { cluster: healthy } }
       - at: 20m
-        set: { web_failed: 1, web_recent_failed: 300, api_callers_failed: 2, api_callers_recent_failed: 600 }
+        traffic: { web/requests: all fail, api/callers/web: all fail }
         expect: { cluster: healthy }
-      - { at: 20m15s, expect: { cluster: critical }, root-causes: [api] }
-      - { at: 20m50s, set: { api_failed: 1, api_recent_failed: 300 }, root-causes: [api] }
+      - { at: 20m45s, expect: { cluster: critical }, root-causes: [api] }
+      - { at: 20m50s, traffic: { api/requests: all fail }, root-causes: [api] }
       - { at: 23m, expect: { cluster: critical }, root-causes: [api] }
-      - { at: 30m, set: { api_recent_failed: 0 }, root-causes: [api] }    # the rollback has left the short window
-      - { at: 30m10s, set: { web_recent_failed: 0, api_callers_recent_failed: 0 }, root-causes: [api] }
-      - { at: 30m40s, expect: { cluster: healthy }, root-causes: [] }
+      - { at: 30m, traffic: { api/requests: none fail }, root-causes: [api] }    # the rollback
+      - { at: 30m10s, traffic: { web/requests: none fail, api/callers/web: none fail }, root-causes: [api] }
+      - { at: 33m, root-causes: [api] }
+      - { at: 34m, expect: { cluster: healthy }, root-causes: [] }
+
+  few requests show the repair of Redis late, and it keeps the blame:
+    steps:
+      - { at: 0m, traffic: { api/requests: 3 a minute }, expect: { cluster: healthy } }
+      - { at: 20m, set: { redis_up: 0 }, traffic: { api/requests: all fail } }
+      - { at: 30m, set: { redis_up: 1 }, traffic: { api/requests: none fail }, root-causes: [redis] }
+      - { at: 39m, expect: { api/requests: critical }, root-causes: [redis], recovering: [redis] }

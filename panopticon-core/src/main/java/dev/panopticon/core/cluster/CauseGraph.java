@@ -237,7 +237,7 @@ final class CauseGraph {
       Instant end = cause.ended().orElse(at);
       if (hasEnded(cause)
           && (check.measured().rating().isHealthy()
-              || at.isBefore(end.plus(Timing.aftermath(check.check(), cluster.together()))))) {
+              || at.isBefore(end.plus(Timing.aftermath(check, cluster.together()))))) {
         Trouble ended =
             endedCauses.computeIfAbsent(
                 cause.with(false, Optional.of(end)),

@@ -1,12 +1,15 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.promql.RangeDurations;
+import dev.panopticon.core.traffic.Window;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /** The rules about when one fault can explain another. */
@@ -77,11 +80,18 @@ final class Timing {
 
   /**
    * Returns how long a check may keep failing after its cause has ended: the shortest range in its
-   * queries plus its hold time, but at most {@code together}.
+   * queries plus its hold time, but at most {@code together}. With few requests, a longer range
+   * counts.
    */
-  static Duration aftermath(Check check, Duration together) {
-    Duration range = shortestRange(Stream.of(check)).orElse(Duration.ZERO);
-    HoldTimes times = check.holdTimes();
+  static Duration aftermath(CheckStatus status, Duration together) {
+    Duration range =
+        status.voters().stream()
+            .filter(voter -> !voter.rating().isHealthy())
+            .map(voter -> Window.ofQuietVoter(voter.values()))
+            .reduce(
+                shortestRange(Stream.of(status.check())).orElse(Duration.ZERO),
+                BinaryOperator.maxBy(Comparator.naturalOrder()));
+    HoldTimes times = status.check().holdTimes();
     Duration hold = times.worse().compareTo(times.better()) > 0 ? times.worse() : times.better();
     return range.plus(hold).compareTo(together) < 0 ? range.plus(hold) : together;
   }

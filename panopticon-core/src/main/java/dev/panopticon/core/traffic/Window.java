@@ -4,6 +4,7 @@ import dev.panopticon.core.text.Durations;
 import dev.panopticon.core.traffic.TrafficRule.Numbers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A period in which requests are counted.
@@ -45,6 +46,21 @@ public record Window(Duration length, String pattern) {
       }
     }
     return LONG;
+  }
+
+  /**
+   * Returns the length of the longer window that counts for a voter with few requests. It is 0 for
+   * a busy voter, and for one of a check without such windows.
+   *
+   * @param values the results of the voter's queries, by name
+   */
+  public static Duration ofQuietVoter(Map<String, Double> values) {
+    Double recent = values.get(recent(Duration.ZERO).name(REQUESTS));
+    Double medium = values.get(MEDIUM.name(REQUESTS));
+    if (recent == null || medium == null || recent >= ENOUGH) {
+      return Duration.ZERO;
+    }
+    return medium >= ENOUGH ? MEDIUM.length : LONG.length;
   }
 
   /** Returns the name of the query that counts something in this window. */
