@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.promql.StoredForms;
 import dev.panopticon.core.rating.Rating;
@@ -63,6 +64,8 @@ class PackEnginesIT {
       STACK.queries().stream()
           .filter(query -> !StoredForms.of(query.text()).isEmpty())
           .filter(query -> !query.text().contains("min_over_time")) // counts of summaries
+          // Prometheus extrapolates to before the first sample differently for native histograms.
+          .filter(query -> !query.text().contains("[30m]"))
           .toList();
   private static final List<Query> OF_HISTOGRAMS =
       OF_ALL_HISTOGRAMS.stream().filter(query -> TestSize.includes(query.text(), 4)).toList();
@@ -322,7 +325,12 @@ class PackEnginesIT {
       answers.putAll(fetch(victoria, example, ofRanges).answers());
 
       assertThat(answers.values()).allMatch(Answer.Samples.class::isInstance);
-      assertThat(votes(new Snapshot(NOW, answers)).entrySet())
+      Snapshot mixed = new Snapshot(NOW, answers);
+      assertThat(ofFailedRequests(mixed))
+          .zipSatisfy(
+              ofFailedRequests(prometheus),
+              (actual, least) -> assertThat(actual).isGreaterThanOrEqualTo(least));
+      assertThat(votes(mixed).entrySet())
           .filteredOn(check -> !check.getValue().equals(expected.get(check.getKey())))
           .extracting(check -> check + " instead of " + expected.get(check.getKey()))
           .isEmpty();
@@ -386,20 +394,30 @@ class PackEnginesIT {
     return checks;
   }
 
+  /** VictoriaMetrics counts the first sample of a series, so these checks can be worse there. */
+  private static boolean countsFailedRequests(CheckStatus status) {
+    return status.check().question().names().contains("failed_30m");
+  }
+
+  private static List<Rating> ofFailedRequests(Snapshot snapshot) {
+    return STACK.evaluate(snapshot).components().stream()
+        .flatMap(component -> component.checks().stream())
+        .filter(PackEnginesIT::countsFailedRequests)
+        .map(CheckStatus::rating)
+        .toList();
+  }
+
   private static Map<String, String> votes(Snapshot snapshot) {
     Map<String, String> votes = new TreeMap<>();
-    STACK
-        .evaluate(snapshot)
-        .components()
-        .forEach(
-            component ->
-                component
-                    .checks()
-                    .forEach(
-                        check ->
-                            votes.put(
-                                component.component().id() + "/" + check.check().id(),
-                                check.rating() + " " + check.votes())));
+    for (ComponentStatus component : STACK.evaluate(snapshot).components()) {
+      for (CheckStatus check : component.checks()) {
+        if (!countsFailedRequests(check)) {
+          votes.put(
+              component.component().id() + "/" + check.check().id(),
+              check.rating() + " " + check.votes());
+        }
+      }
+    }
     return votes;
   }
 
