@@ -88,7 +88,7 @@ class CoreArchitectureTest {
         .whereLayer("fingerprint")
         .mayOnlyAccessLayers("check", "rating", "sample")
         .whereLayer("cluster")
-        .mayOnlyAccessLayers("text", "promql", "check", "rating", "sample")
+        .mayOnlyAccessLayers("text", "promql", "check", "rating", "sample", "traffic")
         .whereLayer("insight")
         .mayOnlyAccessLayers("text", "promql", "cluster", "check", "rating", "sample")
         .whereLayer("watch")
