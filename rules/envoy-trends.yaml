@@ -65,7 +65,7 @@ checks:
     by: envoy_http_conn_manager_prefix
     voters: 0             # no request yet
     window: short_window
-    healthy: 90%          # ours: clients cancel some requests every day
+    healthy: 67%          # ours: some are cancelled every day; waiting clients send too few to prove a higher share
     proves-health: false
     for: short_window
   no-host:

@@ -61,7 +61,7 @@ checks:
     by: proxy
     voters: 0             # no request yet
     window: short_window
-    healthy: 90%          # ours: clients cancel some requests every day
+    healthy: 67%          # ours: some are cancelled every day; waiting clients send too few to prove a higher share
     proves-health: false
     for: short_window
   frontends:

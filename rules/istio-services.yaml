@@ -104,7 +104,7 @@ checks:
     by: *callers
     voters: 0
     window: short_window
-    healthy: 90%          # ours: callers cancel some calls every day
+    healthy: 67%          # ours: some are cancelled every day; waiting clients send too few to prove a higher share
     proves-health: false
     for: 1m
   call-latency:

@@ -67,7 +67,7 @@ checks:
     failed: { response_code: "0" }
     by: destination_service
     window: short_window
-    healthy: 90%          # ours: callers cancel some calls every day
+    healthy: 67%          # ours: some are cancelled every day; waiting clients send too few to prove a higher share
     proves-health: false
     for: 1m
   rejects:

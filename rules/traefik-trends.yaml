@@ -1,5 +1,5 @@
 # Trends of Traefik that only a Prometheus server can compute. Use it with traefik.yaml. Requests for a route
-# that has disappeared get a 404, which is no failure here: probe important routes with blackbox.yaml.
+# that has disappeared get a 404. That is a failure only if a whole entry point is hit: probe routes with blackbox.yaml.
 # Switch on addRoutersLabels: without it, a small service that has no server left is lost in the sum of its entry point.
 panopticon: 1
 component: traefik-trends
@@ -64,7 +64,7 @@ checks:
     by: service
     voters: 0             # no request yet
     window: short_window
-    healthy: 90%          # ours: clients cancel some requests every day
+    healthy: 67%          # ours: some are cancelled every day; waiting clients send too few to prove a higher share
     proves-health: false
     for: short_window
   entry-points:
@@ -82,6 +82,29 @@ checks:
     healthy: traefik_errors
     warning: 50%
     proves-health: false  # scrapes are requests to an entry point, too
+    for: short_window
+  lost-routes:
+    title: Entry points that answer only 404 after a reload
+    fault: has lost the routes of an entry point
+    unit: requests a second
+    runbook: >-
+      First: `kubectl -n traefik logs -l app.kubernetes.io/name=traefik --tail=200`; without Kubernetes,
+      `docker logs --tail 200 traefik`. Traefik drops a router that names a missing middleware or service. Undo the last
+      change of the configuration.
+    queries:
+      missing: sum by (entrypoint) (rate(traefik_entrypoint_requests_total{job="${traefik_job}",code="404"}[${short_window}]))
+      routed: sum by (entrypoint) (rate(traefik_entrypoint_requests_total{job="${traefik_job}",code!="404"}[${short_window}]))
+      earlier: >-
+        sum by (entrypoint) (rate(traefik_entrypoint_requests_total{job="${traefik_job}",code!="404"}[5m]))
+        and on () sum(rate(traefik_config_reloads_total{job="${traefik_job}"}[5m])) > 0
+    by: entrypoint
+    voters: 0             # no 404 yet
+    absent: 0
+    value: missing
+    # Ours. Scanners get 404 all night, so the 404s must have replaced steady traffic. A watch keeps its vote after that.
+    idle: routed <= 0 && missing > 0 && earlier < 0.2
+    healthy: routed > 0 || missing <= 0.5 * earlier
+    combine: worst
     for: short_window
   routers:
     title: Failed requests by router

@@ -40,9 +40,12 @@ tests:
       - { at: 2m, expect: { envoy-trends/errors: healthy } }
       - { at: 3m15s, traffic: { envoy-trends/errors/http: none }, expect: { envoy-trends/errors: critical } }
       - { at: 1h, expect: { envoy-trends/errors: critical } }
-  abandoned, 80 % fail:
-    traffic: { envoy-trends/abandoned/http: "60 a second, 80 % fail" }
+  abandoned, 65 % fail:
+    traffic: { envoy-trends/abandoned/http: "60 a second, 65 % fail" }
     expect: { envoy-trends/abandoned: healthy }
+  abandoned, 72 % fail:
+    traffic: { envoy-trends/abandoned/http: "60 a second, 72 % fail" }
+    expect: { envoy-trends/abandoned: critical }
   outage, the shop hangs until its clients give up:
     steps:
       - { at: 0s, traffic: { envoy-trends/abandoned/http: 60 a second }, expect: { envoy-trends/abandoned: healthy } }

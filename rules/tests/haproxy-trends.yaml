@@ -39,9 +39,12 @@ tests:
       - { at: 2m, expect: { haproxy-trends/errors: healthy } }
       - { at: 3m15s, traffic: { haproxy-trends/errors/shop: none }, expect: { haproxy-trends/errors: critical } }
       - { at: 1h, expect: { haproxy-trends/errors: critical } }
-  abandoned, 80 % fail:
-    traffic: { haproxy-trends/abandoned/shop: "60 a second, 80 % fail" }
+  abandoned, 65 % fail:
+    traffic: { haproxy-trends/abandoned/shop: "60 a second, 65 % fail" }
     expect: { haproxy-trends/abandoned: healthy }
+  abandoned, 72 % fail:
+    traffic: { haproxy-trends/abandoned/shop: "60 a second, 72 % fail" }
+    expect: { haproxy-trends/abandoned: critical }
   outage, the shop hangs until its clients give up:
     steps:
       - { at: 0s, traffic: { haproxy-trends/abandoned/shop: 60 a second }, expect: { haproxy-trends/abandoned: healthy } }

@@ -39,9 +39,12 @@ tests:
       - { at: 2m, expect: { ingress-nginx-trends/errors: healthy } }
       - { at: 3m15s, traffic: { 'ingress-nginx-trends/errors{namespace="prod",ingress="shop"}': none }, expect: { ingress-nginx-trends/errors: critical } }
       - { at: 1h, expect: { ingress-nginx-trends/errors: critical } }
-  abandoned, 80 % fail:
-    traffic: { 'ingress-nginx-trends/abandoned{namespace="prod",ingress="shop"}': "60 a second, 80 % fail" }
+  abandoned, 65 % fail:
+    traffic: { 'ingress-nginx-trends/abandoned{namespace="prod",ingress="shop"}': "60 a second, 65 % fail" }
     expect: { ingress-nginx-trends/abandoned: healthy }
+  abandoned, 72 % fail:
+    traffic: { 'ingress-nginx-trends/abandoned{namespace="prod",ingress="shop"}': "60 a second, 72 % fail" }
+    expect: { ingress-nginx-trends/abandoned: critical }
   outage, the shop hangs until its clients give up:
     steps:
       - { at: 0s, traffic: { 'ingress-nginx-trends/abandoned{namespace="prod",ingress="shop"}': 60 a second }, expect: { ingress-nginx-trends/abandoned: healthy } }

@@ -81,11 +81,14 @@ tests:
     steps:
       - { at: 0s, expect: { cluster: healthy } }
       - { at: 1m, traffic: { cart/abandoned: all fail } }
-      - { at: 2m59s, expect: { cluster: healthy } }
-      - { at: 3m, expect: { cart/abandoned: critical } }
-  everyday event, callers cancel many calls, but not more than 90 %:
-    traffic: { cart/abandoned: 90 % fail }
+      - { at: 2m44s, expect: { cluster: healthy } }
+      - { at: 2m45s, expect: { cart/abandoned: critical } }
+  everyday event, callers cancel many calls, but not more than 67 %:
+    traffic: { cart/abandoned: 67 % fail }
     expect: { cluster: healthy }
+  callers give up three of four calls:
+    traffic: { cart/abandoned: 75 % fail }
+    expect: { cluster: critical }
   everyday event, the only visitor of a quiet service leaves while a page loads:
     traffic: { cart/abandoned: '20 an hour, all fail' }
     expect: { cart/abandoned: healthy }

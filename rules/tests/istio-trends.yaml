@@ -59,11 +59,14 @@ tests:
     steps:
       - { at: 0s, expect: { cluster: healthy } }
       - { at: 1m, traffic: { 'istio-trends/abandoned{destination_service="shop"}': all fail } }
-      - { at: 2m59s, expect: { cluster: healthy } }
-      - { at: 3m, expect: { istio-trends/abandoned: critical } }
-  everyday event, callers cancel many calls, but not more than 90 %:
-    traffic: { 'istio-trends/abandoned{destination_service="shop"}': 90 % fail }
+      - { at: 2m44s, expect: { cluster: healthy } }
+      - { at: 2m45s, expect: { istio-trends/abandoned: critical } }
+  everyday event, callers cancel many calls, but not more than 67 %:
+    traffic: { 'istio-trends/abandoned{destination_service="shop"}': 67 % fail }
     expect: { cluster: healthy }
+  callers give up three of four calls:
+    traffic: { 'istio-trends/abandoned{destination_service="shop"}': 75 % fail }
+    expect: { cluster: critical }
   everyday event, the only visitor of a quiet service leaves while a page loads:
     traffic: { 'istio-trends/abandoned{destination_service="shop"}': '20 an hour, all fail' }
     expect: { istio-trends/abandoned: healthy }

@@ -5,6 +5,10 @@ samples: |
   up{job="traefik",instance="p1:80"} 1
   up{job="traefik",instance="p2:80"} 1
   up{job="another",instance="p1:1"} 0
+answer:
+  traefik-trends/lost-routes/missing: missing{entrypoint="web"} 0
+  traefik-trends/lost-routes/routed: routed{entrypoint="web"} 2
+  traefik-trends/lost-routes/earlier: earlier{entrypoint="web"} 2
 tests:
   everyday event, nobody has asked yet:
     expect: { cluster: healthy }
@@ -39,9 +43,12 @@ tests:
       - { at: 2m, expect: { traefik-trends/errors: healthy } }
       - { at: 3m15s, traffic: { traefik-trends/errors/shop: none }, expect: { traefik-trends/errors: critical } }
       - { at: 1h, expect: { traefik-trends/errors: critical } }
-  abandoned, 80 % fail:
-    traffic: { traefik-trends/abandoned/shop: "60 a second, 80 % fail" }
+  abandoned, 65 % fail:
+    traffic: { traefik-trends/abandoned/shop: "60 a second, 65 % fail" }
     expect: { traefik-trends/abandoned: healthy }
+  abandoned, 72 % fail:
+    traffic: { traefik-trends/abandoned/shop: "60 a second, 72 % fail" }
+    expect: { traefik-trends/abandoned: critical }
   outage, the shop hangs until its clients give up:
     steps:
       - { at: 0s, traffic: { traefik-trends/abandoned/shop: 60 a second }, expect: { traefik-trends/abandoned: healthy } }
@@ -114,3 +121,37 @@ tests:
     traffic: { traefik-trends/entry-points/metrics: 4 a minute, traefik-trends/entry-points/web: none }
     expect: { traefik-trends/entry-points/web: idle }
     service: { traefik-trends: not-measured }
+  outage, a backend hangs, and so its few clients send one request every two seconds:
+    parameters: { short_window: 30s }
+    steps:
+      - { at: 0s, traffic: { traefik-trends/abandoned/shop: 3 a second } }
+      - { at: 10m, traffic: { traefik-trends/abandoned/shop: "30 a minute, all fail" } }
+      - { at: 10m45s, expect: { traefik-trends/abandoned: healthy } }
+      - { at: 11m30s, expect: { traefik-trends/abandoned: critical } }
+  outage, a reload drops the only router, and all requests get a 404 for an hour:
+    steps:
+      - { at: 1m, set: { missing: 2, routed: 0 }, expect: { traefik-trends/lost-routes: healthy } }
+      - { at: 1m59s, expect: { traefik-trends/lost-routes: healthy } }
+      - { at: 2m, expect: { traefik-trends/lost-routes: critical } }
+      - { at: 1h, remove: earlier, expect: { traefik-trends/lost-routes: critical } }
+      - { at: 1h1m, set: { routed: 2 }, expect: { traefik-trends/lost-routes: healthy } }
+  one of three entry points has lost the routes of its steady traffic:
+    answer:
+      traefik-trends/lost-routes/missing: |
+        missing{entrypoint="web"} 0.11
+        missing{entrypoint="a"} 0
+        missing{entrypoint="b"} 0
+    set: { routed: 0, earlier: 0.2 }
+    expect: { traefik-trends/lost-routes: critical, traefik-trends/lost-routes/a: healthy }
+  everyday event, a scanner gets 404s in a quiet night:
+    set: { missing: 20, routed: 0, earlier: 0.19 }
+    expect: { cluster: healthy, traefik-trends/lost-routes/web: idle }
+  everyday event, a scanner gets 404s among other requests:
+    set: { missing: 20, routed: 0.01, earlier: 0.1 }
+    expect: { cluster: healthy, traefik-trends/lost-routes/web: healthy }
+  everyday event, the traffic moves to another proxy, and some 404s remain:
+    set: { missing: 1, routed: 0 }
+    expect: { traefik-trends/lost-routes: healthy }
+  the 404s cannot be counted:
+    set: { missing: NaN }
+    expect: { traefik-trends/lost-routes: unknown }
