@@ -26,6 +26,11 @@ parameters:
     min: 0
     max: 1
     description: 1 for a replica cluster that reads the archive of its source, and does not stream from it
+  cnpg_lock_waiters:
+    type: number
+    default: 5            # ours: half of a usual connection pool
+    min: 1
+    description: number of sessions waiting for locks from which an instance has a warning
   cnpg_job:
     type: text
     default: cnpg
@@ -158,6 +163,18 @@ checks:
     warning: used < most - kept
     combine: worst        # one full instance is critical
     recover-for: 1m       # ours: a full server has a free connection now and then
+  locks:
+    title: Sessions that wait for a lock
+    fault: has sessions that wait for a lock
+    unit: sessions
+    runbook: >-
+      First: `kubectl cnpg psql CLUSTER -- -c "select pid, pg_blocking_pids(pid), state, query from pg_stat_activity"`
+      shows who blocks whom. End the session at the head of the queue with `select pg_terminate_backend(PID)`.
+    query: cnpg_backends_waiting_total{job="${cnpg_job}"}
+    voters: 0
+    healthy: value < cnpg_lock_waiters
+    else: warning         # the metric includes short waits, and those for advisory locks
+    combine: worst
   transaction-ids:
     title: Transaction id age
     fault: runs out of transaction ids

@@ -18,6 +18,9 @@ checks:
     exporter: scrape
   reachable:
     title: Exporter connection
+    runbook: >-
+      First: `systemctl status consul` on the server that is named. If it runs, `consul operator raft list-peers -stale`
+      shows whether it has a leader.
     exporter: connection
     query: consul_up
     healthy: value == 1

@@ -80,6 +80,31 @@ checks:
     else: warning         # ours: it catches the panic, and only this query fails; coredns-mixin: critical
     combine: *any
     for: 2m               # as `up` in coredns.yaml: an update replaces the pods
+  reload:
+    title: Last reload of the Corefile
+    fault: refuses its new configuration
+    unit: failed reloads
+    runbook: >-
+      First: `kubectl -n kube-system logs -l k8s-app=kube-dns --tail=100 | grep -i reload`, then correct the Corefile.
+      CoreDNS still serves with the old one, but an instance that restarts will not come up.
+    # The counter never falls, but each attempt has a hash of its own. So the last attempt has failed if the counter is
+    # higher than it was under any other hash. The warning ends after a day.
+    queries:
+      itself: coredns_build_info{job="${coredns_job}"}
+      failed: max by (instance) (coredns_reload_failed_total{job="${coredns_job}"})
+      earlier: >-
+        max by (instance) (min_over_time(coredns_reload_failed_total{job="${coredns_job}"}[1d])
+        or max_over_time((max by (instance, value) (coredns_reload_version_info{job="${coredns_job}"})
+        * on (instance) group_left () max by (instance) (coredns_reload_failed_total{job="${coredns_job}"}))[1d:30s])
+        unless on (instance, value) coredns_reload_version_info{job="${coredns_job}"})
+    voters: any           # `panics` rates instances without samples
+    join-on: [instance]
+    absent: 0             # no series without the plugin `reload`
+    value: failed - earlier
+    healthy: value <= 0
+    else: warning
+    combine: worst
+    for: 2m               # as `panics`
   mean-latency:
     runbook: >-
       First: `dig example.org @UPSTREAM` shows whether the upstream server is slow. If not, CoreDNS may lack CPU.

@@ -14,14 +14,14 @@ parameters:
   flux_state_job:
     type: text
     default: kube-state-metrics
-    description: the job label of the kube-state-metrics that reports the resources
-    found-by: gotk_resource_info
+    description: the job label of the Flux Operator or kube-state-metrics that reports the resources
+    found-by: gotk_resource_info or flux_resource_info
 roles:
   flux: { description: Flux itself, optional: true, played-by: flux }
 depends-on:
   flux: none              # rated by its own pack
 needs:
-  exporter: kube-state-metrics with the custom resource state of Flux, through Prometheus
+  exporter: the Flux Operator or kube-state-metrics with the custom resource state of Flux, through Prometheus
   versions: Flux 2.1 or newer, kube-state-metrics 2.8 or newer
 checks:
   reconciliations:
@@ -29,6 +29,7 @@ checks:
     fault: has resources that do not become ready
     # Each retry turns False into Unknown, and each state is a series of its own. So the query asks: not ready now, nor
     # when the time began, nor in between. It adds a 0 for each kind: only a dead exporter gives no sample.
+    # The second half asks the same of the Flux Operator.
     query: >-
       max by (customresource_kind, exported_namespace, name) (
       max_over_time(gotk_resource_info{job="${flux_state_job}",suspended!="true",ready=~"False|Unknown"}[5m])
@@ -37,6 +38,14 @@ checks:
       unless on (customresource_kind, exported_namespace, name)
       max_over_time(gotk_resource_info{job="${flux_state_job}",ready="True"}[${flux_ready_minutes}m]))
       or 0 * max by (customresource_kind) (max_over_time(gotk_resource_info{job="${flux_state_job}"}[5m]))
+      or label_replace(max by (kind, exported_namespace, name) (
+      max_over_time(flux_resource_info{job="${flux_state_job}",suspended!~"(?i)true",ready=~"False|Unknown"}[5m])
+      and on (kind, exported_namespace, name)
+      max_over_time(flux_resource_info{job="${flux_state_job}",suspended!~"(?i)true",ready=~"False|Unknown"}[10m] offset ${flux_ready_minutes}m)
+      unless on (kind, exported_namespace, name)
+      max_over_time(flux_resource_info{job="${flux_state_job}",ready="True"}[${flux_ready_minutes}m]))
+      or 0 * max by (kind) (max_over_time(flux_resource_info{job="${flux_state_job}"}[5m])),
+      "customresource_kind", "$1", "kind", "(.*)")
     by: [customresource_kind, exported_namespace, name]
     voters: any
     silent: unknown

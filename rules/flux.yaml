@@ -1,5 +1,5 @@
-# Resources of Flux 2, through kube-state-metrics: since Flux 2.1, its controllers no longer report them. It needs the
-# custom resource state of fluxcd/flux2-monitoring-example. Plain selectors only.
+# Resources of Flux 2, which its controllers no longer report since Flux 2.1. It needs the Flux Operator, or
+# kube-state-metrics with the custom resource state of fluxcd/flux2-monitoring-example. Plain selectors only.
 # An image or notification controller that is scaled to 0 goes unnoticed, and so does one of several shards.
 # A resource that hangs, or is retried again and again, looks like one at work: use flux-trends.yaml as well.
 # Without hold times, as in `panopticon status`, a resource that waits for a dependency is a warning.
@@ -12,8 +12,8 @@ parameters:
   flux_state_job:
     type: text
     default: kube-state-metrics
-    description: the job label of the kube-state-metrics that reports the resources
-    found-by: gotk_resource_info
+    description: the job label of the Flux Operator or kube-state-metrics that reports the resources
+    found-by: gotk_resource_info or flux_resource_info
   flux_controller_job:
     type: text
     default: monitoring/flux-system
@@ -25,7 +25,7 @@ roles:
 depends-on:
   kubernetes: warn
 needs:
-  exporter: kube-state-metrics with the custom resource state of Flux, and the controllers of Flux
+  exporter: the Flux Operator or kube-state-metrics with the custom resource state of Flux, and the controllers of Flux
   versions: Flux 2.1 or newer, kube-state-metrics 2.8 or newer
 checks:
   controllers:
@@ -36,9 +36,13 @@ checks:
     queries:
       answers: up{job="${flux_controller_job}"}
       source_workers: controller_runtime_active_workers{job="${flux_controller_job}",controller="gitrepository"}
-      kustomizations: gotk_resource_info{job="${flux_state_job}",customresource_kind="Kustomization"}
+      kustomizations:
+        - gotk_resource_info{job="${flux_state_job}",customresource_kind="Kustomization"}
+        - flux_resource_info{job="${flux_state_job}",kind="Kustomization"}
       kustomize_workers: controller_runtime_active_workers{job="${flux_controller_job}",controller="kustomization"}
-      releases: gotk_resource_info{job="${flux_state_job}",customresource_kind="HelmRelease"}
+      releases:
+        - gotk_resource_info{job="${flux_state_job}",customresource_kind="HelmRelease"}
+        - flux_resource_info{job="${flux_state_job}",kind="HelmRelease"}
       helm_workers: controller_runtime_active_workers{job="${flux_controller_job}",controller="helmrelease"}
     by: whole-cluster
     fold: min             # each controller has resources of its own
@@ -55,9 +59,11 @@ checks:
     title: Ready resources
     fault: has resources that are not ready
     # Unknown is a reconciliation in progress. Some kinds have no condition at all.
-    query: gotk_resource_info{job="${flux_state_job}",suspended!="true"}
+    query:
+      - gotk_resource_info{job="${flux_state_job}",suspended!~"(?i)true"}
+      - flux_resource_info{job="${flux_state_job}",suspended!~"(?i)true"}
     by: [customresource_kind, exported_namespace, name]
     silent: unknown       # Flux has at least its own resources: kube-state-metrics does not report them
-    healthy: labels.ready != "False"
+    healthy: '!oneOf(labels.ready, "False", "false")'
     else: warning         # the packs of the applications say whether they still work
     for: 15m              # ours: a failed release is tried again

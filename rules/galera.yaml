@@ -55,7 +55,7 @@ checks:
     combine: &half { healthy: all, warning: ceil(galera_nodes / 2) }
   reachable:
     title: Exporter connection
-    fault: does not answer its exporters
+    fault: is down, is out of connections or refuses its exporters
     runbook: >-
       First: `mysqladmin ping` on the node, then read its error log. An exporter is also refused if no connection
       is free.
@@ -175,8 +175,9 @@ checks:
     fault: runs out of connections
     unit: ratio
     runbook: >-
-      First: `mysql -e "SHOW FULL PROCESSLIST"` shows who holds the connections. At the limit, the node refuses
-      clients, and often its exporter as well.
+      First: `ss -Htn state established '( sport = :3306 )'` on the node shows who is connected, and `SHOW FULL
+      PROCESSLIST` what they do. At the limit, the node refuses clients, and often its exporter as well. One more
+      connection is kept for an administrator.
     queries:
       used: mysql_global_status_threads_connected{job="${galera_job}"}
       most: mysql_global_variables_max_connections{job="${galera_job}"}

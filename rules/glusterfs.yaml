@@ -20,6 +20,8 @@ checks:
   reachable:
     title: Exporter connection
     fault: does not answer its exporter
+    runbook: >-
+      First: `systemctl status glusterd` on the host that is named. The `gluster` command does not work without it.
     exporter: connection
     query: gluster_up
     healthy: value == 1

@@ -114,7 +114,8 @@ checks:
     fault: runs out of connections
     unit: connections
     runbook: >-
-      First: `curl -s http://localhost:8405/metrics | grep 'process_.*connections'`, then raise the global maxconn.
+      First: `ss -Htnp state established | grep haproxy` shows who is connected; then raise the global maxconn. At that
+      limit, the metrics page does not answer either.
     queries:
       used: haproxy_process_current_connections{job="${haproxy_job}"}
       most: haproxy_process_max_connections{job="${haproxy_job}"}

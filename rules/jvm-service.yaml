@@ -127,12 +127,12 @@ checks:
     for: 2m               # as in `up`
   database-connections:
     title: Threads waiting for a database connection
-    fault: waits for database connections
+    fault: waits for its database, with no free connection in its pool
     symptom: true
     unit: threads
     runbook: >-
-      First: `jstack PID | grep -c HikariDataSource.getConnection` counts the waiting threads; then look for slow
-      queries and locks in the database. Requests wait for a connection, and fail after 30 seconds.
+      First: `psql -c 'select * from pg_stat_activity'` or `mysql -e 'SHOW FULL PROCESSLIST'` on the database shows slow
+      queries and locks. If it is idle, the service leaks connections. Requests wait for one, and fail after 30 seconds.
     # HikariCP, the pool of Spring Boot. As many waiting threads as connections are no peak: nothing comes back.
     queries:
       running:            # each pool, or else the instance itself

@@ -6,8 +6,9 @@ component: kafka-kraft
 title: Kafka controllers
 description: Keep Kafka's metadata with Raft. A majority of the controllers must agree.
 runbook: >-
-  First: `kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --status`, then start the missing
-  controllers. Without a majority, topics, leaders and configurations cannot change.
+  First: `nc -vz HOST 9093` for each controller, then start the missing ones. Once there is a leader,
+  `kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --status` shows the quorum. Without a majority,
+  topics, leaders and configurations cannot change.
 parameters:
   kafka_controllers: { type: number, min: 1, description: number of voting controllers }
   kafka_controller_job:
@@ -47,8 +48,8 @@ checks:
     fault: do not report exactly one leader
     unit: leaders
     runbook: >-
-      First: `kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --status`. If it shows one leader, that
-      leader's metrics are missing here: check its exporter. Without a leader, nothing can change; with two, the
+      First: `grep -i 'transition to' logs/controller.log logs/server.log | tail` on each controller shows its role. If
+      one leads, its metrics are missing here: check its exporter. Without a leader, nothing can change; with two, the
       quorum is split.
     # With the number of known leaders, a missing leader counts as 0.
     queries:

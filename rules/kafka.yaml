@@ -52,9 +52,8 @@ checks:
     fault: does not have exactly one active controller
     unit: controllers
     runbook: >-
-      First: `kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --status`, or `echo srvr | nc SERVER
-      2181` for each ZooKeeper. Without an active controller, no leader is elected and no topic changed; two
-      controllers fight over the metadata.
+      First: `nc -vz HOST 9093` for each controller, or `echo srvr | nc SERVER 2181` for each ZooKeeper. Without an
+      active controller, no leader is elected and no topic changed; two controllers fight over the metadata.
     query: kafka_controller_kafkacontroller_activecontrollercount{job="${kafka_active_job}"}
     by: whole-cluster
     fold: sum             # 1 on the active one, 0 on the others

@@ -17,6 +17,10 @@ parameters:
     default: 10           # ours: such a machine hardly answers
     min: 0
     description: 15-minute load per core from which a machine is critical
+  read_only:
+    type: list
+    default: [/usr, /sysroot, /boot, /nix/store]    # as in linux-host.yaml
+    description: mount points that are meant to be read-only
   host_job:
     type: text
     default: node
@@ -66,3 +70,25 @@ checks:
     warning: in_four_hours > 0 || free >= 0.2 * total
     combine: worst
     for: 1h               # as in the mixin
+  remounted:
+    title: File systems that became read-only
+    fault: have a file system that became read-only
+    runbook: >-
+      First: `dmesg -T | tail -50`, then `smartctl -a DEVICE`: the kernel remounts a file system read-only after disk
+      errors.
+    # For exporters in pods, whose flag alone may only be a warning in linux-host.yaml. The same pod saw the file system
+    # writable within a day, and its free space no longer changes.
+    queries:
+      itself: node_load15{job="${host_job}"}
+      remounted: >-
+        node_filesystem_readonly{job="${host_job}",pod!="",mountpoint!~"${read_only}",fstype!~"tmpfs|ramfs|squashfs|iso9660|erofs|overlay|nsfs|fuse.*"}
+        > min_over_time(node_filesystem_readonly{job="${host_job}"}[1d])
+        unless max_over_time(node_filesystem_avail_bytes{job="${host_job}"}[2m])
+        > min_over_time(node_filesystem_avail_bytes{job="${host_job}"}[2m])
+    voters: any           # `load` rates machines without samples
+    join-on: [instance]
+    absent: 0
+    value: remounted
+    healthy: value == 0
+    combine: worst
+    for: 1m               # as `writable`

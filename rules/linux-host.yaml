@@ -34,6 +34,12 @@ parameters:
     min: 0
     max: 1
     description: available share of a file system below which it is critical
+  disk_low:
+    type: number
+    default: min(1, 2 * disk_healthy)    # 10 %, where the kubelet evicts pods and Elasticsearch moves shards away
+    min: 0
+    max: 1
+    description: available share of a file system below which it is nearly full
   clock_offset:
     type: number
     default: 0.05         # the exporter's mixin
@@ -123,6 +129,24 @@ checks:
     warning: value >= disk_warning
     combine: worst
     for: 30m              # as in the exporter's mixin
+  space-low:
+    title: Nearly full file systems
+    fault: have a file system that is nearly full
+    unit: bytes
+    runbook: >-
+      First: `du -xh MOUNTPOINT | sort -h | tail -20` shows what is large. Remove or move it, or enlarge the volume.
+    queries:
+      free: node_filesystem_avail_bytes{job="${host_job}",fstype!~"tmpfs|ramfs|squashfs|iso9660|erofs|overlay|nsfs|fuse.*"}
+      total: node_filesystem_size_bytes{job="${host_job}"}
+      fixed: node_filesystem_readonly{job="${host_job}"}
+    voters: 0             # `space` rates machines without samples
+    join-on: [instance, device, mountpoint]
+    absent: 0
+    value: free
+    healthy: free >= disk_low * total || fixed == 1
+    else: warning
+    combine: worst
+    for: 2m               # as in the catalogue of awesome-prometheus-alerts
   space-left:
     title: Full file systems
     fault: have a full file system
@@ -183,18 +207,24 @@ checks:
     title: Read-only file systems
     fault: have a read-only file system
     runbook: >-
-      First: `dmesg -T | tail -50`, then `smartctl -a DEVICE`: the kernel remounts a file system read-only after disk
-      errors. If it is meant to be read-only, add its mount point to the parameter `read_only`.
+      First: `findmnt MOUNTPOINT` and `dmesg -T | tail -50` on the machine: the kernel remounts a file system read-only
+      after disk errors. If it is writable there, let the exporter's container share the process ids of the host. If it
+      is meant to be read-only, add its mount point to the parameter `read_only`.
     queries:
       fixed: node_filesystem_readonly{job="${host_job}",mountpoint!~"${read_only}|.*/[.]zfs/snapshot/.*",fstype!~"tmpfs|ramfs|squashfs|iso9660|erofs|overlay|nsfs|fuse.*"}
       # The root of Container-Optimized OS is an ext2 image. That of Bottlerocket has the device name of an ordinary root,
       # but is smaller.
       image: node_filesystem_readonly{job="${host_job}",mountpoint="/",fstype="ext2"}
       total: node_filesystem_size_bytes{job="${host_job}",mountpoint="/",device=~"/dev/dm-0|/dev/root"}
-    join-on: [instance, mountpoint]
-    absent: 0
+      run: node_filesystem_readonly{job="${host_job}",mountpoint="/run",fstype="tmpfs"}
+      older: node_exporter_build_info{job="${host_job}",version=~"0[.].*|1[.]([0-9]|1[01])[.].*"}
+    join-on: [instance]
+    absent: -1
     value: fixed
-    healthy: fixed <= image || (total != 0 && total <= 2e9)
+    healthy: fixed == 0 || labels.mountpoint == "/" && (image == 1 || total > 0 && total <= 2e9)
+    # Since 1.12, an exporter in a container may report the flags of its own read-only mounts. /run is never read-only,
+    # so it gives that away. For a pod that does not report /run, `remounted` in linux-host-trends.yaml decides.
+    warning: run == 1 || run < 0 && labels.pod != "" && older < 0
     combine: worst
     for: 1m               # as `up`: a restart takes these series away
   answering:

@@ -26,7 +26,7 @@ checks:
     fault: refuses clients
     unit: clients
     runbook: >-
-      First: `printf 'stats conns\r\nquit\r\n' | nc SERVER 11211` shows who is connected; then start the server with a
+      First: `ss -Htn state established '( sport = :11211 )'` on the server shows who is connected; then start it with a
       higher `-c`.
     query: 60 * rate(memcached_connections_rejected_total{job="${memcached_job}"}[5m])
     healthy: value == 0

@@ -38,7 +38,7 @@ checks:
     combine: &half { healthy: all, warning: ceil(memcached_servers / 2) }    # half of the cache helps
   reachable:
     title: Exporter connection
-    fault: does not answer its exporters
+    fault: is down, is out of connections or refuses its exporters
     runbook: >-
       First: `systemctl status memcached` on the server. An exporter is also refused if no connection is free.
     exporter: connection
@@ -50,7 +50,7 @@ checks:
     fault: runs out of connections
     unit: ratio
     runbook: >-
-      First: `printf 'stats conns\r\nquit\r\n' | nc SERVER 11211` shows who is connected; then start the server with a
+      First: `ss -Htn state established '( sport = :11211 )'` on the server shows who is connected; then start it with a
       higher `-c`. Without free connections, it refuses clients.
     queries:
       used: memcached_current_connections{job="${memcached_job}"}

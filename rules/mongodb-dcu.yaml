@@ -114,6 +114,9 @@ checks:
     title: Connection usage
     fault: runs out of connections
     unit: ratio
+    runbook: >-
+      First: `ss -Htn state established '( sport = :27017 )'` on the member shows who is connected. Without free
+      connections, it refuses clients, including the shell and its exporter.
     queries:
       used: mongodb_connections{job="${mongodb_dcu_job}",state="current"}
       free: mongodb_connections{job="${mongodb_dcu_job}",state="available"}

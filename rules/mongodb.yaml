@@ -45,7 +45,7 @@ checks:
     exporter: scrape
   reachable:
     title: Exporter connection
-    fault: does not answer its exporters
+    fault: is down, is out of connections or refuses its exporters
     runbook: >-
       First: `mongosh --eval 'db.hello()'` on the member, then read its log. An exporter is also refused if no
       connection is free.
@@ -140,8 +140,8 @@ checks:
     fault: runs out of connections
     unit: ratio
     runbook: >-
-      First: `mongosh --eval 'db.serverStatus().connections'` on the member. Without free connections, it refuses
-      clients, and its exporter as well.
+      First: `ss -Htn state established '( sport = :27017 )'` on the member shows who is connected. Without free
+      connections, it refuses clients, including the shell and its exporter.
     queries:
       used: mongodb_ss_connections{job="${mongodb_job}",conn_type="current"}
       free: mongodb_ss_connections{job="${mongodb_job}",conn_type="available"}

@@ -26,6 +26,11 @@ parameters:
     min: 0
     max: 1
     description: share of its connections up to which a server is healthy
+  mysql_lock_waiters:
+    type: number
+    default: 5            # ours: half of a usual connection pool
+    min: 1
+    description: number of sessions waiting for locks from which a server is not healthy
   mysql_job:
     type: text
     default: mysql
@@ -52,7 +57,7 @@ checks:
     combine: &any { healthy: all, warning: any }    # the primary alone is enough: writable checks for it
   reachable:
     title: Exporter connection
-    fault: does not answer its exporters
+    fault: is down, is out of connections or refuses its exporters
     runbook: >-
       First: `mysqladmin ping` on the server, then read its error log. An exporter is also refused if no connection
       is free.
@@ -60,6 +65,25 @@ checks:
     query: mysql_up{job="${mysql_job}"}
     healthy: value == 1
     combine: *any
+  refusing:
+    title: New connections to the primary
+    fault: has a primary that still feeds its replicas, but refuses new connections
+    runbook: >-
+      First: `ss -Htn state established '( sport = :3306 )'` on the primary shows who holds its connections; compare
+      their number with `max_connections`. If some are free, read the log of the exporter: its login may be wrong.
+    # A full server refuses its exporter too, so `connections` cannot see it.
+    queries:
+      servers: mysql_up{job="${mysql_job}"}
+      frozen: mysql_global_variables_read_only{job="${mysql_job}"}
+      io: &io
+        - mysql_slave_status_slave_io_running{job="${mysql_job}"}
+        - mysql_slave_status_replica_io_running{job="${mysql_job}"}
+    by: whole-cluster
+    fold: min
+    absent: 0
+    value: servers
+    healthy: servers == 1 || frozen == 0 || io == 0    # `writable` rates a primary that is down
+    undercount: servers == 0
   writable:
     title: Writable server
     fault: reports no server that takes writes
@@ -130,9 +154,7 @@ checks:
     queries:
       server: mysql_up{job="${mysql_job}"}
       frozen: mysql_global_variables_read_only{job="${mysql_job}"}
-      io:
-        - mysql_slave_status_slave_io_running{job="${mysql_job}"}
-        - mysql_slave_status_replica_io_running{job="${mysql_job}"}
+      io: *io
       sql: *sql
     fold: min             # one series for each source
     absent: -1            # the primary follows nobody, and a replica that lost its settings does not either
@@ -171,8 +193,9 @@ checks:
     fault: runs out of connections
     unit: ratio
     runbook: >-
-      First: `mysql -e 'SHOW FULL PROCESSLIST'` shows who holds the connections. At the limit, the server refuses
-      clients, and often its exporter as well.
+      First: `ss -Htn state established '( sport = :3306 )'` on the server shows who is connected, and `SHOW FULL
+      PROCESSLIST` what they do. At the limit, the server refuses clients, and often its exporter as well. One more
+      connection is kept for an administrator.
     queries:
       used: mysql_global_status_threads_connected{job="${mysql_job}"}
       most: mysql_global_variables_max_connections{job="${mysql_job}"}
@@ -185,6 +208,26 @@ checks:
     combine: worst        # one full server is critical
     for: 2m               # as in the catalogue
     recover-for: 1m       # ours: a full server has a free connection now and then
+  locks:
+    title: Sessions that wait for a lock
+    fault: has sessions that wait for a lock
+    unit: sessions
+    runbook: >-
+      First: `mysql -e 'SHOW FULL PROCESSLIST; SELECT * FROM information_schema.innodb_trx'` shows who waits, and the
+      oldest transaction. End the session that holds the lock with `KILL ID`.
+    queries:
+      running: mysql_global_status_threads_running{job="${mysql_job}"}
+      rows: mysql_global_status_innodb_row_lock_current_waits{job="${mysql_job}"}
+      # With --collect.info_schema.processlist. Without it, mysql-trends.yaml notices a locked table.
+      tables: mysql_info_schema_processlist_threads{job="${mysql_job}",state=~"(?i)waiting.for.*lock"}
+    voters: 0
+    join-on: [instance]
+    fold: sum
+    absent: 0
+    value: min(rows + tables, running)    # in some versions, the count of row locks drifts upwards
+    healthy: value < mysql_lock_waiters
+    warning: tables < mysql_lock_waiters  # a busy row has many waits, but short ones: see mysql-trends.yaml
+    combine: worst
   exporter:
     title: Failed exporter queries
     fault: does not answer all queries of its exporters

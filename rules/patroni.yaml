@@ -1,7 +1,7 @@
 # One PostgreSQL cluster (scope) with Patroni, through Patroni's own /metrics. Plain selectors only. Connections are
 # in postgres-exporter.yaml.
 # Limit: In a standby cluster, one member may read the archive instead of streaming, even if it is not the leader.
-# Limit: The lag is that of the best replica. postgres-exporter.yaml rates each one.
+# Limit: The lag is that of the best replica. patroni-trends.yaml rates each one.
 # Limit: A standby cluster has no primary to compare with, so its lag is not rated.
 panopticon: 1
 component: patroni
@@ -102,8 +102,8 @@ checks:
     title: Leader lock
     fault: cannot confirm its leader lock
     runbook: >-
-      First: `patronictl list`, then check the store that holds the lock (etcd, Consul or ZooKeeper) and the way to it
-      from each member.
+      First: `curl -s http://MEMBER:8008/patroni` shows the member's role, and when it last saw the store that holds the
+      lock (etcd, Consul or ZooKeeper). Check that store and the way to it: `patronictl` does not work without it.
     queries:
       unlocked: patroni_cluster_unlocked{job="${patroni_job}"}
       failsafe: patroni_failsafe_mode_is_active{job="${patroni_job}"}   # since Patroni 3.0

@@ -20,6 +20,11 @@ parameters:
     min: 0
     max: 1
     description: share of its connections up to which a server is healthy
+  postgres_lock_waiters:
+    type: number
+    default: 5            # ours: half of a usual connection pool
+    min: 1
+    description: number of sessions waiting for locks from which a server is critical
   postgres_job:
     type: text
     default: postgres
@@ -55,7 +60,7 @@ checks:
     combine: &any { healthy: all, warning: any }    # the primary alone is enough: one-primary checks for it
   reachable:
     title: Exporter connection
-    fault: does not answer its exporters
+    fault: is down, is out of connections or refuses its exporters
     runbook: >-
       First: `pg_isready` on the server, then read its log. An exporter is also refused if no connection is free.
     exporter: connection
@@ -157,6 +162,24 @@ checks:
     voters: 0
     healthy: value <= 30  # ours
     combine: worst
+  locks:
+    title: Sessions that wait for a lock
+    fault: has sessions that wait for a lock
+    unit: sessions
+    runbook: >-
+      First: `psql -c "select pid, pg_blocking_pids(pid), state, xact_start, query from pg_stat_activity"` shows who
+      blocks whom. End the session at the head of the queue with `select pg_terminate_backend(PID)`.
+    # The series exist only while a session waits, and since 0.17. Leader elections wait for advisory locks on purpose,
+    # and CREATE INDEX CONCURRENTLY waits for older transactions (virtualxid) without blocking them.
+    queries:
+      waiting: pg_stat_activity_count{job="${postgres_job}",wait_event_type="Lock",wait_event!~"advisory|virtualxid"}
+      age: pg_stat_activity_max_tx_duration{job="${postgres_job}",wait_event_type="Lock",wait_event!~"advisory|virtualxid"}
+    voters: 0
+    fold: sum
+    value: waiting
+    healthy: age < 1      # as PostgreSQL's deadlock_timeout: a busy row has many waits, but short ones
+    warning: waiting < postgres_lock_waiters
+    combine: worst
   lag:
     title: Replication lag
     fault: has replicas that lag behind
@@ -175,8 +198,8 @@ checks:
     fault: runs out of connections
     unit: ratio
     runbook: >-
-      First: `psql -c "select usename, state, count(*) from pg_stat_activity group by 1, 2"` shows who holds the
-      connections. A connection pool helps in the long run. Without free connections, the server refuses clients.
+      First: `psql -U postgres -c "select usename, state, count(*) from pg_stat_activity group by 1, 2"` shows who holds
+      the connections: a full server lets only superusers in. A connection pool helps in the long run.
     queries:
       # One series per database and state. Workers do not count towards the limit; the label exists since 0.17.
       used: pg_stat_activity_count{job="${postgres_job}",backend_type=~"client backend|"}
@@ -215,6 +238,26 @@ checks:
     combine: *any
     silent: unknown
     for: 35m              # ours: Patroni drops the slot of a lost member after 30 minutes (member_slots_ttl)
+  write-ahead-log:
+    title: Size of the write-ahead log
+    fault: keeps ever more of its write-ahead log
+    unit: bytes
+    runbook: >-
+      First: `psql -c "select * from pg_stat_archiver" -c "select * from pg_replication_slots"` shows whether archiving
+      fails or a slot holds the log back. Never delete files in pg_wal. When its disk is full, the server stops.
+    queries:
+      most: pg_settings_max_wal_size_bytes{job="${postgres_job}"}
+      used: pg_wal_size_bytes{job="${postgres_job}"}
+      kept: pg_settings_wal_keep_size_bytes{job="${postgres_job}"}
+      segments: pg_settings_wal_keep_segments{job="${postgres_job}"}    # before PostgreSQL 13; 16 MiB each
+    voters: 0
+    join-on: [instance]
+    absent: 0
+    value: used
+    healthy: used <= 3 * most + kept + segments * 16777216    # ours: max_wal_size is a soft limit
+    else: warning
+    combine: worst
+    for: 15m              # ours: an import or a base backup needs more for a while
   exporter:
     title: Failed exporter queries
     fault: does not answer all queries of its exporters

@@ -142,8 +142,8 @@ checks:
     fault: runs out of file descriptors
     unit: ratio
     runbook: >-
-      First: `rabbitmqctl list_connections` shows who holds them; then raise the limit of the service. A node without
-      free file descriptors accepts no connections.
+      First: `ss -Htn state established '( sport = :5672 )'` on the node shows who is connected; then raise the limit of
+      the service. A node without free file descriptors accepts no connections, not even that of `rabbitmqctl`.
     queries:
       used: rabbitmq_fd_used{job="${rabbitmq_exporter_job}"}
       most: rabbitmq_fd_available{job="${rabbitmq_exporter_job}"}   # the limit, including those in use

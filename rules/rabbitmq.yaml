@@ -199,8 +199,8 @@ checks:
     fault: runs out of file descriptors
     unit: descriptors
     runbook: >-
-      First: `rabbitmqctl list_connections` shows who holds them; then raise the limit of the service. A node without
-      free file descriptors accepts no connections.
+      First: `ss -Htn state established '( sport = :5672 )'` on the node shows who is connected; then raise the limit of
+      the service. A node without free file descriptors accepts no connections, not even that of `rabbitmqctl`.
     queries:
       itself: rabbitmq_build_info{job="${rabbitmq_job}"}       # versions without these metrics are not rated
       alarm: rabbitmq_alarms_file_descriptor_limit{job="${rabbitmq_job}"}

@@ -58,8 +58,8 @@ checks:
     fault: runs out of connections
     unit: clients
     runbook: >-
-      First: `redis-cli client list` shows who is connected. At `maxclients`, the server refuses clients, and its
-      exporter as well.
+      First: `ss -Htn state established '( sport = :6379 )'` on the server shows who is connected. At `maxclients`, it
+      refuses all clients, including `redis-cli` and its exporter.
     queries:
       clients: redis_connected_clients{job="${redis_job}"}
       most:
@@ -77,7 +77,9 @@ checks:
     title: Rejected clients per minute
     fault: refuses clients
     unit: clients
-    runbook: "First: `redis-cli info clients` on the server, and compare `connected_clients` with `maxclients`."
+    runbook: >-
+      First: `ss -Htn state established '( sport = :6379 )'` on the server shows who is connected. Close the connections
+      of a client that leaks them, or raise `maxclients`.
     query: 60 * rate(redis_rejected_connections_total{job="${redis_job}"}[5m])
     healthy: value <= 5   # the catalogue
     else: warning

@@ -51,7 +51,7 @@ checks:
     combine: { healthy: all, warning: any }   # the master alone is enough: has-master checks for it
   reachable:
     title: Exporter connection
-    fault: does not answer its exporters
+    fault: is down, is out of connections or refuses its exporters
     runbook: "First: `redis-cli ping` on the server, then read its log. At `maxclients`, the exporter is refused as well."
     exporter: connection
     query: redis_up{job="${redis_job}"}

@@ -75,7 +75,6 @@ include:
   - { file: systemd-units.yaml, bind: { host: host } }
   - { file: zookeeper-exporter.yaml, bind: { host: host } }
   - consul.yaml
-  - { file: consul-servers.yaml, bind: { host: host } }
   - { file: nomad.yaml, bind: { host: host, discovery: consul-servers } }
   - { file: nomad-jobs.yaml, bind: { nomad: nomad } }
   - { file: cert-manager.yaml, bind: { kubernetes: kubernetes } }
@@ -83,7 +82,6 @@ include:
   - { file: kube-proxy.yaml, bind: { host: host, kubernetes: kubernetes } }
   - { file: postgres-exporter.yaml, bind: { host: host } }
   - { file: cloudnative-pg.yaml, bind: { kubernetes: kubernetes } }
-  - { file: mysql.yaml, bind: { host: host } }
   - { file: mongodb-oplog.yaml, bind: { mongodb: mongodb } }
   - { file: mongodb-dcu.yaml, bind: { host: host } }
   - { file: redis-sentinel.yaml, bind: { host: host } }
@@ -107,6 +105,9 @@ include:
 components:
   host:                   # the name that consul.yaml and glusterfs.yaml expect
     extends: [linux-host.yaml, linux-host-trends.yaml, linux-host-pressure-trends.yaml]
+  consul-servers:
+    extends: [consul-servers.yaml, consul-servers-trends.yaml]
+    bind: { host: host }
   etcd:
     extends: [etcd.yaml, etcd-trends.yaml, etcd-requests-trends.yaml]
     bind: { host: host }
@@ -140,6 +141,9 @@ components:
   pgbouncer:
     extends: [pgbouncer.yaml, pgbouncer-trends.yaml]
     bind: { database: patroni }
+  mysql:
+    extends: [mysql.yaml, mysql-trends.yaml]
+    bind: { host: host }
   galera:
     extends: [galera.yaml, galera-trends.yaml]
     bind: { host: host }

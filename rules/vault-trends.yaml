@@ -41,8 +41,8 @@ checks:
     title: Audit log failures
     fault: cannot write to an audit log
     runbook: >-
-      First: `vault audit list -detailed`, then check the disk or server that each device writes to. A request that no
-      audit device can log is refused; if all devices fail, Vault answers nothing.
+      First: `journalctl -u vault -u openbao -n 50` on the active node names the device; then check the disk or server
+      that it writes to. A request that no audit device can log is refused, even `vault audit list`.
     requests: vault_audit_log_request_count{job="${vault_job}"}
     failed: >-            # the greater of the two
       vault_audit_log_request_failure{job="${vault_job}"} > vault_audit_log_response_failure{job="${vault_job}"}

@@ -120,7 +120,7 @@ checks:
     queries:
       free: windows_logical_disk_free_bytes{job="${windows_job}",volume!~"HarddiskVolume.*|_Total"}
       total: windows_logical_disk_size_bytes{job="${windows_job}",volume!~"HarddiskVolume.*|_Total"}
-      fixed: windows_logical_disk_size_bytes{job="${windows_job}",volume=~"${windows_full_volumes}"}
+      fixed: windows_logical_disk_size_bytes{job="${windows_job}",volume=~"(?i)(${windows_full_volumes})"}
     join-on: [instance, volume]
     absent: 0             # a volume that is not meant to be full
     value: free / total
@@ -136,7 +136,7 @@ checks:
     runbook: *space
     queries:
       free: windows_logical_disk_free_bytes{job="${windows_job}",volume!~"HarddiskVolume.*|_Total"}
-      fixed: windows_logical_disk_size_bytes{job="${windows_job}",volume=~"${windows_full_volumes}"}
+      fixed: windows_logical_disk_size_bytes{job="${windows_job}",volume=~"(?i)(${windows_full_volumes})"}
     join-on: [instance, volume]
     absent: 0
     value: free

@@ -298,3 +298,15 @@ tests:
       - { at: 3m, set: { cnpg_backends_total: 1 }, expect: { cloudnative-pg/connections: critical } }
       - { at: 3m59s, expect: { cloudnative-pg/connections: critical } }
       - { at: 4m, expect: { cloudnative-pg/connections: healthy } }
+  sessions queue up behind a lock:
+    parameters: *usual
+    steps:
+      - { at: 0s, add: { 'cnpg_backends_waiting_total{job="cnpg",instance="10.1.0.1:9187",pod="db-1"}': 4 } }
+      - { at: 5m, expect: { cloudnative-pg/locks: healthy } }
+      - { at: 6m, set: { cnpg_backends_waiting_total: 5 } }
+      - { at: 6m59s, expect: { cloudnative-pg/locks: healthy } }
+      - { at: 7m, expect: { cloudnative-pg/locks: warning } }
+  the number of waiting sessions cannot be used:
+    parameters: *usual
+    add: { 'cnpg_backends_waiting_total{job="cnpg",instance="10.1.0.1:9187",pod="db-1"}': NaN }
+    expect: { cloudnative-pg/locks: unknown }

@@ -22,6 +22,10 @@ answer:
     panics{instance="c1:9153"} 0
     panics{instance="c2:9153"} 0
     panics{instance="c3:9153"} 0
+  coredns-trends/reload/failed: |
+    refused{instance="c1:9153"} 2
+  coredns-trends/reload/earlier: |
+    earlier{instance="c1:9153"} 2
 tests:
   all is well:
     parameters: &usual { coredns_instances: 3 }
@@ -162,3 +166,14 @@ tests:
       - { at: 1m, traffic: { coredns-trends/mean-latency: 5 s each } }
       - { at: 3m14s, expect: { coredns-trends/mean-latency: healthy } }
       - { at: 3m15s, expect: { coredns-trends/mean-latency: warning } }
+  outage, a new Corefile is refused, and is then corrected:
+    parameters: *usual
+    steps:
+      - { at: 1m, set: { refused: 3 }, expect: { coredns-trends/reload: healthy } }
+      - { at: 2m59s, expect: { coredns-trends/reload: healthy } }
+      - { at: 3m, expect: { coredns-trends/reload: warning, coredns-trends/reload/c2: healthy } }
+      - { at: 9m, set: { earlier: 3 }, expect: { coredns-trends/reload: healthy } }
+  everyday event, a restart resets the count of failed reloads:
+    parameters: *usual
+    set: { refused: 0 }
+    expect: { coredns-trends/reload: healthy }

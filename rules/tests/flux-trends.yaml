@@ -6,34 +6,34 @@ samples: |
 tests:
   everyday event, reconciliations overlap for 20 minutes:
     answer:
-      &stuck 'max by (customresource_kind, exported_namespace, name) ( max_over_time(gotk_resource_info{job="kube-state-metrics",suspended!="true",ready=~"False|Unknown"}[5m]) and on (customresource_kind, exported_namespace, name) max_over_time(gotk_resource_info{job="kube-state-metrics",suspended!="true",ready=~"False|Unknown"}[10m] offset 15m) unless on (customresource_kind, exported_namespace, name) max_over_time(gotk_resource_info{job="kube-state-metrics",ready="True"}[15m])) or 0 * max by (customresource_kind) (max_over_time(gotk_resource_info{job="kube-state-metrics"}[5m]))' : |
+      flux-trends/reconciliations: |
         a{customresource_kind="Kustomization"} 0
     expect: { cluster: healthy, flux-trends/reconciliations: healthy }
   everyday event, a new release is installed:
     answer:
-      *stuck : |
+      flux-trends/reconciliations: |
         a{customresource_kind="Kustomization"} 0
         a{customresource_kind="HelmRelease"} 0
     expect: { cluster: healthy, flux-trends/reconciliations: healthy }
   everyday event, a suspended resource is resumed:
     answer:
-      *stuck : |
+      flux-trends/reconciliations: |
         a{customresource_kind="Kustomization"} 0
     expect: { cluster: healthy, flux-trends/reconciliations: healthy }
   outage, a health check times out at every attempt:
     answer:
-      *stuck : |
+      flux-trends/reconciliations: |
         a{customresource_kind="Kustomization"} 0
         a{customresource_kind="GitRepository"} 0
         a{customresource_kind="Kustomization",exported_namespace="flux-system",name="shop"} 1
     expect: { cluster: warning, flux-trends/reconciliations: warning }
   outage, the upgrade of a release hangs:
     answer:
-      *stuck : |
+      flux-trends/reconciliations: |
         a{customresource_kind="HelmRelease"} 0
         a{customresource_kind="HelmRelease",exported_namespace="flux-system",name="web"} 1
     expect: { cluster: warning, flux-trends/reconciliations: warning }
   outage, kube-state-metrics does not answer:
     answer:
-      *stuck : '# no sample'
+      flux-trends/reconciliations: '# no sample'
     expect: { cluster: unknown, flux-trends/reconciliations: unknown }

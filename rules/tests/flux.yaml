@@ -81,3 +81,20 @@ tests:
       'up{job="monitoring/flux-system",instance="10.4.0.23:8080",pod="helm-controller-1"}': 1
       'controller_runtime_active_workers{job="monitoring/flux-system",instance="10.4.0.23:8080",pod="helm-controller-1",controller="helmrelease"}': 0
     expect: { cluster: healthy }
+  outage, the Flux Operator reports a resource that is not ready:
+    parameters: { flux_state_job: flux-operator }
+    add:
+      'flux_resource_info{job="flux-operator",instance="10.4.0.30:8080",kind="Kustomization",exported_namespace="flux-system",name="apps",ready="False",suspended="False"}': 1
+      'flux_resource_info{job="flux-operator",instance="10.4.0.30:8080",kind="GitRepository",exported_namespace="flux-system",name="apps",ready="True",suspended="False"}': 1
+    expect: { flux/resources: warning, flux/controllers: healthy }
+  everyday event, the Flux Operator spells a suspended resource with a capital:
+    parameters: { flux_state_job: flux-operator }
+    add:
+      'flux_resource_info{job="flux-operator",instance="10.4.0.30:8080",kind="Kustomization",exported_namespace="flux-system",name="apps",ready="True",suspended="False"}': 1
+      'flux_resource_info{job="flux-operator",instance="10.4.0.30:8080",kind="Kustomization",exported_namespace="flux-system",name="old",ready="False",suspended="True"}': 1
+    expect: { cluster: healthy }
+  outage, the Flux Operator reports a release that has no controller:
+    parameters: { flux_state_job: flux-operator }
+    add:
+      'flux_resource_info{job="flux-operator",instance="10.4.0.30:8080",kind="HelmRelease",exported_namespace="flux-system",name="web",ready="True",suspended="False"}': 1
+    expect: { flux/controllers: unknown }

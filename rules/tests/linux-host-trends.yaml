@@ -11,6 +11,8 @@ samples: |
   node_filesystem_size_bytes{job="node",instance="h1:9100",mountpoint="/",fstype="ext4"} 1000
   node_filesystem_size_bytes{job="node",instance="h2:9100",mountpoint="/",fstype="ext4"} 1000
   node_filesystem_size_bytes{job="node",instance="h3:9100",mountpoint="/",fstype="ext4"} 1000
+answer:
+  linux-host-trends/remounted/remounted: '# no sample'
 tests:
   all is quiet:
     parameters: &usual { hosts: 3 }
@@ -250,3 +252,22 @@ tests:
       - { at: 1m, set: { node_filesystem_avail_bytes: 300, in_a_day: -100 }, expect: { cluster: healthy } }
       - { at: 40m45s, expect: { cluster: healthy } }
       - { at: 41m, set: { node_filesystem_avail_bytes: 500, in_a_day: 400 }, expect: { cluster: healthy } }
+  outage, the exporter in a pod sees a file system become read-only:
+    parameters: *usual
+    answer:
+      linux-host-trends/load/cores: '# no sample'
+      linux-host-trends/filling/in_a_day: '# no sample'
+      linux-host-trends/filling/in_four_hours: '# no sample'
+      linux-host-trends/remounted/remounted: remounted{instance="h1:9100",mountpoint="/data"} 0
+    steps:
+      - { at: 1m, set: { remounted: 1 } }
+      - { at: 1m59s, expect: { linux-host-trends/remounted: healthy } }
+      - { at: 2m, expect: { linux-host-trends/remounted: critical } }
+  no machine reports its load:
+    parameters: *usual
+    answer:
+      linux-host-trends/load/cores: '# no sample'
+      linux-host-trends/filling/in_a_day: '# no sample'
+      linux-host-trends/filling/in_four_hours: '# no sample'
+    set: { node_load15: NaN }
+    expect: { linux-host-trends/remounted: unknown }

@@ -410,3 +410,51 @@ tests:
     parameters: *three
     remove: node_md_disks_required
     expect: { linux-host/raid: healthy }
+  a file system is nearly full:
+    parameters: *three
+    steps:
+      - { at: 0s, set: { 'node_filesystem_avail_bytes{instance="h1:9100",mountpoint="/data"}': 100 } }
+      - { at: 5m, expect: { cluster: healthy, linux-host/space-low: healthy } }
+      - { at: 6m, set: { 'node_filesystem_avail_bytes{instance="h1:9100",mountpoint="/data"}': 99 } }
+      - { at: 7m59s, expect: { linux-host/space-low: healthy } }
+      - { at: 8m, expect: { linux-host/space-low: warning, linux-host/space: healthy } }
+  a lower limit for free space also lowers that for a nearly full file system:
+    parameters: { hosts: 3, disk_healthy: 0.03 }
+    set: { node_filesystem_avail_bytes: 60 }
+    expect: { linux-host/space-low: healthy }
+  a read-only image is not nearly full:
+    parameters: *three
+    set: { node_filesystem_avail_bytes: 0, node_filesystem_readonly: 1 }
+    expect: { linux-host/space-low: healthy }
+  the free space cannot be used:
+    parameters: *three
+    set: { node_filesystem_avail_bytes: NaN }
+    expect: { linux-host/space-low: unknown }
+  everyday event, exporter 1.12 in a pod calls a writable disk read-only:
+    parameters: *three
+    remove: &run 'node_filesystem_readonly{mountpoint="/run"}'
+    add:
+      'node_filesystem_readonly{job="node",instance="h1:9100",pod="exporter-1",device="/dev/sdc1",fstype="ext4",mountpoint="/var/data"}': 1
+    expect: { linux-host/writable: warning }
+  everyday event, exporter 1.12 in a container calls everything read-only:
+    parameters: *three
+    set: { 'node_filesystem_readonly{instance="h1:9100"}': 1 }
+    expect: { linux-host/writable: warning }
+  outage, an exporter in a pod reports a read-only disk beside a writable /run:
+    parameters: *three
+    add:
+      'node_filesystem_readonly{job="node",instance="h1:9100",pod="exporter-1",device="/dev/sdc1",fstype="ext4",mountpoint="/var/data"}': 1
+    expect: { linux-host/writable: critical }
+  outage, an older exporter in a pod reports a read-only disk:
+    parameters: *three
+    remove: *run
+    add:
+      'node_filesystem_readonly{job="node",instance="h1:9100",pod="exporter-1",device="/dev/sdc1",fstype="ext4",mountpoint="/var/data"}': 1
+      'node_exporter_build_info{job="node",instance="h1:9100",version="1.11.1"}': 1
+    expect: { linux-host/writable: critical }
+  outage, the data disk of a machine with a root image is read-only:
+    parameters: *three
+    set: { 'node_filesystem_readonly{instance="h1:9100",mountpoint="/data"}': 1 }
+    remove: 'node_filesystem_readonly{instance="h1:9100",mountpoint="/"}'
+    add: { 'node_filesystem_readonly{job="node",instance="h1:9100",device="/dev/root",fstype="ext2",mountpoint="/"}': 1 }
+    expect: { linux-host/writable: critical }

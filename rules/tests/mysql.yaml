@@ -299,3 +299,74 @@ tests:
       'mysql_slave_status_seconds_behind_master{job="mysql",instance="db2:9104",master_host="archive",channel_name="late"}': 3610
       'mysql_slave_status_sql_delay{job="mysql",instance="db2:9104",master_host="archive",channel_name="late"}': 3600
     expect: { mysql/lag/db2: warning }
+  five statements wait for a row, which may only be busy:
+    parameters: *usual
+    add:
+      'mysql_global_status_threads_running{job="mysql",instance="db1:9104"}': 10
+      'mysql_global_status_innodb_row_lock_current_waits{job="mysql",instance="db1:9104"}': 5
+      'mysql_global_status_threads_running{job="mysql",instance="db2:9104"}': 2
+      'mysql_global_status_innodb_row_lock_current_waits{job="mysql",instance="db2:9104"}': 0
+      'mysql_global_status_threads_running{job="mysql",instance="db3:9104"}': 2
+      'mysql_global_status_innodb_row_lock_current_waits{job="mysql",instance="db3:9104"}': 0
+    expect: { mysql/locks: warning }
+  outage, statements wait for locked tables:
+    parameters: *usual
+    add:
+      'mysql_global_status_threads_running{job="mysql",instance="db1:9104"}': 9
+      'mysql_global_status_innodb_row_lock_current_waits{job="mysql",instance="db1:9104"}': 0
+      'mysql_info_schema_processlist_threads{job="mysql",instance="db1:9104",command="query",state="waiting_for_table_metadata_lock"}': 3
+      'mysql_info_schema_processlist_threads{job="mysql",instance="db1:9104",command="query",state="waiting_for_table_level_lock"}': 2
+    expect: { mysql/locks: critical }
+  some statements wait for a table, and another one for a row:
+    parameters: *usual
+    add:
+      'mysql_global_status_threads_running{job="mysql",instance="db1:9104"}': 11
+      'mysql_global_status_innodb_row_lock_current_waits{job="mysql",instance="db1:9104"}': 1
+      'mysql_info_schema_processlist_threads{job="mysql",instance="db1:9104",command="query",state="waiting_for_table_metadata_lock"}': 4
+    expect: { mysql/locks: warning }
+  everyday event, a few statements wait for a lock:
+    parameters: *usual
+    add:
+      'mysql_global_status_threads_running{job="mysql",instance="db1:9104"}': 5
+      'mysql_global_status_innodb_row_lock_current_waits{job="mysql",instance="db1:9104"}': 4
+    expect: { mysql/locks: healthy }
+  everyday event, the count of row locks has drifted:
+    parameters: *usual
+    add:
+      'mysql_global_status_threads_running{job="mysql",instance="db1:9104"}': 2
+      'mysql_global_status_innodb_row_lock_current_waits{job="mysql",instance="db1:9104"}': 700
+    expect: { mysql/locks: healthy }
+  the number of running statements cannot be used:
+    parameters: *usual
+    add:
+      'mysql_global_status_threads_running{job="mysql",instance="db1:9104"}': NaN
+      'mysql_global_status_innodb_row_lock_current_waits{job="mysql",instance="db1:9104"}': 0
+    expect: { mysql/locks: unknown }
+  a row stays locked:
+    parameters: *usual
+    steps:
+      - at: 1m
+        add:
+          'mysql_global_status_threads_running{job="mysql",instance="db1:9104"}': 10
+          'mysql_global_status_innodb_row_lock_current_waits{job="mysql",instance="db1:9104"}': 9
+      - { at: 1m59s, expect: { mysql/locks: healthy } }
+      - { at: 2m, expect: { mysql/locks: warning } }
+  outage, the primary is out of connections, and refuses its exporter too:
+    parameters: *usual
+    steps:
+      - { at: 1m, set: { 'mysql_up{instance="db1:9104"}': 0 }, remove: *gone }
+      - { at: 1m59s, expect: { mysql/refusing: healthy } }
+      - { at: 2m, expect: { mysql/refusing: critical }, explains: refuses new connections }
+  a primary that its replicas have lost is not said to refuse connections:
+    parameters: *usual
+    set: *dead
+    remove: *gone
+    expect: { mysql/refusing: healthy, mysql/writable: critical }
+  a replica that is down says nothing of the primary's connections:
+    parameters: *usual
+    set: { 'mysql_up{instance="db2:9104"}': 0 }
+    expect: { mysql/refusing: healthy }
+  a read-only primary is not said to refuse connections:
+    parameters: *usual
+    set: { mysql_global_variables_read_only: 1 }
+    expect: { mysql/refusing: healthy }

@@ -3,6 +3,13 @@ panopticon-tests: 1
 rules: ../patroni-trends.yaml
 samples: |
   up{job="patroni",instance="p1:8008"} 1
+  patroni_postgres_running{job="patroni",instance="p1:8008"} 1
+  patroni_postgres_running{job="patroni",instance="p2:8008"} 1
+  patroni_postgres_running{job="patroni",instance="p3:8008"} 1
+answer:
+  patroni-trends/replica-lag/behind: |
+    behind{instance="p2:8008"} 0
+    behind{instance="p3:8008"} 1073741824
 tests:
   all is well:
     parameters: &usual { patroni_members: 3 }
@@ -170,3 +177,24 @@ tests:
         a{instance="p3:8008"} 21
       'max(patroni_postgres_timeline{job="patroni"} > 0) - min(patroni_postgres_timeline{job="patroni"} > 0)': 'a{} 0'
     expect: { cluster: healthy }
+  one replica falls behind while the other keeps up:
+    parameters: *usual
+    answer:
+      patroni-trends/dcs-seen: |
+        seen{instance="p1:8008"} 5
+        seen{instance="p2:8008"} 5
+        seen{instance="p3:8008"} 5
+      patroni-trends/timelines: timelines 0
+    steps:
+      - { at: 0s, expect: { patroni-trends/replica-lag: healthy } }
+      - { at: 1m, set: { 'behind{instance="p3:8008"}': 1073741825 } }
+      - { at: 2m59s, expect: { patroni-trends/replica-lag: healthy } }
+      - { at: 3m, expect: { patroni-trends/replica-lag: warning, patroni-trends/replica-lag/p2: healthy } }
+  the lag cannot be used:
+    parameters: *usual
+    answer:
+      patroni-trends/dcs-seen: seen{instance="p1:8008"} 5
+      patroni-trends/timelines: timelines 0
+    without: p1
+    set: { behind: NaN }
+    expect: { patroni-trends/replica-lag: unknown }

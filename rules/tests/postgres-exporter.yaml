@@ -424,3 +424,71 @@ tests:
       pg_replication_last_replay_seconds{job="postgres",instance="p2:9187"} 0.4
     without: p1
     expect: { cluster: critical, postgres-exporter/has-primary: critical }
+  outage, sessions queue up behind a locked table and a locked row:
+    parameters: *usual
+    add:
+      'pg_stat_activity_count{job="postgres",instance="p1:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="relation"}': 3
+      'pg_stat_activity_max_tx_duration{job="postgres",instance="p1:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="relation"}': 40
+      'pg_stat_activity_count{job="postgres",instance="p1:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="transactionid"}': 2
+      'pg_stat_activity_max_tx_duration{job="postgres",instance="p1:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="transactionid"}': 9
+      'pg_stat_activity_count{job="postgres",instance="p2:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="relation"}': 1
+      'pg_stat_activity_max_tx_duration{job="postgres",instance="p2:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="relation"}': 0
+      'pg_stat_activity_count{job="postgres",instance="p3:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="relation"}': 1
+      'pg_stat_activity_max_tx_duration{job="postgres",instance="p3:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="relation"}': 0
+    expect: { postgres-exporter/locks: critical }
+  a few sessions have waited for a second:
+    parameters: *usual
+    add:
+      'pg_stat_activity_count{job="postgres",instance="p1:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="relation"}': 4
+      'pg_stat_activity_max_tx_duration{job="postgres",instance="p1:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="relation"}': 1
+    expect: { postgres-exporter/locks: warning }
+  everyday event, many sessions wait briefly for a busy row:
+    parameters: *usual
+    add:
+      'pg_stat_activity_count{job="postgres",instance="p1:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="tuple"}': 20
+      'pg_stat_activity_max_tx_duration{job="postgres",instance="p1:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="tuple"}': 0.9
+    expect: { postgres-exporter/locks: healthy }
+  everyday event, standby workers wait for an advisory lock, and an index is built concurrently:
+    parameters: *usual
+    add:
+      'pg_stat_activity_count{job="postgres",instance="p1:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="advisory"}': 9
+      'pg_stat_activity_count{job="postgres",instance="p1:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="virtualxid"}': 1
+    expect: { postgres-exporter/locks: healthy }
+  the age of waiting sessions cannot be used:
+    parameters: *usual
+    add:
+      'pg_stat_activity_count{job="postgres",instance="p1:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="relation"}': 9
+      'pg_stat_activity_max_tx_duration{job="postgres",instance="p1:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="relation"}': NaN
+    expect: { postgres-exporter/locks: unknown }
+  a table stays locked:
+    parameters: *usual
+    steps:
+      - at: 1m
+        add:
+          'pg_stat_activity_count{job="postgres",instance="p1:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="relation"}': 10
+          'pg_stat_activity_max_tx_duration{job="postgres",instance="p1:9187",datname="shop",state="active",backend_type="client backend",wait_event_type="Lock",wait_event="relation"}': 5
+      - { at: 1m59s, expect: { postgres-exporter/locks: healthy } }
+      - { at: 2m, expect: { postgres-exporter/locks: critical } }
+  outage, archiving fails, and the write-ahead log piles up:
+    parameters: *usual
+    steps:
+      - at: 0s
+        add:
+          'pg_settings_max_wal_size_bytes{job="postgres",instance="p1:9187"}': 1000
+          'pg_settings_wal_keep_size_bytes{job="postgres",instance="p1:9187"}': 500
+          'pg_wal_size_bytes{job="postgres",instance="p1:9187"}': 3500
+      - { at: 20m, expect: { postgres-exporter/write-ahead-log: healthy } }
+      - { at: 21m, set: { pg_wal_size_bytes: 3501 } }
+      - { at: 35m59s, expect: { postgres-exporter/write-ahead-log: healthy } }
+      - { at: 36m, expect: { postgres-exporter/write-ahead-log: warning } }
+  everyday event, PostgreSQL 12 keeps segments for its replicas:
+    parameters: *usual
+    add:
+      'pg_settings_max_wal_size_bytes{job="postgres",instance="p1:9187"}': 1000
+      'pg_settings_wal_keep_segments{job="postgres",instance="p1:9187"}': 2
+      'pg_wal_size_bytes{job="postgres",instance="p1:9187"}': 33557432
+    expect: { postgres-exporter/write-ahead-log: healthy }
+  the size of the write-ahead log cannot be used:
+    parameters: *usual
+    add: { 'pg_settings_max_wal_size_bytes{job="postgres",instance="p1:9187"}': NaN }
+    expect: { postgres-exporter/write-ahead-log: unknown }

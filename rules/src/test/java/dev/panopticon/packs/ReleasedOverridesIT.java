@@ -137,6 +137,19 @@ class ReleasedOverridesIT {
         .isEqualTo(Rating.CRITICAL);
   }
 
+  @Test
+  void override_ofTheFormulaOfARewrittenCheck_getsItsReleasedForm() throws IOException {
+    assertThat(bands("linux-host.yaml", "writable", "healthy: value == 0").warning()).isEmpty();
+    assertThat(bands("linux-host.yaml", "writable", "for: 5m").warning()).isPresent();
+  }
+
+  @Test
+  void ownCheck_withTheIdOfANewCheck_takesItsPlace() throws IOException {
+    String own = "query: my_locks, healthy: value < 9";
+
+    assertThat(bands("postgres-exporter.yaml", "locks", own).warning()).isEmpty();
+  }
+
   private Bands bands(String file, String id, String keys) throws IOException {
     Pack pack = Pack.all().stream().filter(one -> one.file().equals(file)).findFirst().get();
     String component = Pack.text(pack.keys(), "component");

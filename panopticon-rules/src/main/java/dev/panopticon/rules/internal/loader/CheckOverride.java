@@ -23,9 +23,9 @@ final class CheckOverride {
   private CheckOverride() {}
 
   /**
-   * Returns a component that is ready for changes to its checks. A shipped request check gets its
-   * released form if they touch its queries or conditions. A check that a pack has gained since
-   * gives way to a complete check of the user, which had the id first.
+   * Returns a component that is ready for changes to its checks. A shipped check that was rewritten
+   * gets its released form if they touch its queries or conditions. A check that a pack has gained
+   * since gives way to a complete check of the user, which had the id first.
    */
   static Mapping prepare(Mapping component, Mapping changes) {
     Entry checks = component.entries().get("checks");
@@ -50,8 +50,10 @@ final class CheckOverride {
     if (RequestReader.isRequestCheck(check) && changesFormula(changes)) {
       return ReleasedChecks.of(id, check).orElse(hasQuery ? nothing : check);
     }
-    boolean isComplete = hasQuery && changes.get("healthy").isPresent();
-    return isComplete && ReleasedChecks.isLater(id, check) ? nothing : check;
+    if (ReleasedChecks.isLater(id, check)) {
+      return hasQuery && changes.get("healthy").isPresent() ? nothing : check;
+    }
+    return changesFormula(changes) ? ReleasedChecks.of(id, check).orElse(check) : check;
   }
 
   private static boolean changesFormula(Mapping keys) {

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Keeps overrides working that change the queries or conditions of a shipped request check. Such
- * checks were released as queries and conditions, so the override applies to that form.
+ * Keeps overrides working that change the queries or conditions of a shipped check that has since
+ * been rewritten, usually as a request check. The override applies to the released form.
  */
 final class ReleasedChecks {
   /** The keys that the released form takes from today's pack. */
@@ -64,7 +64,7 @@ final class ReleasedChecks {
     return BY_PACK.get(pack + "/" + own).map(Mapping.class::cast);
   }
 
-  /** Returns a request check in its released form, if it has one. */
+  /** Returns a check in its released form, if it has one. */
   static Optional<Mapping> of(String id, Mapping check) {
     Place place = place(check);
     Mapping released = find(id, place).orElse(null);

@@ -1,6 +1,7 @@
-# The shipped request checks as they were released, for overrides that change their queries or conditions.
+# Shipped checks in the form that they were released in, for overrides that change their queries or conditions.
 # Never edit these: such overrides depend on every name and formula. An empty entry is a check with queries that its
 # pack has gained since.
+cloudnative-pg/locks: {}
 coredns-forward-trends/failures:
   symptom: true
   queries:
@@ -73,6 +74,7 @@ coredns-trends/mean-latency:
   else: warning
   combine: worst
   for: 2m
+coredns-trends/reload: {}
 envoy-trends/errors:
   symptom: true
   unit: requests a second
@@ -622,6 +624,21 @@ linkerd-services/traffic:
   else: unknown
   for: 1m
 linkerd-services/endpoints: {}
+linux-host-trends/remounted: {}
+linux-host/space-low: {}
+linux-host/writable:
+  queries:
+    fixed: node_filesystem_readonly{job="${host_job}",mountpoint!~"${read_only}|.*/[.]zfs/snapshot/.*",fstype!~"tmpfs|ramfs|squashfs|iso9660|erofs|overlay|nsfs|fuse.*"}
+    image: node_filesystem_readonly{job="${host_job}",mountpoint="/",fstype="ext2"}
+    total: node_filesystem_size_bytes{job="${host_job}",mountpoint="/",device=~"/dev/dm-0|/dev/root"}
+  join-on:
+  - instance
+  - mountpoint
+  absent: 0
+  value: fixed
+  healthy: fixed <= image || (total != 0 && total <= 2e9)
+  combine: worst
+  for: 1m
 loki-trends/writes:
   symptom: true
   queries:
@@ -753,6 +770,8 @@ mimir-trends/read-latency:
   else: warning
   combine: worst
   for: 2m
+mysql/locks: {}
+mysql/refusing: {}
 nats-jetstream/unconsumed: {}
 nginx-vts/errors:
   symptom: true
@@ -809,6 +828,9 @@ nginx-vts/latency:
   else: warning
   combine: worst
   for: 2m
+patroni-trends/replica-lag: {}
+postgres-exporter/locks: {}
+postgres-exporter/write-ahead-log: {}
 rabbitmq-exporter/unconsumed: {}
 rabbitmq-trends/stalled: {}
 rabbitmq/unconsumed: {}
@@ -1148,6 +1170,7 @@ traefik-trends/latency:
   else: warning
   combine: worst
   for: 2m
+traefik-trends/lost-routes: {}
 vault-trends/audit:
   suppress:
     PAN-090: a server has one series of each

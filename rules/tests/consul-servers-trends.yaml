@@ -1,0 +1,38 @@
+# Consul servers (trends): the median commit takes 5 ms.
+panopticon-tests: 1
+rules: ../consul-servers-trends.yaml
+samples: |
+  up{job="consul-server",instance="c1:8500"} 1
+answer:
+  consul-servers-trends/commits: median 0.005
+tests:
+  all is well:
+    expect: { cluster: healthy, consul-servers-trends/commits: healthy }
+  outage, the disk of the leader stays slow:
+    steps:
+      - { at: 1m, set: { median: 0.51 } }
+      - { at: 5m59s, expect: { consul-servers-trends/commits: healthy } }
+      - { at: 6m, expect: { consul-servers-trends/commits: warning } }
+  outage, commits take seconds until another server leads:
+    steps:
+      - { at: 1m, set: { median: 2 } }
+      - { at: 1h, expect: { cluster: warning } }
+      - { at: 1h1m, set: { median: 0.005 }, expect: { cluster: healthy } }
+  outage, commits are too slow for a cluster with a strict limit:
+    parameters: { consul_commit_time: 0.05 }
+    set: { median: 0.06 }
+    expect: { cluster: warning }
+  everyday event, nothing is written:
+    set: { median: 0 }
+    expect: { cluster: healthy }
+  everyday event, a busy cluster stays within the limit:
+    set: { median: 0.5 }
+    expect: { cluster: healthy }
+  everyday event, a snapshot slows the disk for three minutes:
+    steps:
+      - { at: 1m, set: { median: 1 } }
+      - { at: 3m59s, expect: { cluster: healthy } }
+      - { at: 4m, set: { median: 0.005 }, expect: { cluster: healthy } }
+  the query fails:
+    fail: { consul-servers-trends/commits: timeout }
+    expect: { consul-servers-trends/commits: unknown }
