@@ -65,6 +65,13 @@ class CatalogueTest {
   }
 
   @Test
+  void realSystems_areOfShippedPacks() {
+    assertThat(CatalogueText.REAL_SYSTEMS.keySet())
+        .map(Object::toString)
+        .isSubsetOf(packs().map(Pack::file).toList());
+  }
+
+  @Test
   void index_comparedWithThePacks_isCurrent() throws IOException {
     isCurrent("packs.txt", packs().map(pack -> pack.file() + "\n").collect(Collectors.joining()));
   }

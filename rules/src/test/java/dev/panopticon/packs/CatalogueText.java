@@ -13,7 +13,14 @@ final class CatalogueText {
 
       This page lists all packs with their queries and parameters. [The README](README.md#which-pack) helps you choose among them.
 
+      Every pack has rule tests with written samples. Some were also run against the real system: in a
+      [drill](../docs/contributing/lab.md#drills), or on a recording of a system that was broken on purpose. Such a run
+      covers a few faults, not every check.
+
       """;
+
+  /** What each pack was run against, by its file. */
+  static final Map<?, ?> REAL_SYSTEMS = Pack.read("src/test/resources/real-systems.yaml");
 
   private CatalogueText() {}
 
@@ -36,6 +43,11 @@ final class CatalogueText {
     if (!needs.isEmpty()) {
       text.append(
           "Needs %s; %s.\n".formatted(Pack.text(needs, "exporter"), Pack.text(needs, "versions")));
+      String real = Pack.text(REAL_SYSTEMS, pack.file());
+      text.append(
+          real.isEmpty()
+              ? "Not run against the real system.\n"
+              : "Run against %s.\n".formatted(real));
     }
     String roles = edges(pack);
     if (!roles.isEmpty()) {

@@ -42,7 +42,7 @@ record Pack(String file, Map<?, ?> keys) {
     }
   }
 
-  private static Map<?, ?> read(String name) {
+  static Map<?, ?> read(String name) {
     try {
       return new Yaml().load(Files.readString(FOLDER.resolve(name)));
     } catch (IOException bad) {
