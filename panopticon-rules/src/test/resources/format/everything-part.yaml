@@ -25,6 +25,7 @@ init:
   clients: pool_size
   single: part_up
   left-out: up == 0
+  may-be-down: up == 0
   clusters-by: [cluster]
   roles-by: role
   labels-of: part_info

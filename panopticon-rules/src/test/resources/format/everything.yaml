@@ -122,3 +122,4 @@ recover-for: 1m30s
 unknown-grace: 2m
 flapping: 500ms
 warn-unrated-jobs: true
+may-be-down: up == 0 and on (pod) starting

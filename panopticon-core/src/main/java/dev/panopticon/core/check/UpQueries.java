@@ -11,7 +11,8 @@ final class UpQueries {
 
   /**
    * Returns whether a query reads nothing but the current value of {@code up}, or is a {@code group
-   * by (instance)}, which shows the same for instances that push their samples.
+   * by (instance)}, which shows the same for instances that push their samples. What {@code unless}
+   * takes away from them does not matter.
    */
   static boolean isUp(String query) {
     if (!query.contains("up")) { // "group" contains it too
@@ -22,6 +23,9 @@ final class UpQueries {
       whole = PromqlParser.parse(query);
     } catch (PromqlException notPromql) {
       return false;
+    }
+    if (whole instanceof PromqlExpression.Binary filter && filter.operator().equals("unless")) {
+      whole = filter.left();
     }
     if (whole instanceof PromqlExpression.Call call && call.name().equals("group")) {
       return call.grouping().filter(by -> by.labels().contains("instance")).isPresent();

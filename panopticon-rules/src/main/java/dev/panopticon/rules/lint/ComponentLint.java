@@ -132,7 +132,9 @@ final class ComponentLint {
               .flatMap(check -> QueryLocation.of(check).stream())
               .filter(query -> query.query().text().contains("job=\"" + job + "\""))
               .toList();
-      if (!queries.isEmpty() && queries.stream().noneMatch(query -> query.metric().equals("up"))) {
+      if (!queries.isEmpty()
+          && queries.stream().noneMatch(query -> query.metric().equals("up"))
+          && queries.stream().noneMatch(query -> query.query().text().startsWith("up{"))) {
         findings.add(
             Code.NO_JOBS,
             cluster.spot(component),

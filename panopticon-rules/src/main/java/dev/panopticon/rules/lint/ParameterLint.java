@@ -36,8 +36,10 @@ final class ParameterLint {
         (isInCluster ? inCluster : used).addWords(given.value());
       }
       Optional<Mapping> parameters = parameters(component.source().map());
-      if (cluster.isOfFamily(component) && component.source().bases().size() > 1) {
-        // Only the first `each` of the extended files is kept. The others may have used parameters.
+      if ((cluster.isOfFamily(component) && component.source().bases().size() > 1)
+          || mayHaveNoInstance(component)) {
+        // Only the first `each` of the extended files is kept, and `at-least: 0` replaces their
+        // `voters`. What is dropped may have used parameters.
         parameters.ifPresent(map -> used.addNames(declaredElsewhere(map, component)));
       }
       parameters.ifPresent(map -> inspect(map, used, cluster.spot(component)));
@@ -45,6 +47,11 @@ final class ParameterLint {
     }
     parameters(cluster.loaded().root())
         .ifPresent(map -> inspect(map, inCluster.addNames(declared), cluster.spot()));
+  }
+
+  private static boolean mayHaveNoInstance(LoadedComponent component) {
+    return component.component().checks().stream()
+        .anyMatch(check -> check.isUp() && check.voters().expected() == 0);
   }
 
   private static Set<String> declaredElsewhere(Mapping parameters, LoadedComponent component) {

@@ -198,6 +198,15 @@ final class ClusterReader {
     if (written != null && voters.isPresent()) {
       defaults = defaults.with(written.key(), voters.get());
     }
+    Entry excused = source.root().entries().get(AbsentTargets.KEY);
+    if (excused != null) {
+      Optional<Scalar> query =
+          AbsentTargets.read(fields, context).map(one -> scalar(one.text(), excused.key().place()));
+      defaults =
+          query.isPresent()
+              ? defaults.with(excused.key(), query.get())
+              : defaults.without(AbsentTargets.KEY);
+    }
     for (String key : CommonKeysReader.TIMES) {
       Entry entry = source.root().entries().get(key);
       if (entry != null

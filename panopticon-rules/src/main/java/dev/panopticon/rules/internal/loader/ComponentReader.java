@@ -142,6 +142,8 @@ final class ComponentReader {
                     inherit(inherit(withVoters(check), map, INHERITED), map, List.of("runbook"));
                 new CheckReader(entry.key(), whole, ofChecks, size(check, map))
                     .read()
+                    .map(read -> AbsentTargets.excuse(read, cluster, context))
+                    .map(read -> mayBeIdle(whole) ? AbsentTargets.idleWithoutTargets(read) : read)
                     .ifPresent(
                         read -> {
                           component.check(read);
@@ -183,7 +185,9 @@ final class ComponentReader {
   }
 
   private VotersReader.Size size(Mapping check, Mapping map) {
-    if (VotersReader.isNobody(check)) {
+    boolean isByInstance = !isWholeCluster(inherit(check, map, INHERITED));
+    if (VotersReader.isNobody(check)
+        || (isByInstance && VotersReader.mayBeNobody(inherit(withVoters(check), map, INHERITED)))) {
       return VotersReader.Size.NOBODY;
     }
     return Stream.of(check, map, cluster).anyMatch(CommonKeysReader::allowsMoreVoters)
@@ -191,10 +195,20 @@ final class ComponentReader {
         : VotersReader.Size.FIXED;
   }
 
+  /** Returns whether a check rates the requests of a component that may have no instance. */
+  private static boolean mayBeIdle(Mapping check) {
+    return VotersReader.mayBeNobody(check) && RequestReader.isRequestCheck(check);
+  }
+
+  private static boolean isWholeCluster(Mapping check) {
+    return check.get("by").orElse(null) instanceof Node.Sequence labels && labels.items().isEmpty();
+  }
+
   /** Returns whether another check expects samples of the same job. */
   private boolean isExporterExpected(LoadedCheck check) {
     Set<String> jobs = jobs(check.check());
     return checks.stream()
+        .filter(other -> !mayBeIdle(other.map()))
         .map(LoadedCheck::check)
         .filter(other -> other.voters().expected() > 0 && other.atMost().isEmpty())
         .anyMatch(other -> !Collections.disjoint(jobs, jobs(other)));
@@ -245,7 +259,11 @@ final class ComponentReader {
     if (keys.get("at-most").isPresent()) {
       return Optional.of("remove 'at-most' from '%s'".formatted(id));
     }
-    return VotersReader.isNobody(keys)
+    boolean isUnwatched =
+        checks.stream()
+            .filter(one -> one.check().id().equals(id) && VotersReader.mayBeNobody(one.map()))
+            .anyMatch(one -> !isExporterExpected(one));
+    return VotersReader.isNobody(keys) || isUnwatched
         ? Optional.of("let '%s' expect a voter".formatted(id))
         : Optional.empty();
   }

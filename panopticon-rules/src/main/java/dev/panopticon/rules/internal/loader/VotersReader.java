@@ -93,6 +93,14 @@ final class VotersReader {
     return check.get(VOTERS).orElse(null) instanceof Scalar text && text.text().strip().equals("0");
   }
 
+  /** Returns whether keys say {@code voters: { at-least: 0 }}, which checks can inherit. */
+  static boolean mayBeNobody(Mapping keys) {
+    return keys.get(VOTERS).orElse(null) instanceof Mapping size
+        && size.entries().size() == 1
+        && size.get(AT_LEAST).orElse(null) instanceof Scalar least
+        && least.text().strip().equals("0");
+  }
+
   private Optional<Voters> withoutExpectedVoters(List<String> by) {
     Optional<Rating> silence = fields.oneOf("silent", Choices.SILENT);
     if (by.isEmpty()) {

@@ -61,6 +61,13 @@ final class ClusterKeys {
             "`instance`",
             "The label that identifies the host of a sample. A port at the end of its value "
                 + "is ignored, unless the value is a URL."));
+    keys.add(
+        Key.optional(
+            "may-be-down",
+            Notation.PROMQL,
+            "A query for the series of `up` whose targets are down on purpose, such as pods that "
+                + "start. Checks whose `voters` is a minimum take them for removed, in each query "
+                + "that is a plain selector of `up`."));
     keys.addAll(causes());
     keys.addAll(SharedKeys.voting());
     keys.addAll(SharedKeys.times());

@@ -148,7 +148,8 @@ final class ComponentKeys {
             "adds-to",
             Notation.TEXT,
             "The pack whose components get these checks as well. A file named `PACK-trends.yaml` "
-                + "does not need this key."),
+                + "does not need this key. With `deployments`, it is added to each component whose "
+                + "pods are one Kubernetes deployment."),
         Key.optional(
             "scales",
             Notation.BOOLEAN,
@@ -187,6 +188,7 @@ final class ComponentKeys {
             "left-out",
             Notation.PROMQL,
             "A query for the jobs that cannot be scraped by design. They are named, but not rated."),
+        Key.optional("may-be-down", Notation.PROMQL, "The query for that key of the cluster file."),
         Key.optional(
             "clusters-by",
             names,

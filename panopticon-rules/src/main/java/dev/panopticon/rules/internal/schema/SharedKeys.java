@@ -173,7 +173,8 @@ final class SharedKeys {
             "at-least",
             Notation.EXPRESSION,
             "The minimum number of instances. If more instances report, all of them are "
-                + "expected."));
+                + "expected. With 0, a component may have none, but another check must expect "
+                + "samples of its job."));
   }
 
   static List<Key> ofNeeds() {

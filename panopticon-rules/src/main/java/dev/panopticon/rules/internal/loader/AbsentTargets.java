@@ -1,0 +1,114 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Question;
+import dev.panopticon.core.check.Question.Input;
+import dev.panopticon.core.promql.PromqlException;
+import dev.panopticon.core.promql.PromqlExpression;
+import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.traffic.SteadyRule;
+import dev.panopticon.core.traffic.TrafficRule;
+import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
+import dev.panopticon.rules.internal.mapping.MappingReader;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Changes the queries of checks for targets that are away on purpose. The server does the work, so
+ * exported rules give the same ratings.
+ */
+final class AbsentTargets {
+  static final String KEY = "may-be-down";
+
+  private AbsentTargets() {}
+
+  /** Returns the query of {@code may-be-down}, limited by the {@code where} of the cluster. */
+  static Optional<Query> read(MappingReader cluster, Context context) {
+    WhereReader where = new WhereReader(cluster, context);
+    return cluster
+        .scalar(KEY)
+        .flatMap(
+            text ->
+                new QueryTemplate(text, context)
+                    .build()
+                    .flatMap(query -> where.limit(query, where.read(), text)));
+  }
+
+  /**
+   * Returns a check that does not see the targets that may be down. A fixed number of instances
+   * would still miss them, so only a check with a minimum is changed.
+   *
+   * @param cluster the keys that the cluster passes on, with the finished query of this key
+   */
+  static Check excuse(Check check, Mapping cluster, Context context) {
+    Optional<String> excused =
+        new MappingReader(cluster, context.problems()).scalar(KEY).map(query -> query.text());
+    if (excused.isEmpty() || !check.voters().mayBeMore() || check.voters().by().isEmpty()) {
+      return check;
+    }
+    String filter = " unless (%s)".formatted(excused.get());
+    return withInputs(
+        check,
+        input ->
+            input.maxAge().isPresent()
+                ? input
+                : map(input, query -> isUp(query) ? append(query, filter, context) : query));
+  }
+
+  /** Returns a check that is idle without targets, if it rates the requests of all instances. */
+  static Check idleWithoutTargets(Check check) {
+    Optional<Query> targets =
+        check.question().inputs().stream()
+            .filter(input -> input.name().equals(TrafficRule.TARGETS))
+            .map(input -> input.alternatives().get(0))
+            .findFirst();
+    if (targets.isEmpty() || !check.voters().by().isEmpty()) {
+      return check;
+    }
+    // No request is expected either while the first instance starts.
+    String counted = targets.get().text().replaceFirst("(?s)^count\\((up\\{.*})\\)$", "$1");
+    Query none = Query.of("absent((%s) > 0)".formatted(counted));
+    return withInputs(
+        check,
+        input ->
+            switch (input.name()) {
+              case TrafficRule.TARGETS -> Input.of(input.name(), Query.of("vector(1)"));
+              case SteadyRule.UNLESS -> Input.of(input.name(), none, input.alternatives().get(0));
+              default -> input;
+            });
+  }
+
+  private static boolean isUp(Query query) {
+    try {
+      return PromqlParser.parse(query.text()) instanceof PromqlExpression.Selector selector
+          && selector.name().equals(Optional.of("up"));
+    } catch (PromqlException notPromql) {
+      return false;
+    }
+  }
+
+  private static Query append(Query query, String tail, Context context) {
+    WrittenQuery written = context.written().get(query.text());
+    if (written != null) {
+      context.written().put(query.text() + tail, written);
+    }
+    return Query.of(query.text() + tail);
+  }
+
+  private static Input map(Input input, UnaryOperator<Query> change) {
+    List<Query> queries = input.alternatives().stream().map(change).toList();
+    return new Input(input.name(), queries, input.split(), input.maxAge());
+  }
+
+  private static Check withInputs(Check check, UnaryOperator<Input> change) {
+    Question old = check.question();
+    List<Input> inputs = old.inputs().stream().map(change).toList();
+    Question question = new Question(inputs, old.value(), old.joinOn(), old.fold(), old.absent());
+    return Check.builder(check.id(), question, check.voters(), check.bands())
+        .settingsOf(check)
+        .build();
+  }
+}
