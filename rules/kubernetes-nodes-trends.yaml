@@ -90,3 +90,21 @@ checks:
     healthy: value == 0
     else: warning
     for: 15m              # as in the mixin; the catalogue of awesome-prometheus-alerts: critical
+  cordoned:
+    title: Cordoned nodes that stay away
+    fault: has cordoned nodes that do not come back
+    runbook: "First: `kubectl describe node NODE`. Repair the machine, or remove it with `kubectl delete node NODE`."
+    # `nodes` in kubernetes.yaml excuses every cordoned node. Here it must have been ready when it was cordoned, and has
+    # half an hour to come back.
+    query: >-
+      max by (node) (kube_node_spec_unschedulable{job="${kubernetes_state_job}"}
+      unless on (node) kube_node_status_condition{job="${kubernetes_state_job}",condition="Ready",status="true"} == 1
+      unless on (node) last_over_time((kube_node_spec_unschedulable{job="${kubernetes_state_job}"} == 1
+      and on (node) kube_node_status_condition{job="${kubernetes_state_job}",condition="Ready",status="true"} offset 2m == 1)[30m:1m]))
+      or 0 * max by (node) (kube_node_spec_unschedulable{job="${kubernetes_state_job}"})
+    by: node
+    voters: 0
+    healthy: value == 0
+    else: warning
+    combine: worst
+    for: 10m              # as `nodes`

@@ -11,6 +11,10 @@ parameters:
     type: list
     default: [kube-node-lease]
     description: namespaces whose workloads are not rated, such as those of test environments
+  kubernetes_rated_apart:
+    type: list
+    default: []
+    description: deployments that are not rated here, because a component rates them with kubernetes-pods.yaml
   kubernetes_pending:
     type: number
     default: 15           # the mixin of Kubernetes
@@ -37,6 +41,7 @@ roles:
   workloads: { description: the workloads themselves, optional: true, played-by: kubernetes-workloads }
 depends-on:
   workloads: none         # rated by their own pack
+init: { disable: daemon-sets, reason: daemon-set-pods rates them and allows for rollouts }
 needs:
   exporter: kube-state-metrics (scraped with honor_labels) and the kubelets, through Prometheus
   versions: kube-state-metrics 2.5 to 2.20 (time zones of cron jobs from 2.15 on, scheduling gates from 2.19), Kubernetes 1.21 or newer
@@ -48,7 +53,7 @@ checks:
     # In the last 5 minutes, and 10 minutes before: between two crashes the container runs, and has no such series.
     query: >-
       max by (namespace, pod) (
-      max_over_time(kube_pod_container_status_waiting_reason{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}",reason="CrashLoopBackOff"}[5m])
+      max_over_time(kube_pod_container_status_waiting_reason{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}",pod!~"(${kubernetes_rated_apart})-[a-z0-9]+-[a-z0-9]{5}",reason="CrashLoopBackOff"}[5m])
       and on (namespace, pod, uid, container)
       max_over_time(kube_pod_container_status_waiting_reason{job="${kubernetes_state_job}",reason="CrashLoopBackOff"}[5m] offset 10m)
       and on (namespace, pod, uid) kube_pod_info{job="${kubernetes_state_job}"})
@@ -72,6 +77,32 @@ checks:
     by: [namespace, pod]
     healthy: value == 0   # the age of a pending pod in seconds
     else: warning
+  daemon-set-pods:
+    title: Pods of daemon sets
+    fault: lack pods of a daemon set
+    unit: pods
+    runbook: "First: `kubectl get daemonsets -A`, then `kubectl get pods -A -o wide` for the nodes that lack a pod."
+    # As `daemon-sets` in kubernetes-workloads.yaml, but a rollout that makes progress may lack pods, and so may a
+    # cordoned node that reboots.
+    queries:
+      wanted: kube_daemonset_status_desired_number_scheduled{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}"}
+      ready: kube_daemonset_status_number_ready{job="${kubernetes_state_job}"}
+      updated: >-         # in the last five minutes, by a rollout that has not ended
+        (kube_daemonset_status_updated_number_scheduled{job="${kubernetes_state_job}"} < kube_daemonset_status_desired_number_scheduled{job="${kubernetes_state_job}"})
+        - min_over_time(kube_daemonset_status_updated_number_scheduled{job="${kubernetes_state_job}"}[5m])
+      rebooting: >-
+        0 * kube_daemonset_status_number_ready{job="${kubernetes_state_job}"} + on (instance) group_left () count by (instance) (
+        kube_node_spec_unschedulable{job="${kubernetes_state_job}"} == 1
+        and on (node) kube_node_status_condition{job="${kubernetes_state_job}",condition="Ready",status="true"} == 0)
+    by: [namespace, daemonset]
+    join-on: [instance, namespace, daemonset]
+    voters: 0
+    absent: 0
+    value: ready
+    healthy: ready >= wanted || ready >= quorum(wanted) && (updated > 0 || ready + rebooting >= wanted)
+    warning: ready >= quorum(wanted)
+    combine: worst
+    for: 15m              # the mixin
   jobs:
     title: Failed and hanging jobs
     fault: have a job that failed or hangs

@@ -13,6 +13,10 @@ parameters:
     type: list
     default: [kube-node-lease]
     description: namespaces whose workloads are not rated, such as those of test environments
+  kubernetes_rated_apart:
+    type: list
+    default: []
+    description: deployments that are not rated here, because a component rates them with kubernetes-pods.yaml
   volume_healthy:
     type: number
     default: 0.1          # the catalogue of awesome-prometheus-alerts
@@ -40,6 +44,18 @@ roles:
   kubernetes: { description: the control plane and the nodes, optional: true }
 depends-on:
   kubernetes: warn        # running pods continue without a control plane
+init:
+  # Pods that start or stop, pods that Kubernetes moves away from a dead node, and the agents of a drained node. That node must
+  # have been ready when it was drained, and has half an hour to come back.
+  may-be-down: |-
+    up == 0 and on (namespace, pod) (time() - kube_pod_created < 300 or kube_pod_deletion_timestamp
+      or kube_pod_info{created_by_kind="ReplicaSet"} and on (node) kube_node_status_condition{condition="Ready",status="true"} == 0
+      or kube_pod_info{created_by_kind!~"ReplicaSet|StatefulSet"} and on (node) last_over_time((
+        (kube_node_spec_unschedulable == 1 or kube_node_spec_taint{key=~"ToBeDeletedByClusterAutoscaler|karpenter.sh/disrupted"})
+        and on (node) kube_node_status_condition{condition="Ready",status="true"} offset 2m == 1)[30m:1m]))
+    or up{pod=""} == 0 and on (node) last_over_time((
+        (kube_node_spec_unschedulable == 1 or kube_node_spec_taint{key=~"ToBeDeletedByClusterAutoscaler|karpenter.sh/disrupted"})
+        and on (node) kube_node_status_condition{condition="Ready",status="true"} offset 2m == 1)[30m:1m])
 needs:
   exporter: kube-state-metrics (scraped with honor_labels) and the kubelets
   versions: kube-state-metrics 2.0 to 2.20, Kubernetes 1.17 or newer
@@ -71,7 +87,7 @@ checks:
     fault: have a deployment with too few pods
     unit: pods
     queries:
-      wanted: kube_deployment_spec_replicas{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}"}
+      wanted: kube_deployment_spec_replicas{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}",deployment!~"${kubernetes_rated_apart}"}
       available: kube_deployment_status_replicas_available{job="${kubernetes_state_job}"}
       # Kubernetes' own condition: at least the wanted pods less maxUnavailable. A rolling restart keeps it.
       enough: kube_deployment_status_condition{job="${kubernetes_state_job}",condition="Available",status="true"}
@@ -90,7 +106,7 @@ checks:
     unit: pods
     runbook: "First: `kubectl get events -A --field-selector type=Warning`. A quota, full nodes or crashes keep pods away."
     queries:
-      wanted: kube_deployment_spec_replicas{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}"}
+      wanted: kube_deployment_spec_replicas{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}",deployment!~"${kubernetes_rated_apart}"}
       available: kube_deployment_status_replicas_available{job="${kubernetes_state_job}"}
       existing: kube_deployment_status_replicas{job="${kubernetes_state_job}"}
       updated: kube_deployment_status_replicas_updated{job="${kubernetes_state_job}"}
@@ -109,7 +125,7 @@ checks:
     runbook: "First: `kubectl rollout status -n NAMESPACE deployment/NAME`. Old pods may still serve."
     # Kubernetes itself waits for the progress deadline, 10 minutes by default. Without one there is no such condition.
     queries:
-      stuck: kube_deployment_status_condition{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}",condition="Progressing",status="false"}
+      stuck: kube_deployment_status_condition{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}",deployment!~"${kubernetes_rated_apart}",condition="Progressing",status="false"}
       wanted: kube_deployment_spec_replicas{job="${kubernetes_state_job}"}
     by: [namespace, deployment]
     join-on: [instance, namespace, deployment]

@@ -5,6 +5,11 @@ samples: |
   up{job="kubelet",instance="k1:10250"} 1
   kube_node_spec_taint{job="kube-state-metrics",instance="s:8080",node="k1",key="dedicated",value="batch",effect="NoSchedule"} 1
   kube_node_spec_taint{job="kube-state-metrics",instance="s:8080",node="k1",key="node-role.kubernetes.io/control-plane",effect="PreferNoSchedule"} 1
+answer:
+  kubernetes-nodes-trends/cordoned: |
+    away{node="k1"} 0
+    away{node="k2"} 0
+    away{node="k3"} 0
 tests:
   all is well:
     parameters: &usual { kubernetes_nodes: 3 }
@@ -159,3 +164,20 @@ tests:
             most{node="k4"} 110
         expect: { cluster: healthy }
       - { at: 20m, expect: { cluster: healthy } }
+  outage, a cordoned node does not come back:
+    parameters: *usual
+    answer: *well
+    steps:
+      - { at: 1m, set: { 'away{node="k3"}': 1 }, expect: { cluster: healthy } }
+      - { at: 10m59s, expect: { cluster: healthy } }
+      - { at: 11m, expect: { kubernetes-nodes-trends/cordoned: warning } }
+  the server cannot tell about cordoned nodes:
+    parameters: *usual
+    answer: *well
+    fail: { kubernetes-nodes-trends/cordoned: timeout }
+    expect: { kubernetes-nodes-trends/cordoned: unknown }
+  the numbers about cordoned nodes are unusable:
+    parameters: *usual
+    answer: *well
+    set: { away: NaN }
+    expect: { kubernetes-nodes-trends/cordoned: unknown }

@@ -3,10 +3,17 @@ panopticon-tests: 1
 rules: ../kubernetes-workloads-trends.yaml
 samples: |
   up{job="kube-state-metrics",instance="10.4.0.9:8080"} 1
+  kube_daemonset_status_desired_number_scheduled{job="kube-state-metrics",instance="10.4.0.9:8080",namespace="kube-system",daemonset="network"} 5
+  kube_daemonset_status_number_ready{job="kube-state-metrics",instance="10.4.0.9:8080",namespace="kube-system",daemonset="network"} 5
+  kube_daemonset_status_desired_number_scheduled{job="kube-state-metrics",instance="10.4.0.9:8080",namespace="kube-node-lease",daemonset="test"} 5
+  kube_daemonset_status_number_ready{job="kube-state-metrics",instance="10.4.0.9:8080",namespace="kube-node-lease",daemonset="test"} 0
+answer:
+  kubernetes-workloads-trends/daemon-set-pods/updated: 'updated{job="kube-state-metrics",instance="10.4.0.9:8080",namespace="kube-system",daemonset="network"} 0'
+  kubernetes-workloads-trends/daemon-set-pods/rebooting: 'rebooting{job="kube-state-metrics",instance="10.4.0.9:8080",namespace="kube-system",daemonset="network"} 0'
 tests:
   all is well:
     answer: &well
-      ? &crashing 'max by (namespace, pod) ( max_over_time(kube_pod_container_status_waiting_reason{job="kube-state-metrics",namespace!~"kube-node-lease",reason="CrashLoopBackOff"}[5m]) and on (namespace, pod, uid, container) max_over_time(kube_pod_container_status_waiting_reason{job="kube-state-metrics",reason="CrashLoopBackOff"}[5m] offset 10m) and on (namespace, pod, uid) kube_pod_info{job="kube-state-metrics"}) or 0 * max by (namespace) (max_over_time(kube_namespace_created{job="kube-state-metrics"}[5m]))'
+      ? &crashing 'max by (namespace, pod) ( max_over_time(kube_pod_container_status_waiting_reason{job="kube-state-metrics",namespace!~"kube-node-lease",pod!~"()-[a-z0-9]+-[a-z0-9]{5}",reason="CrashLoopBackOff"}[5m]) and on (namespace, pod, uid, container) max_over_time(kube_pod_container_status_waiting_reason{job="kube-state-metrics",reason="CrashLoopBackOff"}[5m] offset 10m) and on (namespace, pod, uid) kube_pod_info{job="kube-state-metrics"}) or 0 * max by (namespace) (max_over_time(kube_namespace_created{job="kube-state-metrics"}[5m]))'
       : 'crashing{namespace="shop"} 0'
       ? &pending 'max by (namespace, pod) ( (time() - kube_pod_created{job="kube-state-metrics",namespace!~"kube-node-lease"} > 60 * 15) and on (namespace, pod, uid) (kube_pod_status_phase{job="kube-state-metrics",phase="Pending"} == 1) unless on (namespace, pod, uid) kube_pod_owner{job="kube-state-metrics",owner_kind="Job"} unless on (namespace, pod, uid) (kube_pod_status_reason{job="kube-state-metrics",reason="SchedulingGated"} == 1)) or 0 * max by (namespace) (max_over_time(kube_namespace_created{job="kube-state-metrics"}[5m]))'
       : 'pending{namespace="shop"} 0'
@@ -98,3 +105,58 @@ tests:
     answer: *well
     set: { pending: 1, cron: 1 }
     expect: { kubernetes-workloads-trends/pending: warning, kubernetes-workloads-trends/cron-jobs: warning }
+  outage, a daemon set lacks a pod:
+    answer: *well
+    steps:
+      - { at: 1m, set: { kube_daemonset_status_number_ready: 4 }, expect: { cluster: healthy } }
+      - { at: 15m59s, expect: { cluster: healthy } }
+      - { at: 16m, expect: { kubernetes-workloads-trends/daemon-set-pods: warning } }
+  outage, a daemon set has a bare majority:
+    answer: *well
+    set: { kube_daemonset_status_number_ready: 3 }
+    expect: { kubernetes-workloads-trends/daemon-set-pods: warning }
+  outage, a rollout takes down most pods of a daemon set:
+    answer: *well
+    set: { kube_daemonset_status_number_ready: 2, updated: 1 }
+    expect: { kubernetes-workloads-trends/daemon-set-pods: critical }
+  outage, a daemon set lacks more pods than nodes reboot:
+    answer: *well
+    set: { kube_daemonset_status_number_ready: 3, rebooting: 1 }
+    expect: { kubernetes-workloads-trends/daemon-set-pods: warning }
+  everyday event, the rollout of a daemon set makes progress:
+    answer: *well
+    set: { kube_daemonset_status_number_ready: 3, updated: 1 }
+    expect: { cluster: healthy }
+  everyday event, a cordoned node reboots:
+    answer: *well
+    set: { kube_daemonset_status_number_ready: 4, rebooting: 1 }
+    expect: { cluster: healthy }
+  everyday event, a cordoned node without a pod of the daemon set reboots too:
+    answer: *well
+    set: { kube_daemonset_status_number_ready: 4, rebooting: 2 }
+    expect: { cluster: healthy }
+  everyday event, a daemon set wants no pod any more:
+    answer: *well
+    set: { kube_daemonset_status_desired_number_scheduled: 0, kube_daemonset_status_number_ready: 0 }
+    expect: { cluster: healthy }
+  outage, a daemon set lacks a pod while nothing is updated and no node reboots:
+    answer: *well
+    set: { kube_daemonset_status_number_ready: 4 }
+    remove: [updated, rebooting]
+    expect: { kubernetes-workloads-trends/daemon-set-pods: warning }
+  the server cannot tell about daemon sets:
+    answer: *well
+    fail: { kubernetes-workloads-trends/daemon-set-pods/wanted: timeout }
+    expect: { kubernetes-workloads-trends/daemon-set-pods: unknown }
+  outage, one of three daemon sets has no pods:
+    answer: *well
+    add:
+      'kube_daemonset_status_desired_number_scheduled{job="kube-state-metrics",instance="10.4.0.9:8080",namespace="logs",daemonset="agent"}': 5
+      'kube_daemonset_status_number_ready{job="kube-state-metrics",instance="10.4.0.9:8080",namespace="logs",daemonset="agent"}': 0
+      'kube_daemonset_status_desired_number_scheduled{job="kube-state-metrics",instance="10.4.0.9:8080",namespace="logs",daemonset="audit"}': 5
+      'kube_daemonset_status_number_ready{job="kube-state-metrics",instance="10.4.0.9:8080",namespace="logs",daemonset="audit"}': 5
+    expect: { kubernetes-workloads-trends/daemon-set-pods: critical }
+  the number of ready pods of a daemon set is unusable:
+    answer: *well
+    set: { kube_daemonset_status_number_ready: NaN }
+    expect: { kubernetes-workloads-trends/daemon-set-pods: unknown }

@@ -217,8 +217,8 @@ tests:
     expect: { kubernetes-workloads/inodes: critical }
   the server cannot answer:
     fail:
-      'kube_deployment_spec_replicas{job="kube-state-metrics",namespace!~"kube-node-lease"}': too many samples
-      'kube_deployment_status_condition{job="kube-state-metrics",namespace!~"kube-node-lease",condition="Progressing",status="false"}': too many samples
+      'kube_deployment_spec_replicas{job="kube-state-metrics",namespace!~"kube-node-lease",deployment!~""}': too many samples
+      'kube_deployment_status_condition{job="kube-state-metrics",namespace!~"kube-node-lease",deployment!~"",condition="Progressing",status="false"}': too many samples
       'kube_statefulset_replicas{job="kube-state-metrics",namespace!~"kube-node-lease"}': too many samples
       'kube_daemonset_status_desired_number_scheduled{job="kube-state-metrics",namespace!~"kube-node-lease"}': too many samples
       'kubelet_volume_stats_available_bytes{job="kubelet",namespace!~"kube-node-lease"}': too many samples
@@ -254,3 +254,11 @@ tests:
       'kube_statefulset_replicas{statefulset="db"}': 2
       'kube_statefulset_status_replicas_ready{statefulset="db"}': 0
     expect: { kubernetes-workloads/stateful-sets: critical }
+  a deployment without pods is rated by its own component:
+    parameters: { kubernetes_rated_apart: [web] }
+    set: { 'kube_deployment_status_replicas_available{deployment="web"}': 0 }
+    expect: { cluster: healthy }
+  a rollout that is stuck is rated by its own component:
+    parameters: { kubernetes_rated_apart: [web] }
+    set: { 'kube_deployment_status_condition{condition="Progressing"}': 1 }
+    expect: { cluster: healthy }

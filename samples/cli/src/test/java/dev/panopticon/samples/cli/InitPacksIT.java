@@ -57,6 +57,7 @@ class InitPacksIT {
           "weave-net.yaml",
           "mongodb-oplog.yaml",
           "kubernetes-deployments.yaml",
+          "kubernetes-pods.yaml",
           "kubernetes-stateful-sets.yaml",
           "spring-services.yaml");
 
