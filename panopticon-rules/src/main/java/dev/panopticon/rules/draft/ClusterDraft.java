@@ -91,7 +91,9 @@ public final class ClusterDraft {
     List<DraftComponent> all = new ArrayList<>(ShortWindows.set(server, known));
     all.replaceAll(component -> LogCommands.add(component, inventory));
     all.addAll(new UnknownJobs(inventory, server, sizes).besides(known));
-    List<DraftComponent> components = families.choose(GatewayChecks.add(inventory, server, all));
+    List<DraftComponent> chosen = families.choose(GatewayChecks.add(inventory, server, all));
+    List<DraftComponent> components =
+        new Workloads(inventory, server, packs).apply(chosen, families.all());
     components.sort(Comparator.comparing(DraftComponent::kind).thenComparing(DraftComponent::id));
     Calls calls = Calls.of(inventory, server, components);
     return new ClusterDraft(
@@ -235,7 +237,8 @@ public final class ClusterDraft {
     }
     List<String> packs =
         Stream.concat(families.all().stream(), components.stream())
-            .filter(component -> !component.packs().isEmpty() && inventory.isRated(job, component))
+            .filter(component -> component.kind() != Kind.UNKNOWN && !component.packs().isEmpty())
+            .filter(component -> inventory.isRated(job, component))
             .map(component -> component.packs().get(0).name())
             .distinct()
             .toList();

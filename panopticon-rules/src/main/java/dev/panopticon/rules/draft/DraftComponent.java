@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A component of the generated cluster file.
@@ -57,6 +58,15 @@ record DraftComponent(
 
   DraftComponent withId(String other) {
     return new DraftComponent(other, kind, packs, jobs, size, parameters, keys, checks);
+  }
+
+  DraftComponent withSize(int other) {
+    return new DraftComponent(id, kind, packs, jobs, other, parameters, keys, checks);
+  }
+
+  DraftComponent withPack(Pack added) {
+    List<Pack> more = Stream.concat(packs.stream(), Stream.of(added)).toList();
+    return new DraftComponent(id, kind, more, jobs, size, parameters, keys, checks);
   }
 
   DraftComponent withParameter(String name, Line value) {

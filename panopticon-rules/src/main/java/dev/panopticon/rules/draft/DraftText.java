@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Prints a draft as a cluster file, with comments that say what to change. */
 final class DraftText {
@@ -14,6 +15,12 @@ final class DraftText {
       """
       # A store that fails while the services are seen to work without it is only a warning for the cluster.
       downgrade-unneeded: true
+      """;
+
+  private static final String MAY_BE_DOWN =
+      """
+      # The targets that are down on purpose. Checks whose `voters` is a minimum take them for removed.
+      may-be-down: |-
       """;
 
   private static final String HEAD =
@@ -69,6 +76,20 @@ final class DraftText {
         + new Line(YamlValues.name(label), "several machines have the same `instance`");
   }
 
+  private void mayBeDown(List<DraftComponent> components) {
+    String query =
+        components.stream()
+            .flatMap(component -> component.packs().stream())
+            .map(pack -> pack.hints().mayBeDown())
+            .filter(one -> !one.isEmpty())
+            .distinct()
+            .collect(Collectors.joining("\nor "));
+    if (!query.isEmpty()) {
+      text.append('\n').append(MAY_BE_DOWN);
+      query.lines().forEach(line -> line(1, line));
+    }
+  }
+
   private String file(ClusterDraft draft) {
     text.append(HEAD.formatted(draft.cluster()));
     if (!draft.where().isEmpty()) {
@@ -80,6 +101,7 @@ final class DraftText {
     if (draft.hasServices()) {
       text.append('\n').append(DOWNGRADE);
     }
+    mayBeDown(draft.components());
     Map<String, Line> shared = sharedParameters(draft.components());
     if (!shared.isEmpty()) {
       text.append('\n');

@@ -83,8 +83,8 @@ final class Sizes {
 
   /**
    * Returns the minimum for instances that may be scaled, which is a majority of the current ones.
-   * But if an instance that dies looks like one that is removed, all are expected, unless they are
-   * pods.
+   * One is enough if their requests show whether users are served. But if an instance that dies
+   * looks like one that is removed, all are expected, unless they are pods.
    */
   Line minimum(List<Job> jobs) {
     List<Target> targets = inventory.targets(jobs);
@@ -96,7 +96,8 @@ final class Sizes {
     if (mayBeDead && !arePods(jobs)) {
       return fixed(jobs, count(countOf(jobs), jobs));
     }
-    int least = targets.size() / 2 + 1;
+    boolean isSeenServing = !mayBeDead && jobs.stream().allMatch(inventory::hasRequests);
+    int least = isSeenServing ? 1 : targets.size() / 2 + 1;
     String down = down(jobs);
     String now =
         least == targets.size() ? "" : "a minimum; there are %d now".formatted(targets.size());

@@ -13,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,14 +28,19 @@ public final class RemoteWrite {
   /** The duration of a slow observation. */
   public static final double SLOW_SECONDS = 64;
 
-  private static final int STEP_SECONDS = 15;
-
   private final Message request = new Message();
   private final Instant end;
+  private final int stepSeconds;
 
   /** Creates a request whose samples are dated by their age, in seconds before an instant. */
   public RemoteWrite(Instant end) {
+    this(end, Duration.ofSeconds(15));
+  }
+
+  /** Creates a request with this time between the samples of a series. */
+  public RemoteWrite(Instant end, Duration step) {
     this.end = end;
+    this.stepSeconds = (int) step.toSeconds();
   }
 
   /** Adds a series with samples from one age to a lower one. */
@@ -84,8 +90,8 @@ public final class RemoteWrite {
     assertThat(response.statusCode()).as(response.body()).isEqualTo(204);
   }
 
-  private static IntStream ages(int from, int to) {
-    return IntStream.iterate(from, age -> age >= to, age -> age - STEP_SECONDS);
+  private IntStream ages(int from, int to) {
+    return IntStream.iterate(from, age -> age >= to, age -> age - stepSeconds);
   }
 
   /** No sample lies on the edge of a window, where the engines differ by design. */

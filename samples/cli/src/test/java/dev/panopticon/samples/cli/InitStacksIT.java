@@ -191,7 +191,7 @@ class InitStacksIT {
           quiet   | 'for: 1m'             | front maybe cache
           billing | 'jobs: billing'       | front none billing
           mixed   | 'jvm-service.yaml'    | front maybe mysql
-          hosts   | 'http_instances: 2'   | front soft linux-host
+          hosts   | 'http_instances: 1'   | front soft linux-host
           apart   | 'mysql_servers: 1'    | memcached none mysql
           """)
   void init_healthyStack_writesItsDependenciesInACleanFile(
