@@ -9,7 +9,11 @@ runbook: >-
   First: `gluster volume status VOLUME detail`. Delete files or rebalance, then add bricks. A volume is as full as its
   fullest brick.
 parameters:
-  nodes: { type: number, min: 1, description: "number of peers, each with a brick of each volume" }
+  nodes:
+    type: number
+    min: 1
+    description: "number of peers, each with a brick of each volume"
+    found-by: count(count by (hostname) (gluster_node_size_free_bytes{job="${gluster_job}"}))
   gluster_healthy:
     type: number
     default: 0.2          # the vendor's mixin warns above 80 % in use

@@ -40,6 +40,7 @@ depends-on:
   dcs: hard               # without it the primary steps down, unless failsafe_mode is on: override it with warn
 init:
   kind: store
+  joins: postgres-exporter
   clients: hikaricp_connections_max or jdbc_connections_max or r2dbc_pool_max_allocated_connections
 needs:
   exporter: Patroni

@@ -84,7 +84,7 @@ checks:
       empty while it is.
     query: rabbitmq_running{job="${rabbitmq_exporter_job}"}
     by: [instance]
-    voters: 1             # one exporter is enough; each that answers counts
+    voters: any           # one exporter is enough; each that answers counts
     fold: sum
     silent: unknown       # running and reachable report why
     healthy: value >= rabbitmq_nodes

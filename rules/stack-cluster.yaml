@@ -122,6 +122,7 @@ components:
     bind: { etcd: etcd }
   kubernetes-workloads:
     extends: [kubernetes-workloads.yaml, kubernetes-workloads-trends.yaml]
+    with: { kubernetes_rated_apart: [coredns] }
     bind: { kubernetes: kubernetes }
   argo-cd:
     extends: [argo-cd.yaml, argo-cd-trends.yaml]
@@ -130,7 +131,8 @@ components:
     extends: [flux.yaml, flux-trends.yaml]
     bind: { kubernetes: kubernetes }
   coredns:
-    extends: [coredns.yaml, coredns-trends.yaml, coredns-forward-trends.yaml]
+    extends: [coredns.yaml, coredns-trends.yaml, coredns-forward-trends.yaml, kubernetes-pods.yaml]
+    with: { deployment: coredns, deployment_job: kube-dns }
     bind: { host: host, kubernetes: kubernetes }
   swarm-mode:
     extends: [swarm-mode.yaml, swarm-mode-trends.yaml]

@@ -42,6 +42,8 @@ checks:
     window: short_window
     healthy: 5%           # the vendor's example rules, critical
     for: 2m               # ours; `all-requests` is quicker
+    combine: &half { healthy: all, warning: ceil(thanos_instances / 2) }
+    suppress: &parts { PAN-079: only some parts of Thanos serve these requests }
   all-requests:
     title: Failed requests of all instances
     fault: fails queries or writes
@@ -52,6 +54,7 @@ checks:
     window: short_window
     healthy: 5%           # as in `requests`
     for: short_window     # a brief gap leaves the window before it counts
+    suppress: *parts
   reads:
     title: Failed reads of series
     fault: fails to deliver series to the queriers
@@ -63,6 +66,8 @@ checks:
     healthy: 5%           # as in `requests`
     warning: 50%          # ours
     for: 2m               # ours; the vendor's example rules: 5 minutes
+    combine: *half
+    suppress: *parts
   object-store:
     title: Failed operations on the object store
     fault: fails to reach its object store
@@ -77,6 +82,7 @@ checks:
     healthy: 5%           # the vendor's example rules
     warning: 50%          # ours: hardly anything is read or uploaded
     for: 15m              # as in the example rules
+    combine: *half
   alerts:
     title: Alerts dropped by rulers
     fault: drops alerts
@@ -93,6 +99,7 @@ checks:
     value: queue + sender
     healthy: value <= 0
     for: 5m               # as in the vendor's example rules, critical
+    combine: *half
   rules:
     title: Failed rule evaluations
     fault: fails to evaluate rules
@@ -108,6 +115,7 @@ checks:
     value: share
     healthy: share <= 0.05
     for: 5m               # as in the vendor's example rules
+    combine: *half
   write-latency:
     title: Mean response time of writes
     fault: takes samples slowly
@@ -120,6 +128,7 @@ checks:
     healthy: thanos_write_latency
     else: warning
     for: 2m
+    suppress: *parts
   read-latency:
     title: Mean response time of queries
     fault: answers queries slowly
@@ -132,7 +141,9 @@ checks:
     healthy: thanos_read_latency
     else: warning
     for: 2m
+    suppress: *parts
   traffic:
     steady: *requests
     by: whole-cluster
     targets: *job
+    suppress: *parts

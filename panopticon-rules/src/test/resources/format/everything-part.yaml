@@ -17,6 +17,7 @@ init:
   kind: store
   id: part
   adds-to: redis
+  joins: redis
   scales: true
   used-by-pods: true
   requests: part_requests_total

@@ -87,7 +87,7 @@ public final class ClusterDraft {
     Families families = Families.find(server, packs);
     Inventory inventory = Inventory.of(server, packs, !families.hasCalls());
     Sizes sizes = new Sizes(inventory, server);
-    List<DraftComponent> known = PackChoice.of(inventory, sizes, packs);
+    List<DraftComponent> known = Joins.of(inventory, PackChoice.of(inventory, sizes, packs));
     List<DraftComponent> all = new ArrayList<>(ShortWindows.set(server, known));
     all.replaceAll(component -> LogCommands.add(component, inventory));
     all.addAll(new UnknownJobs(inventory, server, sizes).besides(known));
@@ -239,7 +239,7 @@ public final class ClusterDraft {
         Stream.concat(families.all().stream(), components.stream())
             .filter(component -> component.kind() != Kind.UNKNOWN && !component.packs().isEmpty())
             .filter(component -> inventory.isRated(job, component))
-            .map(component -> component.packs().get(0).name())
+            .map(component -> packOf(job, component).name())
             .distinct()
             .toList();
     List<Target> targets = inventory.targets(Set.of(job));
@@ -255,6 +255,13 @@ public final class ClusterDraft {
                 .formatted(targets.size(), job.pushes() ? "pushing" : "being up")
             : "%s, %d".formatted(String.join(" and ", packs), targets.size()))
         + (missing.isEmpty() ? "" : ": " + missing);
+  }
+
+  private Pack packOf(Job job, DraftComponent component) {
+    return component.packs().stream()
+        .filter(pack -> !pack.hints().joins().isEmpty() && inventory.isKnown(job, pack))
+        .findFirst()
+        .orElse(component.packs().get(0));
   }
 
   /** Returns whether a component may serve requests, but has no metrics that a pack can rate. */

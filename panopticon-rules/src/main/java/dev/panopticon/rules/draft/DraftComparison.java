@@ -289,6 +289,7 @@ final class DraftComparison {
     return old.checks().stream()
         .filter(check -> size > 0 && check.id().equals("up"))
         .map(Check::voters)
+        .filter(voters -> !voters.by().isEmpty()) // one exporter may report on all members
         .filter(voters -> voters.mayBeMore() ? voters.expected() > size : voters.expected() != size)
         .findFirst()
         .map(

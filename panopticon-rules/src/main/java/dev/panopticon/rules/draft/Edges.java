@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Finds the dependencies between the components of a draft that are known or can be guessed. */
 final class Edges {
@@ -237,18 +236,16 @@ final class Edges {
 
   /** Adds the dependencies that a pack declares, such as the database of a pooler. */
   private void addRoles(DraftComponent component) {
-    if (component.packs().isEmpty()) {
-      return;
+    for (Pack pack : component.packs()) {
+      pack.impacts()
+          .forEach(
+              (role, impact) -> {
+                if (!role.equals(HOST) && !pack.isAddition()) {
+                  addOneOf(
+                      component, players(pack, role), impact.isEmpty() ? MAYBE : Line.of(impact));
+                }
+              });
     }
-    Pack base = component.packs().get(0);
-    base.impacts()
-        .forEach(
-            (role, impact) -> {
-              if (!role.equals(HOST)) {
-                addOneOf(
-                    component, players(base, role), impact.isEmpty() ? MAYBE : Line.of(impact));
-              }
-            });
   }
 
   private List<DraftComponent> players(Pack pack, String role) {
@@ -268,9 +265,9 @@ final class Edges {
     if (component.kind() == Kind.MACHINES || component.kind() == Kind.PROBE) {
       return;
     }
-    Set<String> own = machinesOf(component);
+    Set<String> own = inventory.machines(component);
     for (DraftComponent hosts : all(Kind.MACHINES)) {
-      Set<String> machines = machinesOf(hosts);
+      Set<String> machines = inventory.machines(hosts);
       long shared = machines.stream().filter(own::contains).count();
       if (shared == machines.size()) {
         add(component, hosts, Line.of("soft"));
@@ -281,12 +278,6 @@ final class Edges {
         add(component, hosts, MAYBE);
       }
     }
-  }
-
-  private Set<String> machinesOf(DraftComponent component) {
-    return inventory.targets(component.jobs()).stream()
-        .map(Target::machine)
-        .collect(Collectors.toSet());
   }
 
   /** Removes the dependencies that pass on nothing more than another path does. */

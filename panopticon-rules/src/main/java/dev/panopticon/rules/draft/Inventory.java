@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** The jobs of a server: their targets, and the packs that know their metrics. */
 final class Inventory {
@@ -265,6 +266,11 @@ final class Inventory {
   boolean isRated(Job job, DraftComponent component) {
     return component.jobs().contains(job)
         || (component.kind() == Kind.PLATFORM && isKnown(job, component.packs().get(0)));
+  }
+
+  /** Returns the machines on which a component has targets. */
+  Set<String> machines(DraftComponent component) {
+    return targets(component.jobs()).stream().map(Target::machine).collect(Collectors.toSet());
   }
 
   /** Returns whether a job has request metrics that a pack can rate. */

@@ -223,7 +223,13 @@ final class PackChoice {
     }
     String cluster = choice.jobs().get(0).title();
     List<Job> roles = known.stream().filter(job -> job.title().equals(cluster)).toList();
-    return roles.isEmpty() ? known.stream().limit(1).toList() : roles;
+    if (!roles.isEmpty()) {
+      return roles;
+    }
+    return known.stream()
+        .sorted(Comparator.comparing(job -> !job.label().equals(parameter.byDefault())))
+        .limit(1)
+        .toList();
   }
 
   /** A service may be scaled, so it expects only a majority of the instances that it has now. */

@@ -12,6 +12,7 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.QueryLocation;
+import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.suppress.SuppressionScope;
 import dev.panopticon.rules.internal.yaml.Node;
@@ -132,6 +133,9 @@ final class SampleInspector {
             .filter(any -> !location.isFirst())
             .map(this::withoutOptional)
             .orElse(check.voters().by());
+    if (hasStandIn(location) && !labels.voters(samples, by).isEmpty()) {
+      return;
+    }
     String outcome = location.isFirst() ? "their voter is unknown" : "they cannot be joined";
     labels
         .complaint(samples, by, outcome)
@@ -160,7 +164,10 @@ final class SampleInspector {
     return needed.isEmpty() ? joinOn : needed;
   }
 
-  /** A label that one sample has may be absent from others; one that none has is misspelt. */
+  /**
+   * A label that one sample has may be absent from others; one that none has is misspelt. But a
+   * pack also reads labels that only some versions or installations have.
+   */
   private void readLabels(List<Sample> samples) {
     SortedSet<String> seen = new TreeSet<>();
     samples.forEach(sample -> seen.addAll(sample.labels().asMap().keySet()));
@@ -169,7 +176,8 @@ final class SampleInspector {
         .readLabels()
         .forEach(
             (place, label) -> {
-              if (samples.stream().allMatch(one -> one.labels().value(label).isEmpty())) {
+              if (!Packs.contain(place)
+                  && samples.stream().allMatch(one -> one.labels().value(label).isEmpty())) {
                 findings.add(
                     Code.LABEL_UNSEEN,
                     scope,
@@ -206,6 +214,11 @@ final class SampleInspector {
                             .collect(Collectors.joining(", "))));
       }
     }
+  }
+
+  /** A pack may add a sample with fewer labels by {@code or}, to say that nothing is wrong. */
+  private static boolean hasStandIn(QueryLocation location) {
+    return Packs.contain(location.place()) && location.query().text().matches("(?s).*\\sor\\s.*");
   }
 
   /**

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 final class UnmeasuredChecks {
   private final DeadSelectors dead;
 
-  /** The symptom checks of the components whose first such check measures nothing. */
+  /** The request checks of the components whose first such check measures nothing. */
   private final Set<Check> ofUnmeasuredRequests =
       Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -46,7 +46,11 @@ final class UnmeasuredChecks {
     dead.ask(source, checks.getOrDefault(false, List.of()), checks.getOrDefault(true, List.of()));
     for (LoadedComponent component : loaded.components()) {
       List<Check> symptoms =
-          component.checks().stream().map(LoadedCheck::check).filter(Check::isSymptom).toList();
+          component.checks().stream()
+              .filter(LoadedCheck::isRequestCheck)
+              .map(LoadedCheck::check)
+              .filter(Check::isSymptom)
+              .toList();
       if (!symptoms.isEmpty() && !dead.blinding(symptoms.get(0)).isEmpty()) {
         ofUnmeasuredRequests.addAll(symptoms);
       }

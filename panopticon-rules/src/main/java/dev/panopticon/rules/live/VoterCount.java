@@ -43,7 +43,7 @@ final class VoterCount {
     strange.removeAll(expected.names());
     if (!silent.isEmpty()) {
       report(Code.TOO_FEW_VOTERS, first, "; no sample of " + shown(silent) + port(silent, strange));
-    } else if (heard.size() < expected.expected()) {
+    } else if (heard.size() < expected.expected() && !asksTheLeader()) {
       report(Code.TOO_FEW_VOTERS, first, ": " + shown(heard));
     }
     if (expected.mayBeMore()
@@ -55,6 +55,13 @@ final class VoterCount {
     } else if (heard.size() > expected.expected()) {
       report(Code.TOO_MANY_VOTERS, first, ": " + shown(heard));
     }
+  }
+
+  /** A pack lets the best voter decide if only the leader has the metric. */
+  private boolean asksTheLeader() {
+    return UnmeasuredChecks.isOfPack(loaded)
+        && loaded.map().get("combine").orElse(null) instanceof Node.Scalar combine
+        && combine.text().equals("best");
   }
 
   private static boolean isLeast(Node voters) {

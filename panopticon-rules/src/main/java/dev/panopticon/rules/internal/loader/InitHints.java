@@ -20,6 +20,7 @@ public record InitHints(
     Kind kind,
     String id,
     String addsTo,
+    String joins,
     boolean scales,
     boolean isUsedByPods,
     List<String> requests,
@@ -52,6 +53,7 @@ public record InitHints(
         keys.oneOf("kind", KINDS).orElse(Kind.PLATFORM),
         keys.text("id"),
         keys.text("adds-to"),
+        keys.text("joins"),
         keys.flag("scales", false),
         keys.flag("used-by-pods", false),
         names(keys, "requests").stream()

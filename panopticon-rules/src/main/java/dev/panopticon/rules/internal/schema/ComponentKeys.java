@@ -151,6 +151,11 @@ final class ComponentKeys {
                 + "does not need this key. With `deployments`, it is added to each component whose "
                 + "pods are one Kubernetes deployment."),
         Key.optional(
+            "joins",
+            Notation.TEXT,
+            "Another pack for the same system. If both are found on the same machines, they make "
+                + "one component."),
+        Key.optional(
             "scales",
             Notation.BOOLEAN,
             "`false`",

@@ -1,6 +1,7 @@
 package dev.panopticon.rules.internal.suppress;
 
 import dev.panopticon.rules.internal.loader.LoadedCluster;
+import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Code;
@@ -91,7 +92,8 @@ public final class Suppressions {
   public void reportStale(Predicate<String> isLookedFor, Problems problems) {
     declared.forEach(
         (place, code) -> {
-          if (!used.contains(place) && isLookedFor.test(code)) {
+          boolean isForOtherSources = Code.isOfSource(code) && Packs.contain(place);
+          if (!used.contains(place) && isLookedFor.test(code) && !isForOtherSources) {
             problems.add(
                 Code.STALE_SUPPRESSION,
                 place,

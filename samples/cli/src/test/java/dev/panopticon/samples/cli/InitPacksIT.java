@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
-import dev.panopticon.prometheus.PrometheusSource;
-import dev.panopticon.rules.draft.ClusterDraft;
-import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.rules.draft.RulePack;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Generation;
@@ -23,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -39,6 +37,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class InitPacksIT {
   private static final Path TESTS = Path.of("../../rules/tests");
   private static final Path LAB = Path.of("../lab/healthy");
+
+  /** Matches the broken jobs by which a test shows that its pack reads only its own. */
+  private static final Pattern OTHER_JOB =
+      Pattern.compile("job=\"(another.*|other|something-else|cilium-lab|promtail)\"");
 
   /** The exporters of the lab whose samples stand in for those of a test. */
   private static final Map<String, String> OF_LAB =
@@ -94,39 +96,82 @@ class InitPacksIT {
 
   @ParameterizedTest
   @MethodSource("basePacks")
-  void draft_ofTheSamplesOfAPack_extendsIt(String pack)
-      throws IOException, InterruptedException, DraftException {
-    RemoteWrite request = new RemoteWrite(Instant.now().plusSeconds(60));
-    for (Sample sample : samples(pack)) {
+  void init_samplesOfAPack_extendsItAndIsHealthyAndPassesCheck(String pack)
+      throws IOException, InterruptedException {
+    send(pack, samples(pack));
+
+    assertThat(initOf(pack)).contains("classpath:" + pack, "shop: HEALTHY");
+    assertThatTheFileFits(pack);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({"same-machines, p, false", "other-machines, q, true"})
+  void init_twoPacksOfOneSystem_areJoinedOnTheSameMachines(
+      String scene, String machines, boolean isSeparate) throws IOException, InterruptedException {
+    send(scene, samples("postgres-exporter.yaml"));
+    String patroni = sampleText("patroni.yaml").replace("instance=\"p", "instance=\"" + machines);
+    send(scene, SampleText.parse(patroni));
+
+    String output = initOf(scene);
+
+    assertThat(output).contains("shop: HEALTHY", "classpath:patroni.yaml", "patroni, 3");
+    assertThat(output.contains("\n  patroni:\n")).as(output).isEqualTo(isSeparate);
+    assertThatTheFileFits(scene);
+  }
+
+  /** Sends samples as of now. Values that are moments keep their distance from the scrape. */
+  private void send(String scene, List<Sample> samples) throws IOException, InterruptedException {
+    Instant now = Instant.now();
+    long scrape =
+        samples.stream()
+            .flatMap(sample -> sample.time().stream())
+            .findFirst()
+            .orElse(now)
+            .getEpochSecond();
+    RemoteWrite request = new RemoteWrite(now.plusSeconds(60));
+    for (Sample sample : samples) {
       Map<String, String> labels = new HashMap<>(sample.labels().asMap());
-      labels.put("scene", pack);
-      request.add(sample.labels().metric(), labels, 120, 0, age -> sample.value());
+      labels.put("scene", scene);
+      boolean isMoment = Math.abs(sample.value() - scrape) < Duration.ofDays(400).toSeconds();
+      double value = isMoment ? sample.value() - scrape + now.getEpochSecond() : sample.value();
+      request.add(sample.labels().metric(), labels, 120, 0, age -> value);
     }
     request.sendTo(prometheus.uri());
-    PrometheusSource source =
-        PrometheusSource.at(prometheus.uri()).withDeadline(Duration.ofMinutes(1));
+  }
 
-    assertThat(ClusterDraft.of("shop", source, Map.of("scene", pack)).text())
-        .contains("classpath:" + pack);
+  private static String sampleText(String pack) throws IOException {
+    return Files.readAllLines(TESTS.resolve(pack)).stream()
+        .dropWhile(line -> !line.startsWith("samples: |"))
+        .skip(1)
+        .takeWhile(line -> line.isEmpty() || line.startsWith(" "))
+        .filter(line -> !OTHER_JOB.matcher(line).find())
+        .filter(line -> !(pack.startsWith("pgbouncer") && line.contains("job=\"postgres\"")))
+        .map(String::strip)
+        .collect(Collectors.joining("\n", "", "\n"));
   }
 
   private static List<Sample> samples(String pack) throws IOException {
+    StringBuilder text = new StringBuilder();
     String job = OF_LAB.get(pack);
     if (job == null) {
-      return SampleText.parse(
-          Files.readAllLines(TESTS.resolve(pack)).stream()
-              .dropWhile(line -> !line.startsWith("samples: |"))
-              .skip(1)
-              .takeWhile(line -> line.isEmpty() || line.startsWith(" "))
-              .map(String::strip)
-              .collect(Collectors.joining("\n", "", "\n")));
+      text.append(sampleText(pack));
+      String mark = "pack=\"%s\",".formatted(pack.replace(".yaml", ""));
+      Files.readAllLines(Path.of("src/test/resources/samples-for-trends.prom")).stream()
+          .filter(line -> line.contains(mark))
+          .forEach(line -> text.append(line.replace(mark, "")).append('\n'));
+    } else {
+      try (Stream<Path> files = Files.list(LAB.resolve(job))) {
+        for (Path file : files.toList()) {
+          String instance = file.getFileName().toString().replace(".prom", "");
+          text.append(
+              (Files.readString(file) + "\nup 1\n")
+                  .replaceAll("(?m)^#.*", "")
+                  .replaceAll("(?m)^(\\w+) ", "$1{} ")
+                  .replaceAll("(?m)^(\\w+)\\{", "$1{job=\"own\",instance=\"" + instance + "\","));
+        }
+      }
     }
-    try (Stream<Path> files = Files.list(LAB.resolve(job))) {
-      String text = Files.readString(files.sorted().findFirst().orElseThrow()) + "\nup 1\n";
-      return SampleText.parse(
-          text.replaceAll("(?m)^(\\w+) ", "$1{} ")
-              .replaceAll("(?m)^(\\w+)\\{", "$1{job=\"own\",instance=\"a:1\","));
-    }
+    return SampleText.parse(text.toString());
   }
 
   private CommandRun run(String... args) {
@@ -142,6 +187,10 @@ class InitPacksIT {
         .takeWhile(line -> !line.isEmpty())
         .forEach(lines::add);
     WrittenClusters.send(prometheus.uri(), "scene", lines);
+    return initOf(scene);
+  }
+
+  private String initOf(String scene) throws IOException {
     CommandRun init = run("init", "--cluster=shop", "--where=scene=" + scene, "--deadline=1m");
     assertThat(init.err()).isEmpty();
     return init.out() + Files.readString(folder.resolve("cluster.yaml"));
