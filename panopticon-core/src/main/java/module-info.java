@@ -9,6 +9,8 @@ module dev.panopticon.core {
       dev.panopticon.spring.boot;
   exports dev.panopticon.core.check;
   exports dev.panopticon.core.cluster;
+  exports dev.panopticon.core.evidence to
+      dev.panopticon.rules;
   exports dev.panopticon.core.fingerprint to
       dev.panopticon.prometheus,
       dev.panopticon.rules;

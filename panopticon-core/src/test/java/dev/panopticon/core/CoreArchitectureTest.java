@@ -113,9 +113,10 @@ class CoreArchitectureTest {
         .whereLayer("node")
         .mayOnlyAccessLayers("text", "check", "rating", "sample")
         .whereLayer("cause")
-        .mayOnlyAccessLayers("text", "cluster", "insight", "node", "check", "rating")
+        .mayOnlyAccessLayers(
+            "text", "cluster", "insight", "node", "check", "rating", "evidence", "sample")
         .whereLayer("evidence")
-        .mayOnlyAccessLayers("check", "node", "promql", "rating", "sample")
+        .mayOnlyAccessLayers("check", "node", "promql", "rating", "sample", "text")
         .whereLayer("sentence")
         .mayOnlyAccessLayers("text", "sample", "check", "evidence", "rating")
         .whereLayer("cluster")

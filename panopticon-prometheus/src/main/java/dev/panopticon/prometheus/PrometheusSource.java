@@ -37,6 +37,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -103,6 +104,8 @@ import java.util.stream.Stream;
  * <p>An empty result has no timestamp, so a cached one is only detected by its headers.
  */
 public final class PrometheusSource implements SampleSource, AutoCloseable {
+  private static final Duration HISTORY_TIME = Duration.ofSeconds(3);
+
   private final List<Upstream> servers;
   private final FetchOptions options;
   private final PastAnswers past = new PastAnswers();
@@ -382,6 +385,9 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
    * dev.panopticon.core.cluster.ComponentStatus#isFirstSeen() first seen}, which means that it may
    * have started earlier.
    *
+   * <p>It then looks up {@linkplain dev.panopticon.core.cluster.StatusSummary#change what changed}
+   * before the root causes.
+   *
    * <p>The call takes no longer than the {@linkplain #withDeadline deadline} of this source. It
    * returns the given status unchanged if a query fails, if the time runs out, or if there are too
    * many samples even at the longer step.
@@ -395,22 +401,38 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
 
   private ClusterStatus lookBack(ClusterStatus status, boolean appliesHoldTimes) {
     long endNanos = options.retries().nanos() + options.deadline().toNanos();
-    // A server that is too slow for range queries must not be skipped by the next fetch.
+    return forThePast()
+        .map(
+            source ->
+                LookBack.of(
+                    status,
+                    appliesHoldTimes,
+                    (queries, from, to, step) ->
+                        source
+                            .replay(Steps.between(from, to, step), () -> endNanos)
+                            .plainSnapshots(queries),
+                    () -> options.retries().nanos() - endNanos > 0))
+        .orElse(status);
+  }
+
+  /** Returns a copy whose failures do not make the next fetch skip a server, if any is usable. */
+  private Optional<PrometheusSource> forThePast() {
     List<Upstream> usable =
         servers.stream()
             .filter(upstream -> !upstream.isSkipped(options.retries().nanos()))
             .map(Upstream::withOwnBreaker)
             .toList();
-    if (usable.isEmpty()) {
-      return status;
-    }
-    PrometheusSource source = new PrometheusSource(usable, options);
-    return LookBack.of(
-        status,
-        appliesHoldTimes,
-        (queries, from, to, step) ->
-            source.replay(Steps.between(from, to, step), () -> endNanos).plainSnapshots(queries),
-        () -> options.retries().nanos() - endNanos > 0);
+    return usable.isEmpty() ? Optional.empty() : Optional.of(new PrometheusSource(usable, options));
+  }
+
+  /** Sends range queries, which may take 3 seconds or the deadline, whichever is shorter. */
+  @Override
+  public Stream<Snapshot> history(Set<Query> queries, Instant from, Instant to, Duration step) {
+    long endNanos =
+        options.retries().nanos() + Math.min(options.deadline().toNanos(), HISTORY_TIME.toNanos());
+    return forThePast().stream()
+        .map(source -> source.replay(Steps.between(from, to, step), () -> endNanos))
+        .flatMap(replay -> replay.plainSnapshots(queries));
   }
 
   /**

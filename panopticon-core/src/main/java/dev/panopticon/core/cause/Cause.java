@@ -158,6 +158,11 @@ public final class Cause {
         "%s, with %s of %s.".formatted(gone(), instances, Text.list(components(), MAX_NAMED)));
   }
 
+  /** Returns a sentence on what changed just before it began; empty if nothing is known. */
+  public String change() {
+    return isNodes() ? "" : sentences.change(root());
+  }
+
   /** Returns the first step against it; empty if there is none. */
   public String firstStep() {
     if (!isNodes()) {

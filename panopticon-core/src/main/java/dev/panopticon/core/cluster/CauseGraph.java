@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class CauseGraph {
   private final Instant at;
   private final Supplier<Nodes> nodes;
   private final Map<String, List<CheckStatus>> checks;
+  private final Predicate<Fault> followsOwnChange;
   private final List<Trouble> troubles = new ArrayList<>();
   private final Map<Integer, List<Trouble>> byComponent = new HashMap<>();
   private final Map<Fault.Cause, Trouble> endedCauses = new HashMap<>();
@@ -51,6 +53,7 @@ final class CauseGraph {
   /**
    * Finds all explanations.
    *
+   * @param followsOwnChange returns whether its component was changed just before a fault
    * @param rating returns the rating of a check: the one in effect, or the one that is about to be
    * @param ratings the ratings of the components that follow from that
    */
@@ -59,12 +62,14 @@ final class CauseGraph {
       Supplier<Nodes> nodes,
       Map<String, List<CheckStatus>> checks,
       Map<String, Fault> history,
+      Predicate<Fault> followsOwnChange,
       Function<CheckStatus, Rating> rating,
       RatingTable ratings) {
     this.cluster = scenario.cluster();
     this.at = scenario.snapshot().at();
     this.checks = checks;
     this.nodes = nodes;
+    this.followsOwnChange = followsOwnChange;
     BitSet troubled = new BitSet();
     for (Component component : cluster.components()) {
       List<Trouble> own = new ArrayList<>();
@@ -169,26 +174,30 @@ final class CauseGraph {
   private void explain(Trouble fault) {
     List<Trouble> certain = candidates(fault, DependencyGraph.Edges.RATINGS);
     List<Trouble> guesses = List.of();
+    boolean isChanged = fault.history() != null && followsOwnChange.test(fault.history());
     if (fault.isSymptom()) {
       candidates(fault, DependencyGraph.Edges.CERTAIN).stream()
           .filter(Trouble::isOpen)
           .forEach(certain::add);
       guesses = candidates(fault, DependencyGraph.Edges.POSSIBLE);
       guesses.removeIf(guess -> !guess.isOpen() || !comesFirst(guess, fault));
-      guesses.stream()
-          .filter(one -> fault.rating() == Rating.CRITICAL && isSilentExporter(one))
-          .forEach(one -> passedOver.add(one.component().id()));
+      // An exporter that only loses to a change keeps its rating.
+      if (!isChanged || isDown(fault) || !certain.isEmpty() || !measured(guesses).isEmpty()) {
+        guesses.stream()
+            .filter(one -> fault.rating() == Rating.CRITICAL && isSilentExporter(one))
+            .forEach(one -> passedOver.add(one.component().id()));
+      }
       certain.removeIf(Trouble::isHarmless);
       guesses.removeIf(Trouble::isHarmless);
     }
     linkAll(measured(certain), fault, false);
     linkAll(certain, fault, false);
-    boolean mayGuess = fault.isSymptom() && !isDown(fault);
+    boolean mayGuess = fault.isSymptom() && !isDown(fault) && !isChanged;
     if (mayGuess) {
       linkAll(measured(guesses), fault, true);
     }
     if (!isExplained(fault)) {
-      linkEndedCauses(fault);
+      linkEndedCauses(fault, !isChanged);
     }
     if (mayGuess) {
       linkAll(guesses, fault, true);
@@ -309,7 +318,7 @@ final class CauseGraph {
   /**
    * Lets the causes that have ended explain a fault for as long as its queries may still see them.
    */
-  private void linkEndedCauses(Trouble fault) {
+  private void linkEndedCauses(Trouble fault, boolean mayGuess) {
     Fault history = fault.history();
     CheckStatus check = fault.check();
     if (history == null || check == null || !Signs.isOwn(check.measured())) {
@@ -318,6 +327,7 @@ final class CauseGraph {
     for (Fault.Cause cause : history.causes()) {
       Instant end = cause.ended().orElse(at);
       if (hasEnded(cause)
+          && (mayGuess || !cause.isGuess())
           && (check.measured().rating().isHealthy()
               || at.isBefore(end.plus(Timing.aftermath(check, cluster.together()))))) {
         Trouble ended =

@@ -469,7 +469,8 @@ public final class Cluster {
           component.id(),
           (same, rated) -> rated.stream().map(check -> inEffect.apply(component, check)).toList());
     }
-    return new ClusterEvaluator(scenario, checks, Map.of(), isHypothetical, nodes).combine();
+    return new ClusterEvaluator(scenario, checks, Map.of(), Map.of(), isHypothetical, nodes)
+        .combine();
   }
 
   private List<CheckStatus> rate(Component component, Change.Scenario scenario) {

@@ -1,14 +1,17 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.lazy.Memoized;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Rating;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -19,6 +22,7 @@ final class ClusterEvaluator {
   private final Cluster cluster;
   private final Map<String, List<CheckStatus>> checks;
   private final Map<String, Fault> history;
+  private final Map<String, RecentChange> changes;
   private final boolean isHypothetical;
   private final Supplier<Nodes> nodes;
   private final RatingTable ratings;
@@ -28,12 +32,14 @@ final class ClusterEvaluator {
    * Computes the ratings. Roles and root causes are only computed when they are read.
    *
    * @param history the faults by {@link Fault#key}; empty if their starts are not known
+   * @param changes what changed before the faults of a component, by its id
    * @param isHypothetical whether what-if changes were applied, so that traffic proves nothing
    */
   ClusterEvaluator(
       Change.Scenario scenario,
       Map<String, List<CheckStatus>> checks,
       Map<String, Fault> history,
+      Map<String, RecentChange> changes,
       boolean isHypothetical,
       Supplier<Nodes> nodes) {
     this.nodes = nodes;
@@ -42,13 +48,31 @@ final class ClusterEvaluator {
     this.cluster = scenario.cluster();
     this.checks = checks;
     this.history = history;
+    this.changes = changes;
     this.ratings = ratings(CheckStatus::rating);
   }
 
   ClusterEvaluator withHistory(List<Fault> faults) {
     Map<String, Fault> byKey = new LinkedHashMap<>();
     faults.forEach(fault -> byKey.put(Fault.key(fault.component(), fault.check()), fault));
-    return new ClusterEvaluator(scenario, checks, byKey, isHypothetical, nodes);
+    return new ClusterEvaluator(scenario, checks, byKey, changes, isHypothetical, nodes);
+  }
+
+  ClusterEvaluator withChanges(Map<String, RecentChange> found) {
+    return new ClusterEvaluator(scenario, checks, history, found, isHypothetical, nodes);
+  }
+
+  /** Returns what changed before a fault of a component that has this start. */
+  Optional<RecentChange> change(String component, Instant start) {
+    return Optional.ofNullable(changes.get(component))
+        .filter(change -> change.fits(start, cluster.together()));
+  }
+
+  /** Returns whether somebody changed a component itself just before this fault of it began. */
+  private boolean followsOwnChange(Fault fault) {
+    return change(fault.component(), fault.since())
+        .filter(change -> change.isDeliberate() && change.component().equals(fault.component()))
+        .isPresent();
   }
 
   ClusterEvaluator withChecks(BiFunction<Component, CheckStatus, CheckStatus> replacement) {
@@ -58,7 +82,7 @@ final class ClusterEvaluator {
           component.id(),
           checks(component).stream().map(check -> replacement.apply(component, check)).toList());
     }
-    return new ClusterEvaluator(scenario, replaced, history, isHypothetical, nodes);
+    return new ClusterEvaluator(scenario, replaced, history, changes, isHypothetical, nodes);
   }
 
   private RatingTable ratings(Function<CheckStatus, Rating> rating) {
@@ -97,7 +121,8 @@ final class ClusterEvaluator {
 
   private Diagnosis diagnose() {
     CauseGraph inEffect =
-        new CauseGraph(scenario, nodes, checks, history, CheckStatus::rating, ratings);
+        new CauseGraph(
+            scenario, nodes, checks, history, this::followsOwnChange, CheckStatus::rating, ratings);
     boolean isAnyWaiting =
         !history.isEmpty()
             && checks.values().stream()
@@ -106,7 +131,13 @@ final class ClusterEvaluator {
     CauseGraph upcoming =
         isAnyWaiting
             ? new CauseGraph(
-                scenario, nodes, checks, history, Diagnosis::upcoming, ratings(Diagnosis::upcoming))
+                scenario,
+                nodes,
+                checks,
+                history,
+                this::followsOwnChange,
+                Diagnosis::upcoming,
+                ratings(Diagnosis::upcoming))
             : inEffect;
     return new Diagnosis(history, inEffect, upcoming);
   }

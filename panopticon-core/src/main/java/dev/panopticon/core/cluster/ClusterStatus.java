@@ -1,6 +1,7 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.lazy.Memoized;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Rating;
@@ -137,6 +138,17 @@ public final class ClusterStatus {
    */
   public ClusterStatus withFaults(List<Fault> faults) {
     return faults.isEmpty() ? this : evaluator.withHistory(faults).combine();
+  }
+
+  /**
+   * Returns a copy that knows what changed before the faults of components, by their ids. No rating
+   * changes.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports") // for the other modules of Panopticon
+  public ClusterStatus withChanges(Map<String, RecentChange> changes) {
+    return changes.isEmpty() ? this : evaluator.withChanges(Map.copyOf(changes)).combine();
   }
 
   /**

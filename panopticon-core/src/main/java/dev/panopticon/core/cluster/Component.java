@@ -3,8 +3,12 @@ package dev.panopticon.core.cluster;
 import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Ids;
+import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Query;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +32,7 @@ public final class Component {
   private final Optional<Group> group;
   private final Optional<Rating> atMost;
   private final boolean representsMachines;
+  private final Map<RecentChange.Kind, Query> changes;
 
   private Component(Builder builder) {
     id = builder.id;
@@ -39,6 +44,7 @@ public final class Component {
     group = builder.group;
     atMost = builder.atMost;
     representsMachines = builder.representsMachines;
+    changes = Collections.unmodifiableMap(new EnumMap<>(builder.changes));
   }
 
   /**
@@ -115,6 +121,16 @@ public final class Component {
     return representsMachines;
   }
 
+  /**
+   * Returns the queries that show what changed in this component. No check reads them.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports") // for the other modules of Panopticon
+  public Map<RecentChange.Kind, Query> changes() {
+    return changes;
+  }
+
   @Override
   public String toString() {
     return "component " + id;
@@ -125,6 +141,7 @@ public final class Component {
     private final String id;
     private final List<Check> checks = new ArrayList<>();
     private final List<Dependency> dependencies = new ArrayList<>();
+    private final Map<RecentChange.Kind, Query> changes = new EnumMap<>(RecentChange.Kind.class);
     private About about = About.nothing();
     private String displayGroup = "";
     private Map<String, String> labels = Map.of();
@@ -216,6 +233,17 @@ public final class Component {
     }
 
     /**
+     * Adds queries that show what changed, except for the kinds that already have one.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("exports") // for the other modules of Panopticon
+    public Builder changes(Map<RecentChange.Kind, Query> queries) {
+      queries.forEach(changes::putIfAbsent);
+      return this;
+    }
+
+    /**
      * Copies the checks, dependencies and labels of {@code base} into this builder, like {@code
      * extends} in a rule file. Nothing that the builder already has is replaced.
      *
@@ -250,7 +278,7 @@ public final class Component {
       }
       labels = CustomLabels.add(base.labels(), labels);
       representsMachines |= base.representsMachines();
-      return this;
+      return changes(base.changes());
     }
 
     /**

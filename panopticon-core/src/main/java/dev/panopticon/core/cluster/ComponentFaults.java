@@ -1,6 +1,7 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sentence.CheckClauses;
@@ -110,7 +111,8 @@ final class ComponentFaults {
 
   /**
    * Says where to look for the cause of a symptom, which by itself names none. The evidence against
-   * the service itself is that some instances fail while others, with the same dependencies, work.
+   * the service itself is that some instances fail while others, with the same dependencies, work,
+   * or that it was just changed.
    */
   private String origin() {
     Set<String> bad = new LinkedHashSet<>();
@@ -134,6 +136,11 @@ final class ComponentFaults {
     String failingOnes =
         Text.plural(bad.size(), "; the failing instance is ", "; the failing instances are ");
     String where = bad.isEmpty() ? "" : failingOnes + Text.and(List.copyOf(bad));
+    Optional<RecentChange> change = status.change().filter(RecentChange::isDeliberate);
+    if (change.isPresent()) {
+      boolean isOwn = change.get().component().equals(status.component().id());
+      return isOwn ? where + "; suspect the service itself" : where;
+    }
     return needed.isEmpty() || !status.explainedBy().isEmpty()
         ? where
         : where

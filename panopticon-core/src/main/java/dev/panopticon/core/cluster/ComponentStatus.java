@@ -2,6 +2,7 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ClusterExplanation.ComponentReasons;
+import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
 import java.util.Comparator;
@@ -77,6 +78,11 @@ public final class ComponentStatus {
     return evaluator.diagnosis().decidingFaults(component.id()).stream()
         .flatMap(fault -> fault.since().stream())
         .min(Comparator.naturalOrder());
+  }
+
+  /** Returns what changed just before the worst fault of this component, if that is known. */
+  Optional<RecentChange> change() {
+    return since().flatMap(start -> evaluator.change(component.id(), start));
   }
 
   /**

@@ -102,6 +102,19 @@ public final class StatusSummary {
   }
 
   /**
+   * Returns a sentence on what changed in a root cause or its dependencies just before its fault
+   * began, such as {@code web was updated from 1.41.0 to 1.42.0, 40 s earlier.} The result is empty
+   * if no change is known. A {@code Watch} on a Prometheus server looks changes up, and so does
+   * {@code PrometheusSource.lookBack}. Rule files name the metrics under the key {@code changes}.
+   */
+  public String change(RootCause cause) {
+    return status
+        .component(cause.id())
+        .flatMap(one -> one.change().flatMap(change -> one.since().map(change::sentence)))
+        .orElse("");
+  }
+
+  /**
    * Returns the further problems of a root cause, with one sentence for each. The main problem is
    * left out, because {@link #fault} describes it. Checks that fail only because an instance is
    * gone are left out, too.

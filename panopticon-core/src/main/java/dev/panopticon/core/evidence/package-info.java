@@ -1,5 +1,6 @@
 /**
- * Reads from the votes of checks what they prove, and on which machines. Not API.
+ * Reads from the votes of checks what they prove, and on which machines, and describes what changed
+ * before a fault. Not API.
  *
  * <p>Start with {@link dev.panopticon.core.evidence.Signs}.
  */

@@ -1,7 +1,11 @@
 package dev.panopticon.core.sample;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A source of samples, such as a Prometheus server, recorded scrapes, or a test.
@@ -39,5 +43,15 @@ public interface SampleSource {
    */
   default boolean mergesQueries() {
     return false;
+  }
+
+  /**
+   * Returns one snapshot for each step of a past period, oldest first, or none if the source has no
+   * history. A watch calls this when a root cause begins, to find out what changed. The call must
+   * end within a few seconds, and a failure must not affect later fetches. A source that wraps
+   * another one should pass the call on.
+   */
+  default Stream<Snapshot> history(Set<Query> queries, Instant from, Instant to, Duration step) {
+    return Stream.empty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.panopticon.core.watch;
 
+import dev.panopticon.core.cause.ChangeFinder;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
@@ -69,8 +70,8 @@ public final class LookBack {
   }
 
   /**
-   * Returns the status with the history of its faults, or the same status if it has no faults or
-   * their history cannot be read.
+   * Returns the status with the history of its faults and what changed before them, or the same
+   * status if it has no faults or their history cannot be read.
    *
    * @param appliesHoldTimes whether a fault that is younger than its hold time does not count yet
    * @param isLate returns true when the time for the look back is over
@@ -86,6 +87,7 @@ public final class LookBack {
         .map(
             last ->
                 (appliesHoldTimes ? lookBack.held(last) : status).withFaults(last.state().faults()))
+        .map(timed -> new ChangeFinder().addTo(timed, past::snapshots, isLate))
         .orElse(status);
   }
 

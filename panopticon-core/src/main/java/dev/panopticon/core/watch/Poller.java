@@ -18,7 +18,11 @@ final class Poller {
   private static final Duration MIN_TIMEOUT = Duration.ofMinutes(1);
   private static final int TIMEOUT_INTERVALS = 5;
 
+  /** Lookups of what changed delay the results, so none begins later than this in a round. */
+  private static final Duration LOOKUP_TIME = Duration.ofSeconds(1);
+
   private final WatchSource source;
+  private final WatchClock clock;
   private final Duration timeout;
   private final Worker worker;
   private volatile boolean isAnswered;
@@ -28,6 +32,7 @@ final class Poller {
   Poller(WatchedCluster.Settings settings, Worker worker) {
     Duration intervals = settings.every().multipliedBy(TIMEOUT_INTERVALS);
     this.source = settings.source();
+    this.clock = settings.clock();
     this.timeout = intervals.compareTo(MIN_TIMEOUT) < 0 ? MIN_TIMEOUT : intervals;
     this.worker = worker;
   }
@@ -103,8 +108,9 @@ final class Poller {
       }
       return;
     }
+    long endNanos = clock.nanos() + LOOKUP_TIME.toNanos();
     for (int i = 0; i < clusters.size(); i++) {
-      clusters.get(i).complete(readings.get(i));
+      clusters.get(i).complete(readings.get(i), () -> clock.nanos() - endNanos > 0);
     }
   }
 }

@@ -1,7 +1,9 @@
 package dev.panopticon.core.watch;
 
+import dev.panopticon.core.cause.ChangeFinder;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +32,7 @@ final class WatchedCluster {
   private final Settings settings;
   private final StatusTracker tracker;
   private final WatchResults results;
+  private final ChangeFinder changes = new ChangeFinder();
   private volatile boolean isStopped;
 
   private Cluster rules;
@@ -90,14 +94,18 @@ final class WatchedCluster {
     return new WatchSource.Request(rules, rated, maintenance);
   }
 
-  /** Ends a round with the source's answer. */
-  void complete(Reading reading) {
+  /**
+   * Ends a round with the source's answer.
+   *
+   * @param isLate returns true if the lookup of what changed must wait for the next round
+   */
+  void complete(Reading reading, BooleanSupplier isLate) {
     if (isStopped) {
       return;
     }
     rated = reading.cluster();
     try {
-      evaluate(reading).ifPresent(this::publish);
+      evaluate(reading).map(round -> withChanges(round, isLate)).ifPresent(this::publish);
     } catch (Throwable thrown) {
       settings.problems().report(thrown);
       giveUp("the round failed: " + thrown);
@@ -111,7 +119,16 @@ final class WatchedCluster {
   void fail(String cause) {
     Instant at = afterLast();
     Cluster cluster = rules.discover(queries -> failed(queries, at, cause), rated);
-    complete(Reading.of(cluster, failed(cluster.queries(), at, cause), List.of()));
+    complete(Reading.of(cluster, failed(cluster.queries(), at, cause), List.of()), () -> true);
+  }
+
+  /** Adds what changed after the tracker has seen the round, so that it cannot affect a rating. */
+  private Round withChanges(Round round, BooleanSupplier isLate) {
+    if (!(settings.source() instanceof WatchSource.Samples samples)) {
+      return round;
+    }
+    ClusterStatus status = changes.addTo(round.status(), samples.source()::history, isLate);
+    return new Round(status, round.state(), round.transitions(), round.remarks());
   }
 
   /** Keeps the previous rules if the supplier fails. */

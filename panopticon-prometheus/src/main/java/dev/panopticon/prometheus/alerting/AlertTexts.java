@@ -60,6 +60,10 @@ final class AlertTexts {
     List<String> reasons =
         new ArrayList<>(blamed.map(RootCause::reasons).orElseGet(component::because));
     rootCause(component)
+        .map(summary::change)
+        .filter(text -> !text.isEmpty())
+        .ifPresent(reasons::add);
+    rootCause(component)
         .filter(cause -> !cause.takesDown().isEmpty())
         .ifPresent(cause -> reasons.add("takes down: " + String.join(", ", cause.takesDown())));
     String lost =
@@ -111,12 +115,15 @@ final class AlertTexts {
     return Optional.ofNullable(rootCauses.get(component.component().id()));
   }
 
-  /** Returns the fault and its effects, worded as in the status text. */
+  /** Returns the fault, what changed and the effects, worded as in the status text. */
   private String summary(ComponentStatus component, Rating rating) {
     String id = component.component().id();
     Optional<RootCause> cause = rootCause(component).filter(root -> root.rating() == rating);
     if (cause.isPresent()) {
-      return (summary.fault(cause.get()) + " " + summary.effects(cause.get())).strip();
+      RootCause root = cause.get();
+      return Stream.of(summary.fault(root), summary.change(root), summary.effects(root))
+          .filter(sentence -> !sentence.isEmpty())
+          .collect(Collectors.joining(" "));
     }
     String guess =
         component.isExplainedByGuess()

@@ -57,7 +57,7 @@ final class ComponentSettings {
     keys.add("group", "machines", "needs", "at-most", "jobs", "suppress");
     origins.override(id()).ifPresent(keys::addRemoved);
     List<Setting> settings = new ArrayList<>(keys.settings());
-    for (String key : List.of("each", "calls")) {
+    for (String key : List.of("each", "calls", "changes")) {
       Origins.map(map, key).ifPresent(search -> settings.add(search(key, search)));
     }
     labels().ifPresent(settings::add);
@@ -79,7 +79,7 @@ final class ComponentSettings {
     return new Setting(id(), "", origin(), settings);
   }
 
-  /** Returns the keys of {@code each} or {@code calls}. */
+  /** Returns the keys of {@code each}, {@code calls} or {@code changes}. */
   private Setting search(String key, Mapping search) {
     KeySettings keys =
         new KeySettings(

@@ -104,6 +104,9 @@ public final class StatusJson {
     texts("components", cause.components());
     texts("affected", cause.affected());
     json.writeStringProperty("sentence", cause.sentence());
+    if (!cause.change().isEmpty()) {
+      json.writeStringProperty("change", cause.change());
+    }
     json.writeStringProperty("firstStep", cause.firstStep());
     json.writeEndObject();
   }

@@ -128,7 +128,10 @@ final class ClusterHealth {
   private static List<String> summary(ClusterStatus status) {
     Stream<String> causes =
         Cause.in(status).stream()
-            .flatMap(cause -> Stream.of(cause.sentence(), cause.firstStep(), cause.effects()));
+            .flatMap(
+                cause ->
+                    Stream.of(
+                        cause.sentence(), cause.change(), cause.firstStep(), cause.effects()));
     return Stream.concat(Stream.of(StatusSummary.of(status).users()), causes)
         .filter(line -> !line.isEmpty())
         .toList();

@@ -7,7 +7,11 @@ import dev.panopticon.core.sample.Snapshot;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Measures the duration of the fetches of a source, and counts those that fail. */
 final class MeteredSource implements SampleSource {
@@ -27,6 +31,11 @@ final class MeteredSource implements SampleSource {
         Counter.builder("panopticon.fetch.failures")
             .description("Fetches in which at least one query failed")
             .register(registry);
+  }
+
+  @Override
+  public Stream<Snapshot> history(Set<Query> queries, Instant from, Instant to, Duration step) {
+    return source.history(queries, from, to, step);
   }
 
   @Override

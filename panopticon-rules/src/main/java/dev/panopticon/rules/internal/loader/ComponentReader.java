@@ -4,6 +4,8 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Group;
+import dev.panopticon.core.evidence.RecentChange;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
@@ -18,6 +20,7 @@ import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Problems;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -90,6 +93,7 @@ final class ComponentReader {
     about.holdTimes();
     InitHints.read(fields, context.problems()); // only reports errors
     new WhereReader(fields, context).read(); // reports errors even if no check inherits it
+    fields.map("changes").map(this::changes).ifPresent(component::changes);
     fields.map("checks").ifPresent(checks -> checks(checks, component));
     dependencies.read(fields, source, component);
     if (fields.has("members")) {
@@ -103,6 +107,23 @@ final class ComponentReader {
               "'combine' of a component needs 'members'; for a check, write it in the check");
     }
     return component.build();
+  }
+
+  private Map<RecentChange.Kind, Query> changes(Mapping written) {
+    MappingReader keys = new MappingReader(written, context.problems()).allowing(Level.CHANGES);
+    Mapping around = inherit(source.map(), cluster, List.of());
+    WhereReader where = new WhereReader(new MappingReader(around, context.problems()), context);
+    Map<RecentChange.Kind, Query> queries = new EnumMap<>(RecentChange.Kind.class);
+    for (RecentChange.Kind kind : RecentChange.Kind.values()) {
+      keys.scalar(kind.word())
+          .flatMap(
+              text ->
+                  new QueryTemplate(text, context)
+                      .build()
+                      .flatMap(query -> where.limit(query, where.read(), text)))
+          .ifPresent(query -> queries.put(kind, query));
+    }
+    return queries;
   }
 
   /** Returns the family that the component is the template of, if it has the key {@code each}. */

@@ -17,7 +17,8 @@ final class Components {
         Component.builder(component.id())
             .about(component.about())
             .displayGroup(component.displayGroup())
-            .labels(component.labels());
+            .labels(component.labels())
+            .changes(component.changes());
     checks.forEach(copy::check);
     dependencies.forEach(edge -> copy.dependsOn(edge.on(), edge.impact()));
     component.group().ifPresent(copy::group);

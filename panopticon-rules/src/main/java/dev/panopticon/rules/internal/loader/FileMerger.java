@@ -45,7 +45,8 @@ final class FileMerger {
           Family.CALLS);
 
   /** The maps that get the entries of all files. The first entry of a name is used. */
-  private static final List<String> UNITED = List.of("links", "labels", "suppress", "parameters");
+  private static final List<String> UNITED =
+      List.of("links", "labels", "suppress", "parameters", "changes");
 
   private final ComponentSource component;
   private final UpChecks upChecks;

@@ -142,7 +142,8 @@ record Member(Optional<LoadedComponent> loaded, String problem, Map<String, Writ
             .displayGroup(
                 first.displayGroup().isEmpty() ? second.displayGroup() : first.displayGroup())
             .labels(second.labels())
-            .labels(first.labels());
+            .labels(first.labels())
+            .changes(second.changes());
     Scalar key = new Scalar(CHECKS, true, Layout.at(keys.place()));
     return new LoadedComponent(
         both.build(),

@@ -50,6 +50,12 @@ final class ComponentKeys {
     keys.addAll(SharedKeys.times());
     keys.add(
         Key.optional(
+            "changes",
+            new Keys(Level.CHANGES),
+            "The queries that show what changed before a fault. They are only sent when a root "
+                + "cause begins, and do not affect ratings."));
+    keys.add(
+        Key.optional(
             "init",
             new Keys(Level.INIT),
             "How `panopticon init` uses this file as a pack. It does not affect ratings."));
@@ -133,6 +139,21 @@ final class ComponentKeys {
 
   private static Named map() {
     return Named.of(Notation.RATING_NAME, Choices.ratings());
+  }
+
+  static List<Key> ofChanges() {
+    return List.of(
+        Key.optional(
+            "version",
+            Notation.PROMQL,
+            "Series with the label `version`, `service_version` or `revision`."),
+        Key.optional(
+            "rollout",
+            Notation.PROMQL,
+            "A number that rises with each deployment. A rise during a gap does not count."),
+        Key.optional(
+            "reload", Notation.PROMQL, "The Unix time at which the configuration was last loaded."),
+        Key.optional("restart", Notation.PROMQL, "The Unix time at which each instance started."));
   }
 
   static List<Key> ofInit() {

@@ -22,6 +22,10 @@ public final class Level {
   /** The description of a pack's system for {@code panopticon init}. */
   public static final Level INIT = new Level("init", "init", ComponentKeys.ofInit(), List.of());
 
+  /** The queries that show what changed in a component. */
+  public static final Level CHANGES =
+      new Level("changes", "changes", ComponentKeys.ofChanges(), List.of());
+
   /** A combination that is written as two rungs. */
   public static final Level LADDER =
       new Level("ladder", "a combination", SharedKeys.ofLadder(), List.of());
@@ -176,8 +180,8 @@ public final class Level {
   /** Returns all of them, a file before its parts. */
   public static List<Level> all() {
     return List.of(
-        CLUSTER, INCLUDE, COMPONENT, CHECK, COUNTER, EACH, CALLS, PARAMETER, ROLE, NEEDS, INIT,
-        LADDER, EXACT, VOTERS, TESTS, TEST, STEP);
+        CLUSTER, INCLUDE, COMPONENT, CHECK, COUNTER, EACH, CALLS, PARAMETER, ROLE, NEEDS, CHANGES,
+        INIT, LADDER, EXACT, VOTERS, TESTS, TEST, STEP);
   }
 
   /** Returns which of the main maps may have a key. */

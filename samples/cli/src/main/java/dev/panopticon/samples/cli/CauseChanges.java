@@ -111,7 +111,8 @@ final class CauseChanges {
     }
     String what =
         cause.isNodes() ? "" : "Root cause %s is %s: ".formatted(cause.id(), cause.rating().word());
-    return (what + cause.sentence() + " " + cause.firstStep()).stripTrailing();
+    String happened = (cause.sentence() + " " + cause.change()).stripTrailing();
+    return (what + happened + " " + cause.firstStep()).stripTrailing();
   }
 
   private static String ended(ClusterStatus status, String id, State last) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Prints a paragraph for each cause: what broke, what to do first, and what it explains. */
+/** Prints a paragraph for each cause: what broke, what changed, what to do, and its effects. */
 final class CauseText {
   private static final int MAX_OTHER_FAULTS = 3;
 
@@ -43,7 +43,7 @@ final class CauseText {
         }
         details.clear();
       }
-      details.add(0, cause.firstStep());
+      details.addAll(0, List.of(cause.change(), cause.firstStep()));
       paragraphs.add(paragraph(cause.rating(), cause.sentence(), details));
     }
     paragraphs.addAll(postponed);

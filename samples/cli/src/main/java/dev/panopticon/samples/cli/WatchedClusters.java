@@ -1,5 +1,6 @@
 package dev.panopticon.samples.cli;
 
+import dev.panopticon.core.cause.ChangeFinder;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
@@ -10,14 +11,20 @@ import dev.panopticon.core.watch.StatusTracker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
  * The trackers of all watched clusters, which share one snapshot in each round. Not thread-safe.
  */
 final class WatchedClusters {
+  /** Lookups of what changed delay the results, so none begins later than this in a round. */
+  private static final Duration LOOKUP_TIME = Duration.ofSeconds(1);
+
   private final List<StatusTracker> trackers = new ArrayList<>();
+  private final Map<Integer, ChangeFinder> changes = new HashMap<>();
   private final Duration interval;
   private final Supplier<List<NodeMaintenance>> maintenance;
   private List<Cluster> discovered = List.of();
@@ -49,8 +56,14 @@ final class WatchedClusters {
     List<NodeMaintenance> windows = maintenance.get();
     Snapshot snapshot = advanced(source.fetch(StatusOptions.queries(clusters)));
     List<Round> rounds = new ArrayList<>();
+    long endNanos = System.nanoTime() + LOOKUP_TIME.toNanos();
     for (int i = 0; i < clusters.size(); i++) {
-      tracker(i).track(clusters.get(i), snapshot, windows).ifPresent(rounds::add);
+      ChangeFinder finder = changes.computeIfAbsent(i, place -> new ChangeFinder());
+      for (Round round : tracker(i).track(clusters.get(i), snapshot, windows).stream().toList()) {
+        ClusterStatus status =
+            finder.addTo(round.status(), source::history, () -> System.nanoTime() - endNanos > 0);
+        rounds.add(new Round(status, round.state(), round.transitions(), round.remarks()));
+      }
     }
     return new Result(snapshot, rounds);
   }

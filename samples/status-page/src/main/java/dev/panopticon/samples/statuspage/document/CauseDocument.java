@@ -62,6 +62,7 @@ final class CauseDocument {
     return brief(cause)
         .with("kind", cause.kind())
         .with("detail", summary.detail(cause))
+        .with("change", cause.change())
         .withAll(StatusDocument.since(since(cause)))
         .with("nodes", cause.nodes())
         .with("components", cause.components())

@@ -6,8 +6,12 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Times the fetches of a source. If data is missing, it also fetches the targets, which help to
@@ -52,6 +56,11 @@ final class PolledSource implements SampleSource {
   @Override
   public boolean mergesQueries() {
     return source.mergesQueries();
+  }
+
+  @Override
+  public Stream<Snapshot> history(Set<Query> queries, Instant from, Instant to, Duration step) {
+    return source.history(queries, from, to, step);
   }
 
   private void refreshTargets(List<Snapshot> snapshots) {

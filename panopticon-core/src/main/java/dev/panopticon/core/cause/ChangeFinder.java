@@ -1,0 +1,201 @@
+package dev.panopticon.core.cause;
+
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.cluster.Fault;
+import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.cluster.Role;
+import dev.panopticon.core.evidence.RecentChange;
+import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.rating.Vote;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Snapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Looks up what changed before the causes of one cluster began, and remembers it while they last.
+ * Not thread-safe.
+ */
+public final class ChangeFinder {
+  /** How much is read before the earliest change that counts, to see the old state. */
+  private static final Duration MARGIN = Duration.ofMinutes(5);
+
+  /** A fault that keeps spreading starts anew each time, but is looked up at most this often. */
+  private static final Duration PAUSE = Duration.ofMinutes(1);
+
+  private static final int MAX_STEPS = 200;
+  private static final int MAX_LOOKUPS = 10;
+  private static final int MAX_COMPONENTS = 20;
+
+  private Map<String, Lookup> known = Map.of();
+
+  /** A source of past snapshots. */
+  @FunctionalInterface
+  public interface Past {
+    /** Returns one snapshot for each step of a period, oldest first. */
+    Stream<Snapshot> snapshots(Set<Query> queries, Instant from, Instant to, Duration step);
+  }
+
+  /** What was found at one time for a fault with this start. */
+  private record Lookup(Instant start, Instant at, Optional<RecentChange> change) {
+    boolean covers(Instant newStart, ClusterStatus status) {
+      return start.equals(newStart)
+          || status.at().isBefore(at.plus(PAUSE))
+          || change.filter(one -> one.fits(newStart, status.cluster().together())).isPresent();
+    }
+  }
+
+  /**
+   * Returns the status with what changed before its causes. It queries the past only for causes
+   * that have begun since the last call, and does not repeat a lookup that failed.
+   *
+   * @param isLate returns true if further lookups must wait for the next call
+   */
+  public ClusterStatus addTo(ClusterStatus status, Past past, BooleanSupplier isLate) {
+    List<ComponentStatus> suspects =
+        status.components().stream()
+            .filter(one -> one.role() == Role.ROOT_CAUSE || one.isExplainedByGuess())
+            .sorted(Comparator.comparing(ComponentStatus::own).reversed())
+            .toList();
+    Map<String, Lookup> next = new HashMap<>();
+    Map<String, RecentChange> changes = new HashMap<>();
+    int lookups = 0;
+    for (ComponentStatus suspect : suspects) {
+      String id = suspect.component().id();
+      Lookup lookup = known.get(id);
+      Instant start = start(status, suspect).orElse(null);
+      if (start != null && (lookup == null || !lookup.covers(start, status))) {
+        List<Component> searched = searched(status.cluster(), suspect);
+        if (!searched.isEmpty() && lookups++ < MAX_LOOKUPS && !isLate.getAsBoolean()) {
+          List<RecentChange> all = read(status, searched, start, past);
+          lookup = new Lookup(start, status.at(), choose(status, suspect, start, all));
+        }
+      }
+      if (lookup != null) {
+        next.put(id, lookup);
+        lookup.change().ifPresent(change -> changes.put(id, change));
+      }
+    }
+    known = next;
+    return status.withChanges(changes);
+  }
+
+  /** A fault that was there from the beginning may be older than any change, so it has no start. */
+  private static Optional<Instant> start(ClusterStatus status, ComponentStatus suspect) {
+    if (!suspect.isExplainedByGuess()) {
+      return suspect.since().filter(since -> !suspect.isFirstSeen() && !suspect.own().isHealthy());
+    }
+    List<String> symptoms =
+        suspect.troubled().stream()
+            .filter(check -> check.check().isSymptom())
+            .map(check -> check.check().id())
+            .toList();
+    return status.faults().stream()
+        .filter(fault -> fault.component().equals(suspect.component().id()))
+        .filter(fault -> symptoms.contains(fault.check()) && !fault.isFirstSeen())
+        .max(Comparator.comparing(Fault::rating))
+        .map(Fault::since);
+  }
+
+  /** A dependency can break requests or stop an instance, but it does not fill a disk. */
+  private static List<Component> searched(Cluster cluster, ComponentStatus suspect) {
+    List<Component> all = new ArrayList<>(List.of(suspect.component()));
+    if (suspect.troubled().stream()
+        .anyMatch(check -> check.check().isSymptom() || Signs.isLiveness(check.check()))) {
+      suspect.component().dependencies().stream()
+          .filter(edge -> !edge.impact().equals(Impact.none()))
+          .flatMap(edge -> cluster.component(edge.on()).stream())
+          .forEach(
+              needed -> {
+                all.add(needed);
+                needed.group().stream()
+                    .flatMap(group -> group.members().stream())
+                    .forEach(member -> cluster.component(member).ifPresent(all::add));
+              });
+    }
+    return all.stream().filter(one -> !one.changes().isEmpty()).limit(MAX_COMPONENTS).toList();
+  }
+
+  private static List<RecentChange> read(
+      ClusterStatus status, List<Component> searched, Instant start, Past past) {
+    Set<Query> queries = new LinkedHashSet<>();
+    searched.forEach(component -> queries.addAll(component.changes().values()));
+    Duration before = status.cluster().together().plus(MARGIN);
+    Duration step = Duration.ofSeconds(before.toSeconds() / MAX_STEPS + 1);
+    Instant to = Collections.min(List.of(status.at(), start.plus(RecentChange.MAX_DELAY)));
+    Instant from = start.minus(step.multipliedBy(before.dividedBy(step)));
+    List<Snapshot> snapshots;
+    try {
+      snapshots = past.snapshots(queries, from, to, step).toList();
+    } catch (RuntimeException failed) {
+      return List.of(); // the status is right without it
+    }
+    String hostLabel = status.cluster().hostLabel();
+    return searched.stream()
+        .flatMap(component -> ChangeReader.read(component, hostLabel, snapshots).stream())
+        .toList();
+  }
+
+  /** Returns the most telling change. Of a rolling update, that is the first instance. */
+  private static Optional<RecentChange> choose(
+      ClusterStatus status, ComponentStatus suspect, Instant start, List<RecentChange> all) {
+    List<RecentChange> fitting =
+        all.stream()
+            .filter(change -> change.fits(start, status.cluster().together()))
+            .filter(change -> change.isDeliberate() || isInPlace(status, suspect, change))
+            .toList();
+    return fitting.stream()
+        .min(
+            Comparator.<RecentChange, Boolean>comparing(change -> !change.isDeliberate())
+                .thenComparing(change -> !change.component().equals(suspect.component().id()))
+                .thenComparing(RecentChange::kind)
+                .thenComparing(change -> change.at().isAfter(start))
+                .thenComparing(change -> Duration.between(change.at(), start).abs()))
+        .flatMap(
+            best ->
+                fitting.stream()
+                    .filter(one -> one.equals(best) || isSameUpdate(one, best))
+                    .min(Comparator.comparing(RecentChange::at)));
+  }
+
+  private static boolean isSameUpdate(RecentChange one, RecentChange other) {
+    return !one.to().isEmpty()
+        && one.to().equals(other.to())
+        && one.component().equals(other.component());
+  }
+
+  /** A restart is weak evidence: it must be on a failing instance, or in a known dependency. */
+  private static boolean isInPlace(
+      ClusterStatus status, ComponentStatus suspect, RecentChange restart) {
+    if (!restart.component().equals(suspect.component().id())) {
+      return suspect.component().dependencies().stream()
+          .noneMatch(
+              edge ->
+                  edge.on().equals(restart.component()) && edge.impact().equals(Impact.maybe()));
+    }
+    List<String> failing =
+        suspect.troubled().stream()
+            .flatMap(check -> check.voters().stream())
+            .filter(voter -> voter.vote() != Vote.HEALTHY)
+            .map(status.nodes()::of)
+            .toList();
+    // A voter that is no node, such as the whole service, may be on any of them.
+    return failing.isEmpty()
+        || failing.contains("")
+        || failing.contains(status.nodes().name(restart.host()));
+  }
+}

@@ -1,0 +1,75 @@
+package dev.panopticon.core.evidence;
+
+import dev.panopticon.core.text.Text;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+
+/**
+ * Something that changed in a component, such as its version.
+ *
+ * @param host the host on which it was seen; empty if the series names none
+ * @param from the old version; empty for other kinds
+ * @param to the new version; empty for other kinds
+ */
+public record RecentChange(
+    Kind kind, String component, Instant at, String host, String from, String to) {
+  /** A change may be seen this much later than its effect, as another target may show it. */
+  public static final Duration MAX_DELAY = Duration.ofSeconds(30);
+
+  /** A restart hurts at once or not at all. */
+  private static final Duration MAX_RESTART_LEAD = Duration.ofMinutes(2);
+
+  private static final int MAX_NAME = 40;
+
+  /** The kinds of change, the most telling first. */
+  public enum Kind {
+    /** A label shows a new version. */
+    VERSION,
+    /** The generation of a deployment rose. */
+    ROLLOUT,
+    /** The time at which the configuration was last loaded moved. */
+    RELOAD,
+    /** The start time of a process moved. */
+    RESTART;
+
+    /** Returns its key in rule files. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** Returns whether somebody made this change. A restart may be an effect of the fault. */
+  public boolean isDeliberate() {
+    return kind != Kind.RESTART;
+  }
+
+  /** Returns whether it happened at the right time to have caused a fault with this start. */
+  public boolean fits(Instant start, Duration together) {
+    return !at.isBefore(start.minus(together))
+        && (isDeliberate()
+            ? !at.isAfter(start.plus(MAX_DELAY))
+            : !at.isAfter(start) && !at.isBefore(start.minus(MAX_RESTART_LEAD)));
+  }
+
+  /** Returns a sentence that gives its time relative to the start of a fault. */
+  public String sentence(Instant start) {
+    String what =
+        switch (kind) {
+          case VERSION -> "was updated from %s to %s".formatted(brief(from), brief(to));
+          case ROLLOUT -> "was redeployed";
+          case RELOAD -> "reloaded its configuration";
+          case RESTART -> host.isEmpty() ? "was restarted" : "was restarted on " + brief(host);
+        };
+    long seconds = Duration.between(at, start).toSeconds();
+    String when =
+        seconds < 5
+            ? "at about the same time"
+            : seconds < 120 ? seconds + " s earlier" : seconds / 60 + " min earlier";
+    return "%s %s, %s.".formatted(component, what, when);
+  }
+
+  private static String brief(String label) {
+    return Text.visible(Text.abbreviate(label, MAX_NAME));
+  }
+}
