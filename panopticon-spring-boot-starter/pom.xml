@@ -17,6 +17,7 @@
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.1.2</spring-boot-4.version>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
     <tests.forks>1</tests.forks>
   </properties>
 
@@ -99,6 +100,19 @@
       <version>${jackson.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- Applications with a Prometheus endpoint bring their own version. -->
+    <dependency>
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-model</artifactId>
+      <version>${prometheus-metrics.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The compiler warns about annotations on Spring's classes that it cannot find. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -149,6 +163,7 @@
         <configuration>
           <classpathDependencyExcludes>
             <exclude>org.springframework.boot:spring-boot-health</exclude>
+            <exclude>io.prometheus:prometheus-metrics-model</exclude>
             <exclude>tools.jackson.core:jackson-databind</exclude>
           </classpathDependencyExcludes>
         </configuration>

@@ -4,6 +4,7 @@ import static dev.panopticon.rules.export.Promql.call;
 import static dev.panopticon.rules.export.Promql.number;
 import static dev.panopticon.rules.export.Promql.vector;
 
+import dev.panopticon.core.cause.RatingSeries;
 import dev.panopticon.core.rating.Rating;
 import java.util.List;
 
@@ -12,12 +13,7 @@ final class RatingValue {
   private RatingValue() {}
 
   static int code(Rating rating) {
-    return switch (rating) {
-      case HEALTHY -> 0;
-      case WARNING -> 1;
-      case UNKNOWN -> 2;
-      case CRITICAL -> 3;
-    };
+    return RatingSeries.code(rating);
   }
 
   static Promql of(Rating rating) {

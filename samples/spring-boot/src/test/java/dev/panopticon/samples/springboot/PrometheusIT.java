@@ -8,8 +8,10 @@ import dev.panopticon.samples.lab.LabFolder;
 import dev.panopticon.samples.lab.PrometheusConfig;
 import dev.panopticon.samples.lab.RunningLab;
 import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.testing.Dashboard;
 import dev.panopticon.testing.Polling;
 import dev.panopticon.testing.Programs;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -67,6 +69,39 @@ class PrometheusIT {
       prometheus.close();
       await(service, Rating.UNKNOWN);
       assertThat(service.get("/actuator/health/cluster").status()).isEqualTo("503 OUT_OF_SERVICE");
+    }
+  }
+
+  @Test
+  void dashboard_withTheSeriesOfTheStarter_showsTheOutage() throws Exception {
+    Path program = Programs.require("prometheus");
+    Path other = Files.createDirectory(temp.resolve("other"));
+    String config =
+        """
+        global: { scrape_interval: 1s }
+        scrape_configs:
+          - job_name: service
+            metrics_path: /actuator/prometheus
+            static_configs: [{ targets: ["127.0.0.1:%s"] }]
+        """;
+    try (RunningLab lab = RunningLab.of(LabFolder.at(Path.of("../lab")), temp);
+        ServerProcess source =
+            ServerProcess.startPrometheus(program, PrometheusConfig.of(lab.exporters()), temp);
+        Service service =
+            Service.start(
+                Service.RULES,
+                "--panopticon.prometheus=" + source.uri(),
+                "--panopticon.interval=200ms");
+        ServerProcess store =
+            ServerProcess.startPrometheus(
+                program,
+                config.formatted(
+                    service.context().getEnvironment().getProperty("local.server.port")),
+                other)) {
+      lab.show(List.of("leader-lost"));
+
+      Polling.await()
+          .untilAsserted(() -> Dashboard.assertShows(store.uri(), "docker-swarm", "consul"));
     }
   }
 

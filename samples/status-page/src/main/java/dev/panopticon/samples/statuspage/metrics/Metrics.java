@@ -57,8 +57,7 @@ public final class Metrics implements Consumer<Round> {
             .help("Changes of ratings; the cluster itself is the component cluster")
             .labelNames(labels(CLUSTER, "component", "check", "rating"))
             .register(registry);
-    registry.register(
-        new RatingMetrics(() -> shown.stream().map(one -> one.live().status()).toList()));
+    registry.register(new RatingMetrics(() -> shown.stream().map(Shown::live).toList()));
     GaugeWithCallback.builder()
         .name("panopticon_status_age_seconds")
         .help("Age of the samples behind the latest status")

@@ -1,10 +1,12 @@
 package dev.panopticon.samples.statuspage.metrics;
 
+import dev.panopticon.core.cause.RatingSeries;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Votes;
+import dev.panopticon.samples.statuspage.live.LiveCluster;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
@@ -13,24 +15,26 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Collects the ratings and votes of the last status. A rating is a series for each possible value,
- * of which one is 1. Removed components and checks have no series.
+ * of which one is 1, and also one series as in exported rules. Removed components and checks have
+ * no series.
  */
 final class RatingMetrics implements MultiCollector {
   private static final String COMPONENT = "component";
   private static final String CHECK = "check";
 
-  private final Supplier<List<ClusterStatus>> statuses;
+  private final Supplier<List<LiveCluster>> clusters;
 
-  RatingMetrics(Supplier<List<ClusterStatus>> statuses) {
-    this.statuses = statuses;
+  RatingMetrics(Supplier<List<LiveCluster>> clusters) {
+    this.clusters = clusters;
   }
 
   @Override
   public MetricSnapshots collect() {
-    List<ClusterStatus> all = statuses.get();
+    List<ClusterStatus> all = clusters.get().stream().map(LiveCluster::status).toList();
     GaugeSnapshot.Builder cluster =
         gauge("panopticon_cluster_rating", "1 for the rating of the cluster, 0 for all others");
     GaugeSnapshot.Builder components =
@@ -54,7 +58,28 @@ final class RatingMetrics implements MultiCollector {
         }
       }
     }
-    return MetricSnapshots.of(cluster.build(), components.build(), checks.build(), votes.build());
+    MetricSnapshots.Builder metrics = MetricSnapshots.builder();
+    Stream.concat(Stream.of(cluster, components, checks, votes), asExported())
+        .forEach(gauge -> metrics.metricSnapshot(gauge.build()));
+    return metrics.build();
+  }
+
+  /** Leaves out verdicts that exported rules recorded, or the page would read its own output. */
+  private Stream<GaugeSnapshot.Builder> asExported() {
+    List<ClusterStatus> rated =
+        clusters.get().stream()
+            .filter(live -> live.plan().verdicts().isEmpty())
+            .map(LiveCluster::status)
+            .toList();
+    return Stream.of(RatingSeries.values())
+        .map(
+            series -> {
+              GaugeSnapshot.Builder gauge = gauge(series.metric(), series.help());
+              for (ClusterStatus status : rated) {
+                series.forEach(status, (labels, value) -> point(gauge, Labels.of(labels), value));
+              }
+              return gauge;
+            });
   }
 
   private static Labels custom(Map<String, String> labels) {
