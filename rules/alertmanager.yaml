@@ -23,6 +23,10 @@ needs:
   exporter: Alertmanager itself
   versions: 0.16 to 0.34
 jobs: ${alertmanager_job}
+changes:
+  version: alertmanager_build_info{job="${alertmanager_job}"}
+  reload: alertmanager_config_last_reload_success_timestamp_seconds{job="${alertmanager_job}"}
+  restart: process_start_time_seconds{job="${alertmanager_job}"}
 # With the configuration metric, an instance without a cluster is healthy and not silent.
 checks:
   up:

@@ -44,6 +44,9 @@ needs:
   exporter: CoreDNS itself
   versions: 1.7 to 1.14
 jobs: ${coredns_job}
+changes:
+  version: coredns_build_info{job="${coredns_job}"}
+  restart: process_start_time_seconds{job="${coredns_job}"}
 checks:
   up:
     title: Scrapes

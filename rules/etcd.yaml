@@ -37,6 +37,9 @@ needs:
   exporter: etcd's own /metrics
   versions: 3.4 to 3.7
 jobs: ${etcd_job}
+changes:
+  version: label_replace(etcd_server_version{job="${etcd_job}"}, "version", "$1", "server_version", "(.+)")
+  restart: process_start_time_seconds{job="${etcd_job}"}
 checks:
   up:
     title: Scrapes

@@ -41,6 +41,9 @@ init:
 needs:
   exporter: the service itself, through Prometheus
   versions: OpenTelemetry 1.23 or newer, prometheus-net 8, FastAPI instrumentator 8, express-prom-bundle 8, Flask exporter 0.23
+changes:
+  version: '{__name__=~"(.+_)?build_info|target_info",job="${http_job}"}'
+  restart: process_start_time_seconds{job="${http_job}"}
 checks:
   up:
     title: Scrapes

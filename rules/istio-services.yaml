@@ -53,6 +53,10 @@ calls:
   query: sum by (source_workload, destination_workload) (rate(istio_requests_total{reporter=~"source|waypoint"}[5m]))
   from: source_workload
   to: destination_workload
+changes:
+  rollout: >-             # scaling raises the generation too
+    kube_deployment_metadata_generation{deployment="${name}"}
+    unless kube_deployment_spec_replicas{deployment="${name}"} != kube_deployment_spec_replicas{deployment="${name}"} offset 30s
 checks:
   calls:
     title: Failed calls by caller

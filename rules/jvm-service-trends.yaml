@@ -56,6 +56,9 @@ init:
 needs:
   exporter: Micrometer, through Prometheus
   versions: 1.1 to 1.17
+changes:
+  version: '{__name__=~"(.+_)?build_info|target_info",job="${service_job}"}'
+  restart: process_start_time_seconds{job="${service_job}"}
 checks:
   up:
     title: Scrapes

@@ -47,6 +47,9 @@ needs:
   exporter: Micrometer, or the Prometheus Java client
   versions: Micrometer 1.1 to 1.17, client 0.6 to 1.8
 jobs: ${service_job}
+changes:
+  version: '{__name__=~"(.+_)?build_info|target_info",job="${service_job}"}'
+  restart: process_start_time_seconds{job="${service_job}"}
 checks:
   up:
     title: Scrapes

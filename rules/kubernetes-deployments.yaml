@@ -24,6 +24,10 @@ needs:
 each:
   query: kube_deployment_spec_replicas{namespace!~"${kubernetes_ignored}"} > 0
   label: deployment
+changes:
+  rollout: >-             # scaling raises the generation too
+    kube_deployment_metadata_generation{deployment="${name}",namespace!~"${kubernetes_ignored}"}
+    unless kube_deployment_spec_replicas{deployment="${name}"} != kube_deployment_spec_replicas{deployment="${name}"} offset 30s
 checks:
   pods:
     title: Available pods

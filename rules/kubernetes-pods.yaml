@@ -17,6 +17,10 @@ needs:
   versions: kube-state-metrics 2.0 to 2.20
 jobs: ${deployment_job}
 voters: { at-least: 0 }
+changes:
+  rollout: >-             # scaling raises the generation too
+    kube_deployment_metadata_generation{deployment="${deployment}"}
+    unless kube_deployment_spec_replicas{deployment="${deployment}"} != kube_deployment_spec_replicas{deployment="${deployment}"} offset 30s
 checks:
   up:
     title: Scrapes

@@ -58,6 +58,10 @@ calls:
   query: sum by (deployment, dst_deployment) (rate(response_total{direction="outbound"}[5m]))
   from: deployment
   to: dst_deployment
+changes:
+  rollout: >-             # scaling raises the generation too
+    kube_deployment_metadata_generation{deployment="${name}"}
+    unless kube_deployment_spec_replicas{deployment="${name}"} != kube_deployment_spec_replicas{deployment="${name}"} offset 30s
 checks:
   calls:
     title: Failed calls by caller

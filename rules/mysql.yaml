@@ -50,6 +50,8 @@ needs:
   exporter: mysqld_exporter
   versions: 0.14 to 0.20; 0.16 or newer for replicas of MySQL 8.4
 jobs: ${mysql_job}
+changes:
+  version: mysql_version_info{job="${mysql_job}"}
 checks:
   up:
     fault: does not answer scrapes

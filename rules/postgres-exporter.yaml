@@ -50,6 +50,8 @@ needs:
     postgres_exporter with its default metrics (--no-collector.replication hides the primary, which is unknown)
   versions: 0.14 to 0.20, with PostgreSQL 10 or newer
 jobs: ${postgres_job}
+changes:
+  version: label_replace(pg_static{job="${postgres_job}"}, "version", "$1", "short_version", "(.+)")
 checks:
   up:
     fault: does not answer scrapes

@@ -36,6 +36,10 @@ needs:
   exporter: Prometheus itself
   versions: 2.0 to 3.14
 jobs: ${prometheus_job}
+changes:
+  version: prometheus_build_info{job="${prometheus_job}"}
+  reload: prometheus_config_last_reload_success_timestamp_seconds{job="${prometheus_job}"}
+  restart: process_start_time_seconds{job="${prometheus_job}"}
 checks:
   up:
     title: Scrapes

@@ -55,6 +55,8 @@ needs:
   versions: 3.8.17 to 4.3
 suppress:
   PAN-053: how many links there are and which state they have are two questions
+changes:
+  version: label_replace(rabbitmq_build_info{job="${rabbitmq_job}"}, "version", "$1", "rabbitmq_version", "(.+)")
 # With rabbitmq_build_info, a node without links or queues is healthy and not silent.
 checks:
   up:

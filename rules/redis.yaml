@@ -44,6 +44,9 @@ needs:
   exporter: redis_exporter
   versions: 1.10 to 1.88
 jobs: ${redis_job}
+changes:
+  version: label_replace(redis_instance_info{job="${redis_job}"}, "version", "$1", "redis_version", "(.+)")
+  restart: redis_start_time_seconds{job="${redis_job}"}
 checks:
   up:
     fault: does not answer scrapes

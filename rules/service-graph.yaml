@@ -55,6 +55,8 @@ calls:
   query: sum by (client, server) (rate(traces_service_graph_request_total[5m]))
   from: client
   to: server
+changes:
+  version: target_info{job=~"(.+/)?${name}"}
 checks:
   calls:
     title: Failed calls by caller

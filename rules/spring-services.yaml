@@ -63,6 +63,9 @@ calls:
   to: client_name
 voters: any               # a removed target is a scale-down, but one must be left
 jobs: ${name}
+changes:
+  version: '{__name__=~"(.+_)?build_info|target_info",job="${name}"}'
+  restart: process_start_time_seconds{job="${name}"}
 checks:
   up:
     title: Scrapes

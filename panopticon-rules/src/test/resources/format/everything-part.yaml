@@ -13,6 +13,7 @@ parameters:
   pause: { type: duration, default: 0 }
 voters: count
 jobs: part
+changes: { version: part_build_info, rollout: part_generation, reload: part_reload_time, restart: part_start_time }
 init:
   kind: store
   id: part

@@ -150,7 +150,7 @@ public final class ChangeFinder {
         .toList();
   }
 
-  /** Returns the most telling change. Of a rolling update, that is the first instance. */
+  /** Returns the most telling change. */
   private static Optional<RecentChange> choose(
       ClusterStatus status, ComponentStatus suspect, Instant start, List<RecentChange> all) {
     List<RecentChange> fitting =
@@ -165,17 +165,25 @@ public final class ChangeFinder {
                 .thenComparing(RecentChange::kind)
                 .thenComparing(change -> change.at().isAfter(start))
                 .thenComparing(change -> Duration.between(change.at(), start).abs()))
-        .flatMap(
-            best ->
-                fitting.stream()
-                    .filter(one -> one.equals(best) || isSameUpdate(one, best))
-                    .min(Comparator.comparing(RecentChange::at)));
+        .map(best -> merged(best, fitting));
   }
 
-  private static boolean isSameUpdate(RecentChange one, RecentChange other) {
-    return !one.to().isEmpty()
-        && one.to().equals(other.to())
-        && one.component().equals(other.component());
+  /** Returns a change with all its hosts. A rolling update has the time of its first instance. */
+  private static RecentChange merged(RecentChange best, List<RecentChange> all) {
+    List<RecentChange> same =
+        all.stream()
+            .filter(one -> one.kind() == best.kind() && one.component().equals(best.component()))
+            .filter(one -> one.to().equals(best.to()))
+            .toList();
+    return new RecentChange(
+        best.kind(),
+        best.component(),
+        best.kind() == RecentChange.Kind.VERSION
+            ? Collections.min(same.stream().map(RecentChange::at).toList())
+            : best.at(),
+        same.stream().flatMap(one -> one.hosts().stream()).distinct().sorted().toList(),
+        best.from(),
+        best.to());
   }
 
   /** A restart is weak evidence: it must be on a failing instance, or in a known dependency. */
@@ -196,6 +204,6 @@ public final class ChangeFinder {
     // A voter that is no node, such as the whole service, may be on any of them.
     return failing.isEmpty()
         || failing.contains("")
-        || failing.contains(status.nodes().name(restart.host()));
+        || restart.hosts().stream().map(status.nodes()::name).allMatch(failing::contains);
   }
 }

@@ -91,7 +91,7 @@ final class ChangeReader {
             boolean isNewHere = seen.add(List.of(metric, instance, version));
             String old = earlier.getOrDefault(own, isNew ? earlier.get(List.of(metric)) : null);
             if (isNewHere && old != null) {
-              found.add(new RecentChange(Kind.VERSION, component, at, host(sample), old, version));
+              found.add(new RecentChange(Kind.VERSION, component, at, hosts(sample), old, version));
             }
             last.put(own, version);
             last.put(List.of(metric), version);
@@ -109,7 +109,7 @@ final class ChangeReader {
             if (old > 0 && sample.value() > old) {
               Instant time =
                   kind == Kind.ROLLOUT ? at : Instant.ofEpochMilli((long) (sample.value() * 1000));
-              found.add(new RecentChange(kind, component, time, host(sample), "", ""));
+              found.add(new RecentChange(kind, component, time, hosts(sample), "", ""));
             }
           }
           if (kind == Kind.ROLLOUT) {
@@ -122,12 +122,13 @@ final class ChangeReader {
   private boolean isPartOfStart(RecentChange change) {
     return change.kind() == Kind.RELOAD
         && found.stream()
-            .filter(other -> other.kind() == Kind.RESTART && other.host().equals(change.host()))
+            .filter(other -> other.kind() == Kind.RESTART && other.hosts().equals(change.hosts()))
             .anyMatch(
                 start -> Duration.between(start.at(), change.at()).abs().compareTo(STARTUP) <= 0);
   }
 
-  private String host(Sample sample) {
-    return MachineNames.host(sample.labels().value(hostLabel));
+  private List<String> hosts(Sample sample) {
+    String host = MachineNames.host(sample.labels().value(hostLabel));
+    return host.isEmpty() ? List.of() : List.of(host);
   }
 }

@@ -3,17 +3,18 @@ package dev.panopticon.core.evidence;
 import dev.panopticon.core.text.Text;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 
 /**
  * Something that changed in a component, such as its version.
  *
- * @param host the host on which it was seen; empty if the series names none
+ * @param hosts the hosts on which it was seen, as far as the series name them
  * @param from the old version; empty for other kinds
  * @param to the new version; empty for other kinds
  */
 public record RecentChange(
-    Kind kind, String component, Instant at, String host, String from, String to) {
+    Kind kind, String component, Instant at, List<String> hosts, String from, String to) {
   /** A change may be seen this much later than its effect, as another target may show it. */
   public static final Duration MAX_DELAY = Duration.ofSeconds(30);
 
@@ -59,7 +60,11 @@ public record RecentChange(
           case VERSION -> "was updated from %s to %s".formatted(brief(from), brief(to));
           case ROLLOUT -> "was redeployed";
           case RELOAD -> "reloaded its configuration";
-          case RESTART -> host.isEmpty() ? "was restarted" : "was restarted on " + brief(host);
+          case RESTART ->
+              hosts.isEmpty()
+                  ? "was restarted"
+                  : "was restarted on "
+                      + Text.and(hosts.stream().map(RecentChange::brief).toList());
         };
     long seconds = Duration.between(at, start).toSeconds();
     String when =

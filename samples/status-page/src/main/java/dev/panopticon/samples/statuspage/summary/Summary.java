@@ -138,7 +138,9 @@ public final class Summary {
     if (cause.isSource()) {
       return Words.capital(cause.roots().get(0).reasons().get(0)) + ".";
     }
-    return cause.isNodes() ? whoAnswers(cause.nodes()) : cause.sentence();
+    return cause.isNodes()
+        ? whoAnswers(cause.nodes())
+        : (cause.sentence() + " " + cause.change()).strip();
   }
 
   /** Returns the ids that an acknowledgement of a cause must cover; never empty. */
