@@ -33,6 +33,8 @@ class PortableQueriesTest {
     for (Pack pack : Pack.all()) {
       assertThat(Files.readAllLines(Path.of(pack.file())))
           .as("%s: %s", pack, reason)
+          // Each service names its build_info differently. If that lookup fails, no rating changes.
+          .filteredOn(line -> !line.startsWith("  version: '{__name__=~"))
           .noneMatch(
               line -> line.matches(".*?(?:" + pattern + ").*") && !line.strip().startsWith("#"));
     }
