@@ -146,6 +146,18 @@ public final class AlertDelivery implements Consumer<Round>, AutoCloseable {
     return problems().size() == targets.size();
   }
 
+  /**
+   * Returns when an Alertmanager first accepted the latest alert of each component of a cluster.
+   *
+   * <p><b>Internal:</b> public for the status page.
+   *
+   * @hidden
+   */
+  public synchronized Map<String, Instant> accepted(String cluster) {
+    ClusterDelivery delivery = clusters.get(cluster);
+    return delivery == null ? Map.of() : delivery.accepted();
+  }
+
   /** Returns the number of requests that have failed since the start, to all Alertmanagers. */
   public synchronized long failedRequests() {
     return failuresOfAbandoned

@@ -178,6 +178,9 @@ public final class Alertmanager {
    * dashboard or a Prometheus query. The URL is sent as {@code generatorURL}, which Alertmanager
    * shows as "Source". By default there is no link.
    *
+   * <p>In the URL, {@code %7Bcomponent%7D} stands for the id of the alert's component, and {@code
+   * %7Bstart%7D} for its start in milliseconds since 1970.
+   *
    * @throws IllegalArgumentException if the URL is not http or https, has no host, or contains user
    *     info
    */

@@ -1,6 +1,8 @@
 package dev.panopticon.rules;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.rules.explain.EffectiveRules;
 import dev.panopticon.rules.internal.loader.ClusterLoader;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.source.SeenFiles;
@@ -110,6 +112,19 @@ public final class RuleWatch implements AutoCloseable {
    */
   public List<Problem> problems() {
     return state.last().problems();
+  }
+
+  /**
+   * Reads the files again, and returns their rules with the origin of each value.
+   *
+   * <p><b>Internal:</b> public for the status page. Use {@code RuleFiles.explain}.
+   *
+   * @param source is only queried if the rules have families
+   * @throws RuleFilesException if the files contain an error
+   * @hidden
+   */
+  public EffectiveRules explain(SampleSource source) {
+    return RuleFiles.explain(clusterFile, parameters, source);
   }
 
   /**

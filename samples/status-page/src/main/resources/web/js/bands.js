@@ -8,10 +8,13 @@ const CONDITION = /^(.*?)(?: \(([a-z][a-z0-9_]* = [^()]*)\))?$/;
 const PART = /^\s*value\s*(<=|>=|==|<|>)\s*(.+?)\s*$/;
 const LIMIT =
   /^(?:quorum\(([a-z0-9_]+)\)|([a-z][a-z0-9_]*)|(-?\d+(?:\.\d+)?(?:[eE][-+]?\d+)?))(?:\s*([-+])\s*(\d+(?:\.\d+)?))?$/;
+const AT_MOST = /^at most (\d+(?:\.\d+)?) (%|s) /; // the limits of request checks, which are in words
+const FORMULA = /[<>=&|(]/;
 const NARROW = matchMedia("(max-width: 600px)");
 const MARGIN = 24;
 const MAX_MARKS = 60;
 const LABEL_WIDTH = 36;
+const ZONE_LABEL_WIDTH = 64;
 const RELATIONS = { "<": "below", "<=": "up to", "==": "at a value of", ">=": "from", ">": "above" };
 
 NARROW.addEventListener("change", redraw);
@@ -27,6 +30,8 @@ export function pictureWidth() {
  */
 export function range(condition) {
   if (!condition) return null;
+  const [, most, unit] = AT_MOST.exec(condition) ?? [];
+  if (most) return { low: -Infinity, high: Number(unit === "%" ? `${most}e-2` : most) };
   const [, comparisons, settings] = CONDITION.exec(condition) ?? [];
   if (comparisons === undefined) return null;
   const parameters = new Map(
@@ -46,10 +51,11 @@ export function range(condition) {
   return low <= high ? { low, high } : null;
 }
 
-/** A condition in words if it is one comparison, such as "from 15 %"; else as the rules have it. */
+/** A condition in words, such as "from 15 %"; null for a formula that is more than one comparison. */
 export function conditionText(check, condition) {
+  if (!FORMULA.test(condition) && condition.includes(" ")) return `with ${condition}`;
   const allowed = range(condition);
-  if (allowed === null || condition.includes("&&")) return `if ${condition}`;
+  if (allowed === null || condition.includes("&&")) return null;
   const limit = [allowed.low, allowed.high].find(Number.isFinite);
   return `${RELATIONS[PART.exec(condition)[1]]} ${shown(check, limit)}`;
 }
@@ -117,6 +123,7 @@ function scaleOf(values, width) {
     Math.round(MARGIN + ((width - 2 * MARGIN) * (value - low + slack)) / (high - low + 2 * slack));
 }
 
+/** Beside a healthy zone, a narrow zone of warnings has no name, which would cover the other one. */
 function zone({ rating, low, high }, scale, width) {
   const from = Number.isFinite(low) ? scale(low) : 0;
   const to = Number.isFinite(high) ? scale(high) : width;
@@ -125,7 +132,8 @@ function zone({ rating, low, high }, scale, width) {
     "g",
     { class: `zone ${rating}` },
     svg("rect", { x: from - slack, y: 20, width: to - from + 2 * slack, height: 44 }),
-    svg("text", { x: (from + to) / 2, y: 14, "text-anchor": "middle" }, rating),
+    (rating === "healthy" || to - from >= ZONE_LABEL_WIDTH) &&
+      svg("text", { x: (from + to) / 2, y: 14, "text-anchor": "middle" }, rating),
   );
 }
 

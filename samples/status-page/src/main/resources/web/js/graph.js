@@ -111,11 +111,11 @@ function line(edge, d, ends) {
   return svg(
     "path",
     {
-      class: `edge is-${lineOf(edge.impact)} ${isFatal ? "critical" : ""}`,
+      class: `edge is-${lineOf(edge)} ${isFatal ? "critical" : ""}`,
       "data-edge": `${edge.from} ${edge.to}`,
       d,
     },
-    edge.to && svg("title", {}, impactWord(edge.impact)),
+    edge.to && svg("title", {}, impactWord(edge.measured ? "call" : edge.impact)),
   );
 }
 

@@ -50,8 +50,8 @@ function split(groups) {
   );
 }
 
-/** A section of names; `linkTo` returns the attributes of the link to a component. */
-export function names(title, components, status, linkTo) {
+/** A section of names; `linkTo` returns the attributes of the link to a component, and `stripOf` its history. */
+export function names(title, components, status, linkTo, stripOf) {
   const finder = h(
     "button",
     { type: "button", class: "find", "data-action": "find", "aria-keyshortcuts": "/" },
@@ -64,6 +64,7 @@ export function names(title, components, status, linkTo) {
       status.state === "rated" && !isHealthy(one) && glyph(one.rating),
       h("a", { ...linkTo(one.id), title: clipped(one.title, 200) }, named(one.title)),
       one.maintenance && " (maintenance)",
+      stripOf?.(one),
     );
   if (status.components.length > MAX_NAMES) {
     return sectionWith(count(status.components.length, "component"), finder, "names", byGroup(status, item));

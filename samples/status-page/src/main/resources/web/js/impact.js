@@ -4,6 +4,7 @@ const WORDS = {
   hard: "unchanged",
   warn: "at most a warning",
   soft: "reduced by one level",
+  call: "measured, may explain failed requests",
   maybe: "may explain failed requests",
   none: "ignored",
   member: "member of the group",
@@ -13,7 +14,8 @@ const WORDS = {
 export const IMPACTS = Object.keys(WORDS);
 
 /** The kind of line: an impact with its own table is drawn like none of the others. */
-export function lineOf(impact) {
+export function lineOf({ impact, measured }) {
+  if (measured) return "call";
   return Object.hasOwn(WORDS, impact) ? impact : "own";
 }
 

@@ -15,9 +15,9 @@ const MAX_LINES = 6;
 const MISSED = 3; // this many missing points or rounds count as a gap
 
 /** Draws the ratings and values of a check on one axis; rounds are `interval` seconds apart. */
-export function lines(history, check, interval) {
-  const width = pictureWidth();
-  const area = { left: SCALE_WIDTH, right: width * PLOT_SHARE, height: HEIGHT, steps: 4 };
+export function lines(history, check, interval, { room = Infinity, height = HEIGHT } = {}) {
+  const width = Math.min(room, pictureWidth());
+  const area = { left: SCALE_WIDTH, right: width * PLOT_SHARE, height, steps: height < HEIGHT ? 2 : 4 };
   const drawn = plot(history, check, interval, area);
   return h(
     "figure",
@@ -26,10 +26,10 @@ export function lines(history, check, interval) {
     drawn &&
       svg(
         "svg",
-        { class: "plot", viewBox: `0 0 ${width} ${HEIGHT}`, role: "img", "aria-label": drawn.label },
+        { class: "plot", viewBox: `0 0 ${width} ${height}`, role: "img", "aria-label": drawn.label },
         background(drawn, drawn.ticks, check, area),
         drawn.paths.map((d, index) => svg("path", { class: `line dash-${index}`, d })),
-        ends(drawn.all, drawn.y).map(({ line, at }) =>
+        ends(drawn.all, drawn.y, height).map(({ line, at }) =>
           svg("text", { x: area.right + 6, y: at }, clipped(line.voter, Math.floor((width - area.right) / 7.5))),
         ),
       ),
@@ -177,14 +177,14 @@ function path(points, x, y) {
 }
 
 /** Names beside the ends of their lines, moved apart where they would cover each other. */
-function ends(all, y) {
+function ends(all, y, height) {
   const placed = all.map((line) => ({
     line,
     at: y(line.points.findLast(([, value]) => Number.isFinite(value))?.[1] ?? 0) + 4,
   }));
   placed.sort((one, other) => one.at - other.at);
   for (let i = 1; i < placed.length; i++) placed[i].at = Math.max(placed[i].at, placed[i - 1].at + 15);
-  const over = placed.at(-1).at - (HEIGHT - 2);
+  const over = placed.at(-1).at - (height - 2);
   if (over > 0) placed.forEach((one) => (one.at -= over));
   return placed;
 }

@@ -131,3 +131,8 @@ export function further(links, runbook, ...more) {
         ),
       );
 }
+
+/** The queries that returned samples. If none did, all of them are suspects. */
+export function answered(queries) {
+  return queries.some((one) => one.answered) ? queries.filter((one) => one.answered) : queries;
+}

@@ -7,7 +7,7 @@ import { since } from "./time.js";
 
 const COPIED_MILLIS = 3000;
 
-let copied = null; // { text, outcome }
+let copied = null; // { id, text, outcome }
 
 /** Returns the first sentence with all that belongs to it. Only the headline is required; `detail` may be elements. */
 export function say({ rating, headline, state, detail, more, aside }) {
@@ -67,13 +67,24 @@ export function copyable(title, text, rest) {
   );
 }
 
-/** Copies the text beside a button. Where the browser forbids that, the text is selected instead. */
+/** A button that copies the text of the element with an id. */
+export function copyButton(label, id) {
+  return h(
+    "button",
+    { type: "button", class: "button small", "data-action": "copy", "data-copies": id },
+    copied?.id === id ? copied.outcome : label,
+  );
+}
+
+/** Copies the text of a button, by default that beside it. Where the browser forbids that, it is selected instead. */
 export async function copy(button) {
-  const source = button.nextElementSibling;
-  const mine = { text: source.textContent, outcome: "Copied" };
+  const id = button.dataset.copies;
+  const source = id ? document.getElementById(id) : button.nextElementSibling;
+  const mine = { id, text: source.textContent, outcome: "Copied" };
   try {
     await navigator.clipboard.writeText(mine.text);
   } catch {
+    source.closest("details")?.setAttribute("open", "");
     getSelection().selectAllChildren(source);
     mine.outcome = "Selected";
   }

@@ -111,7 +111,11 @@ final class AlertJson {
     json.writeEndObject();
     write("startsAt", startsAt.truncatedTo(ChronoUnit.MILLIS).toString());
     write("endsAt", endsAt.truncatedTo(ChronoUnit.MILLIS).toString());
-    write("generatorURL", generatorUrl);
+    write(
+        "generatorURL",
+        generatorUrl
+            .replace("%7Bcomponent%7D", labels.getOrDefault("component", ""))
+            .replace("%7Bstart%7D", Long.toString(startsAt.toEpochMilli())));
     json.writeEndObject();
   }
 

@@ -6,7 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -28,6 +32,8 @@ public final class AlertSender {
   private final AtomicLong failures = new AtomicLong();
   private volatile Optional<String> problem = Optional.empty();
   private Optional<Instant> failingSince = Optional.empty();
+  private volatile Map<String, Instant> accepted = Map.of();
+  private Set<Alert.Name> firing = Set.of();
   private boolean hasAdopted;
   private long sentChanges;
   private Instant due = Instant.EPOCH;
@@ -70,6 +76,29 @@ public final class AlertSender {
     return problem;
   }
 
+  /** Returns when the latest alert of each component was first accepted. */
+  Map<String, Instant> accepted() {
+    return accepted;
+  }
+
+  /** A component is remembered for as long as its resolved alert is sent. */
+  private void noteAccepted(ActiveAlerts.Notice notice) {
+    Map<String, Instant> next = new HashMap<>(accepted);
+    Set<String> components = new HashSet<>();
+    notice.resolved().forEach(ended -> components.add(ended.alert().name().component()));
+    Set<Alert.Name> names = new HashSet<>();
+    for (Alert alert : notice.firing()) {
+      names.add(alert.name());
+      components.add(alert.name().component());
+      if (!firing.contains(alert.name())) {
+        next.put(alert.name().component(), clock.instant());
+      }
+    }
+    next.keySet().retainAll(components);
+    firing = names;
+    accepted = Map.copyOf(next);
+  }
+
   /** Returns the number of requests that have failed. */
   public long failures() {
     return failures.get();
@@ -98,6 +127,7 @@ public final class AlertSender {
       if (failure.isEmpty()) {
         alerts.markSent();
         sentChanges = notice.changes();
+        noteAccepted(notice);
       }
       return failure;
     } catch (RuntimeException | Error broken) {

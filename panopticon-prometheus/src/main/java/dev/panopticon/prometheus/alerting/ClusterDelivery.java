@@ -4,11 +4,15 @@ import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The alerts of one cluster, with a sender for each Alertmanager. Thread-safe. */
 public final class ClusterDelivery {
@@ -51,6 +55,15 @@ public final class ClusterDelivery {
   /** Returns the problem with the target that has the given index, if there is one. */
   public Optional<String> problem(int target) {
     return jobs.get(target).problem();
+  }
+
+  /** Returns when the latest alert of each component was first accepted. */
+  public Map<String, Instant> accepted() {
+    return senders.stream()
+        .flatMap(sender -> sender.accepted().entrySet().stream())
+        .collect(
+            Collectors.toMap(
+                Map.Entry::getKey, Map.Entry::getValue, BinaryOperator.maxBy(Instant::compareTo)));
   }
 
   /** Returns the number of requests that have failed. */

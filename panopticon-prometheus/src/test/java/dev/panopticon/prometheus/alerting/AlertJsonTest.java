@@ -34,7 +34,9 @@ class AlertJsonTest {
             List.of(firing),
             List.of(new ActiveAlerts.Resolved(ended, NOON.plusSeconds(9), 1)),
             Optional.empty());
-    Optional<URI> page = Optional.of(URI.create("https://status.example.org/?zone=zürich"));
+    Optional<URI> page =
+        Optional.of(
+            URI.create("https://status.example.org/?zone=zürich&%7Bcomponent%7D=%7Bstart%7D"));
     AlertSettings settings = new AlertSettings(false, page, Duration.ofMinutes(1), false);
 
     assertThat(new String(AlertJson.of(notice, settings, NOON), UTF_8))
@@ -45,12 +47,12 @@ class AlertJsonTest {
             "annotations":{"summary":"consul is \\"down\\"","explanation":"one\\ntwo \u00e9",\
             "runbook":"Start it.","links":"wiki: https://wiki/consul"},\
             "startsAt":"2026-01-01T12:00:00.005Z","endsAt":"2026-01-01T13:00:00Z",\
-            "generatorURL":"https://status.example.org/?zone=z%C3%BCrich"},\
+            "generatorURL":"https://status.example.org/?zone=z%C3%BCrich&consul=1767268800005"},\
             {"labels":{"alertname":"ClusterTrouble","cluster":"lab","component":"host",\
             "severity":"warning","namespace":"lab/host","service":"lab/host"},\
             "annotations":{"summary":"host is warning"},\
             "startsAt":"2026-01-01T12:00:00Z","endsAt":"2026-01-01T12:00:09Z",\
-            "generatorURL":"https://status.example.org/?zone=z%C3%BCrich"}]\
+            "generatorURL":"https://status.example.org/?zone=z%C3%BCrich&host=1767268800000"}]\
             """);
   }
 }

@@ -5,7 +5,7 @@ import { get } from "../api.js";
 import { bands } from "../bands.js";
 import { h, hidden, named, outward, prose, said } from "../dom.js";
 import { lines } from "../lines.js";
-import { columns, further, section, sectionWith } from "../parts.js";
+import { answered, columns, folded, further, quiet, section, sectionWith } from "../parts.js";
 import { CHART_PERIODS, chooser, chosen } from "../periods.js";
 import { badge, colour, voteOf, word, worstFirst } from "../rating.js";
 import { firstStep, say, stateOf } from "../say.js";
@@ -14,20 +14,30 @@ import { inLocalTime, length, time } from "../time.js";
 import { count, shown } from "../words.js";
 
 const MAX_VOTERS = 200;
+const SETTINGS = {
+  healthy: "Limit for healthy",
+  warning: "Limit for a warning",
+  for: "Time until it fires",
+  "recover-for": "Time until it recovers",
+  window: "Period that is measured",
+  voters: "Expected instances",
+  combine: "Needed instances",
+};
 
 export default {
   title: ({ data, place }) => data?.check.title ?? place.ids[1],
   load: async (place) => {
     const { ids } = place;
-    const [component, past] = await Promise.all([
+    const [component, past, record] = await Promise.all([
       get(`components/${encodeURIComponent(ids[0])}`),
       get("history", { hours: chosen(CHART_PERIODS, place).amount, component: ids[0], check: ids[1] }),
+      get(`components/${ids.map(encodeURIComponent).join("/")}`).catch(() => null),
     ]);
     const check = component.checks.find((one) => one.id === ids[1]);
     if (!check) throw new Error(`${component.title} has no check ${ids[1]}`);
-    return { component, check, past };
+    return { component, check, past, record };
   },
-  view: ({ data: { component, check, past }, status, place }) => [
+  view: ({ data: { component, check, past, record }, status, place }) => [
     say({
       rating: check.rating,
       headline: check.sentence,
@@ -37,7 +47,13 @@ export default {
     }),
     columns(
       [tree(component, check, status), values(check), history(check, past, status, place)],
-      [outlook(check), rules(check), queries(check, place), remarks(check), further(check.links, check.runbook)],
+      [
+        tuning(record),
+        outlook(check),
+        remarks(check),
+        section("Details", "details", rules(check), queries(check, place)),
+        further(check.links, check.runbook),
+      ],
     ),
   ],
 };
@@ -81,7 +97,7 @@ function tree(component, check, status) {
                 " ",
                 h("strong", {}, named(check.title || check.id)),
                 check.combine ? h("span", { class: "muted" }, " ", said(check.combine)) : null,
-                h("p", { class: "reason" }, said(inLocalTime(check.reason))),
+                !check.votes && reason(check),
                 h("ul", {}, votes(check)),
               ),
             ),
@@ -176,6 +192,47 @@ function changes(check) {
       );
 }
 
+/** How often the check fired, and where to change that. */
+function tuning(record) {
+  if (!record) return null;
+  const { days, times, critical, length: seconds, observed } = record.fired;
+  const worst = critical === 0 ? "never critical" : `critical ${often(critical)}`;
+  const fired = times === 0 ? "It never fired." : `It fired ${often(times)} and was ${worst}.`;
+  const settings = Object.keys(SETTINGS).flatMap((key) => (record.settings ?? []).filter((one) => one.key === key));
+  return [
+    section(
+      `In the last ${days} days`,
+      "fired",
+      h("p", {}, fired),
+      quiet(
+        times > 0 && `It fired for ${length(seconds)} in all. `,
+        observed < (days - 0.1) * 86400 && `The record covers only ${length(observed)}.`,
+      ),
+    ),
+    settings.length > 0 && section("Where to change it", "settings", h("dl", {}, settings.map(setting))),
+  ];
+}
+
+function often(times) {
+  return times === 1 ? "once" : `${times} times`;
+}
+
+function setting({ key, parameter, value, origin, include }) {
+  const place = !include
+    ? ["in ", said(origin)]
+    : parameter
+      ? ["a default; set it under ", h("code", {}, "with"), " in ", said(include)]
+      : ["in ", said(origin), "; use ", h("code", {}, "override"), " to change it"];
+  return [
+    h("dt", {}, SETTINGS[key]),
+    h("dd", {}, h("code", {}, said(`${parameter || key}: ${value}`)), " ", h("span", { class: "small muted" }, place)),
+  ];
+}
+
+function reason(check) {
+  return h("p", { class: "reason" }, said(inLocalTime(check.reason)));
+}
+
 function outlook(check) {
   return section(
     "What would change the rating",
@@ -192,9 +249,9 @@ function outlook(check) {
 
 function rules(check) {
   const conditions = ["valid", "healthy", "warning"].filter((name) => check.bands?.[name]);
-  return section(
-    "Rule",
-    "rule",
+  return folded(
+    "Formulas",
+    check.votes && reason(check),
     h(
       "dl",
       {},
@@ -221,10 +278,11 @@ function inPeriod(link, place) {
 }
 
 function queries(check, place) {
-  return section(
-    check.queries?.length === 1 ? "Query" : "Queries",
-    "queries",
-    (check.queries ?? []).map((one) =>
+  const listed = answered(check.queries);
+  const none = listed.some((one) => one.answered) ? "" : " without samples";
+  return folded(
+    count(listed.length, "query", "queries") + none,
+    listed.map((one) =>
       h(
         "div",
         { class: "query" },

@@ -3,19 +3,20 @@
 import { controls } from "../acknowledge.js";
 import { address, addressOf } from "../address.js";
 import { get } from "../api.js";
+import { availability, loadAvailability } from "../availability.js";
 import { conditionText } from "../bands.js";
 import { was } from "../belief.js";
 import { h, outward, prose } from "../dom.js";
 import { impactWord } from "../impact.js";
 import { chart, hasLimit } from "../lines.js";
 import { serverTime, titleOf } from "../live.js";
-import { columns, further, quiet, row, rows, section, sectionWith, votes } from "../parts.js";
+import { answered, columns, further, quiet, row, rows, section, sectionWith, votes } from "../parts.js";
 import { CHART_PERIODS, chooser, chosen } from "../periods.js";
 import { glyph, isHealthy, word, worstFirst } from "../rating.js";
 import { relations } from "../relations.js";
 import { firstStep, say, stateOf } from "../say.js";
 import { axis, period, stretch, strip } from "../strip.js";
-import { length, moment, since } from "../time.js";
+import { moment, since } from "../time.js";
 import { count } from "../words.js";
 
 const MAX_CHARTS = 4;
@@ -28,14 +29,14 @@ export default {
     const hours = chosen(CHART_PERIODS, place).amount;
     const component = await get(`components/${encodeURIComponent(id)}`);
     const charted = worstFirst(component.checks)
-      .filter((check) => !isHealthy(check) || (check.unit && hasLimit(check)))
+      .filter((check) => !isHealthy(check) || (check.unit && hasLimit(check) && check.voters.length > 0))
       .slice(0, MAX_CHARTS);
     const historyOf = (check) =>
       get("history", { hours, component: id, check: check?.id }).catch(() => null);
-    const [past, ...pasts] = await Promise.all([null, ...charted].map(historyOf));
-    return { component, past, pasts: new Map(charted.map((check, index) => [check.id, pasts[index]])) };
+    const [months, past, ...pasts] = await Promise.all([loadAvailability(id), ...[null, ...charted].map(historyOf)]);
+    return { component, months, past, pasts: new Map(charted.map((check, index) => [check.id, pasts[index]])) };
   },
-  view: ({ data: { component, past, pasts }, status, place }) => [
+  view: ({ data: { component, months, past, pasts }, status, place }) => [
     say({
       ...component,
       ...lastKnown(component, status),
@@ -54,7 +55,7 @@ export default {
     columns(
       [blame(component), history(past, place), checks(component, pasts, status)],
       [
-        healthyTime(component),
+        availability(months),
         relations(component),
         links(component),
         component.description && section("About", "about", quiet(prose(component.description))),
@@ -110,15 +111,17 @@ function checkRow(component, check, past, status) {
       "div",
       {},
       h("a", { class: "name", href: addressOf(component.id, check.id) }, prose(check.sentence)),
-      isOpen && [quiet(prose(rule(check))), votes(check.voters)],
+      isOpen && [rule(check), votes(check.voters)],
     ),
     h("div", {}, past && (chart(past, check, status.interval) ?? strip(past.spans, stretch(past))), age),
   );
 }
 
+/** The limits in words. A formula is left to the screen of the check. */
 function rule(check) {
-  const { healthy, warning } = check.bands;
-  return `Healthy ${conditionText(check, healthy)}${warning ? `, else a warning ${conditionText(check, warning)}` : ""}.`;
+  const [healthy, warning] = [check.bands.healthy, check.bands.warning].map((one) => one && conditionText(check, one));
+  if (healthy === null || warning === null) return null;
+  return quiet(prose(`Healthy ${healthy}${warning ? `, else a warning ${warning}` : ""}.`));
 }
 
 function history(past, place) {
@@ -131,28 +134,8 @@ function history(past, place) {
   );
 }
 
-function healthyTime({ healthyTime: shares }) {
-  const item = ({ days, share, observed, unknown }) =>
-    h(
-      "li",
-      {},
-      h("b", {}, share === null ? "No record" : percent(share)),
-      ` in ${days} days`,
-      quiet(
-        observed >= (days - 0.01) * 86400 ? "Observed throughout" : `Only ${length(observed)} observed`,
-        unknown > 0 && ` (${length(unknown)} unknown)`,
-      ),
-    );
-  return shares.length > 0 && section("Healthy time", "healthy-time", h("ul", { class: "shares" }, shares.map(item)));
-}
-
-/** Rounds down, so that only a share without any trouble reads 100 %. */
-function percent(share) {
-  return `${share === 1 ? 100 : (Math.min(9999, Math.floor(share * 1e4 + 1e-6)) / 100).toFixed(2)}\u00a0%`;
-}
-
 function links(component) {
-  const query = worstFirst(component.checks)[0]?.queries[0]?.link;
+  const query = answered(worstFirst(component.checks)[0]?.queries ?? [])[0]?.link;
   return further(
     component.links.map((link) => sinceFault(link, component)),
     component.runbook,

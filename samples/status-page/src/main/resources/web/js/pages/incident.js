@@ -3,13 +3,13 @@
 import { controls, openFirst } from "../acknowledge.js";
 import { addressOfIncident } from "../address.js";
 import { get } from "../api.js";
-import { h, named, outward, prose } from "../dom.js";
+import { h, named, outward, prose, said } from "../dom.js";
 import { lines } from "../lines.js";
-import { columns, events, further, note, quiet, section } from "../parts.js";
+import { answered, columns, events, folded, further, note, quiet, section, sectionWith } from "../parts.js";
 import { coloured, word } from "../rating.js";
-import { copyable, say } from "../say.js";
+import { copyButton, copyable, firstStep, say } from "../say.js";
 import { axis, plainStrip, strip, whole } from "../strip.js";
-import { clock, date, length, momentAfter } from "../time.js";
+import { clock, date, inLocalTime, length, momentAfter } from "../time.js";
 import { count, listed } from "../words.js";
 
 const PAST = { is: "was", are: "were", has: "had", have: "had" };
@@ -26,16 +26,16 @@ export default {
     const own = status.causes.filter((one) => incident.causes.includes(one.id));
     const cause = openFirst(own).find((one) => one.kind !== "source");
     const current = own.length === 0 || own[0] === status.causes[0] ? status.rating : own[0].rating;
+    const link = location.origin + addressOfIncident(incident.id, status.cluster);
+    const permanent = copyable("Permanent link", link);
+    const step = cause && firstStep(cause.step);
     return [
       say({
         rating: incident.to ? (removed.length > 0 ? "unknown" : "healthy") : current,
         headline: headlineOf(incident),
         detail: [phases(incident, write), `, on ${date(incident.from)}.`],
         more: cause && controls("cause", cause),
-        aside: copyable(
-          "Permanent link",
-          location.origin + addressOfIncident(incident.id, status.cluster),
-        ),
+        aside: step ?? permanent,
       }),
       removed.length > 0 &&
         note(
@@ -45,7 +45,9 @@ export default {
       columns(
         [lanes(incident, write), withoutData(incident), values(incident, status)],
         [
+          report(incident, link),
           section("What happened", "events", events(incident.events, write)),
+          step && h("section", {}, permanent),
           further(incident.links, null, ...graphs(incident.check)),
         ],
       ),
@@ -62,6 +64,27 @@ export function headlineOf(incident) {
   return verb
     ? `${subject} ${PAST[verb]} ${rest} for ${duration}`
     : `Over after ${duration}: ${incident.headline}`;
+}
+
+/** The facts for the morning after, and the same as a text to paste. */
+function report({ users, changed, alert, markdown }, link) {
+  const facts = [
+    ["What users got", users],
+    ["What changed", changed],
+    ["Alert", inLocalTime(alert)],
+  ];
+  const text = [...markdown, "", `<${link}>`, ""].join("\n");
+  return sectionWith(
+    "Report",
+    copyButton("Copy as Markdown", "markdown"),
+    "report",
+    h(
+      "dl",
+      {},
+      facts.map(([name, fact]) => fact && [h("dt", {}, name), h("dd", {}, said(fact))]),
+    ),
+    folded("Markdown", h("pre", { id: "markdown", class: "small" }, text)),
+  );
 }
 
 function withoutData({ withoutData: ids }) {
@@ -90,10 +113,10 @@ function values({ check, axis: within, spans }, status) {
 }
 
 function graphs(check) {
-  const linked = (check?.queries ?? []).filter((one) => one.link);
-  return linked.map(({ name, link }) =>
-    outward(link, linked.length === 1 ? "Open in Prometheus" : `Open ${name} in Prometheus`),
-  );
+  const linked = answered(check?.queries ?? []).filter((one) => one.link);
+  if (linked.length <= 1) return linked.map(({ link }) => outward(link, "Open in Prometheus"));
+  const items = linked.map(({ name, link }) => h("li", {}, outward(link, name)));
+  return [folded(`${linked.length} queries in Prometheus`, h("ul", {}, items))];
 }
 
 function phases(incident, write) {

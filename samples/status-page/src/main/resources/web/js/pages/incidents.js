@@ -4,6 +4,7 @@ import { coverage, openFirst } from "../acknowledge.js";
 import { address, addressOf, addressOfIncident } from "../address.js";
 import { foreignSilences } from "../alerting.js";
 import { get, send } from "../api.js";
+import { availability, loadAvailability } from "../availability.js";
 import { h, named, prose } from "../dom.js";
 import { end, endable, field, form, options, signature } from "../forms.js";
 import { titleOf } from "../live.js";
@@ -29,13 +30,14 @@ export default {
   load: async (place) => {
     const days = chosen(INCIDENT_PERIODS, place).amount;
     const hours = days * 24;
-    const [past, { transitions }, incidents] = await Promise.all([
+    const [past, { transitions }, incidents, months] = await Promise.all([
       get("history", { hours }),
       get("transitions", { hours }),
       get("incidents", { days, before: place.search.get("before") }),
+      loadAvailability(),
       loadSession(),
     ]);
-    return { past, days, transitions, ...incidents };
+    return { past, days, transitions, months, ...incidents };
   },
   view: ({ data, status, place }) => [
     say({ rating: status.rating, headline: summary(data, place), detail: `${status.headline}.` }),
@@ -50,6 +52,7 @@ export default {
     columns(
       [incidents(data), transitions(data.transitions, status)],
       [
+        availability(data.months),
         acknowledgements(data.acknowledgements),
         foreignSilences(status),
         entry(status, place.search.get("acknowledge")),

@@ -72,7 +72,7 @@ function reach({ causes, components }) {
 }
 
 function legend(edges) {
-  const used = new Set(edges.map((edge) => lineOf(edge.impact)));
+  const used = new Set(edges.map(lineOf));
   return h(
     "ul",
     { class: "legend small muted", "aria-label": "Kinds of lines" },

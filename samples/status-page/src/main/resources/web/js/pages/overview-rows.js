@@ -20,8 +20,9 @@ export function isBlind(status) {
   return status.state !== "rated";
 }
 
-/** Returns the sections. */
-export function componentRows(status) {
+/** Returns the sections; `stripOf` draws the history of a component. */
+export function componentRows(shown, stripOf) {
+  const status = { ...shown, components: shown.components.map((one) => ({ ...one, strip: () => stripOf(one) })) };
   const isFew = status.components.length <= FEW;
   if (isBlind(status)) return lastKnown(status, isFew);
   const left = new Set(ordered(status));
@@ -84,7 +85,7 @@ function lastKnown(status, isFew) {
   return section(
     `Last known ratings, as of ${moment(status.lastKnown.at)}`,
     "others",
-    firstRows(shown.map((one) => row(one, one.was === "healthy" ? text(one) : h("b", {}, text(one))))),
+    firstRows(shown.map((one) => withStrip(one, one.was === "healthy" ? text(one) : h("b", {}, text(one))))),
     rest > 0 && quiet(`${count(rest, "component was", "components were")} healthy then.`),
   );
 }
@@ -119,7 +120,11 @@ function fault(cause, index, members, affected, status) {
 }
 
 function list(title, id, components) {
-  return components.length > 0 && section(title, id, firstRows(components.map((one) => row(one, text(one)))));
+  return components.length > 0 && section(title, id, firstRows(components.map((one) => withStrip(one, text(one)))));
+}
+
+function withStrip(component, content, cells) {
+  return row(component, content, { end: [h("span", { class: "history" }, component.strip()), cells] });
 }
 
 function text(component) {
@@ -155,6 +160,6 @@ function byNode(title, id, components, all) {
     title,
     heads,
     id,
-    firstRows(components.map((one) => row(one, text(one), { end: cells(one) }))),
+    firstRows(components.map((one) => withStrip(one, text(one), cells(one)))),
   );
 }

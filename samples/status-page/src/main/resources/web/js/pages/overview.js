@@ -5,9 +5,10 @@ import { address, addressOf, addressOfIncident } from "../address.js";
 import { foreignSilences } from "../alerting.js";
 import { get } from "../api.js";
 import { lastKnownText } from "../belief.js";
-import { h, outward, prose } from "../dom.js";
+import { h, named, outward, prose } from "../dom.js";
 import { graph } from "../graph.js";
 import { FEW, names, ordered } from "../groups.js";
+import { lines } from "../lines.js";
 import * as live from "../live.js";
 import { racks } from "../nodes.js";
 import { columns, events, notices, quiet, section, sectionWith, sideLink, votes } from "../parts.js";
@@ -23,6 +24,7 @@ const KEEP_MILLIS = 30e3;
 const MAX_CHANGES = 5;
 const MAX_LANES = 3;
 const SIDE_WIDTH = 500;
+const SYMPTOM_HEIGHT = 110;
 
 let kept = null;
 
@@ -35,36 +37,59 @@ export default {
 
 function screen(data, status, worst) {
   const lacksJobs = status.state === "no-data" && status.source.missing.length > 0;
+  const stripOf = strips(data?.history, status);
   return [
     sentence(status, worst),
     notices(status.notices),
     ruleProblems(status.rules),
     lacksJobs
-      ? [jobs(status.source), status.lastKnown && componentRows(status)]
+      ? [jobs(status.source), status.lastKnown && componentRows(status, stripOf)]
       : [
           past(data?.history, status),
-          columns(componentRows(status), [
+          columns(componentRows(status, stripOf), [
+            symptom(data?.symptom, status),
             foreignSilences(status),
             spread(data?.map, status),
             nodes(status),
             changes(data?.changes),
           ]),
-          rest(status),
+          rest(status, stripOf),
         ],
     remarks(status),
   ];
 }
 
-/** The past moves slowly: it is asked for again when a rating has changed, and else now and then. */
-async function load() {
+async function load({ search }) {
+  if (search.has("alert")) await followAlert(search);
   const status = live.status();
+  const [past, symptom] = await Promise.all([loadPast(status), status?.symptom && loadSymptom(status.symptom)]);
+  return symptom ? { ...past, symptom } : past;
+}
+
+/** The link of an alert leads on to its incident. Without one, the overview stays. */
+async function followAlert(search) {
+  const start = new Date(Number(search.get("start"))).toJSON();
+  const { incident } = await get("alert", { component: search.get("alert"), start }).catch(() => ({}));
+  if (incident) location.replace(addressOfIncident(incident));
+  else history.replaceState(null, "", address("/"));
+}
+
+function loadSymptom(check) {
+  return get("history", { hours: 1, component: check.component, check: check.check }).then(
+    (past) => ({ check, past }),
+    () => null,
+  );
+}
+
+/** The past moves slowly: it is asked for again when a rating has changed, and else now and then. */
+async function loadPast(status) {
   const key = JSON.stringify([
     status?.rules.loaded,
     status?.since,
     status?.components.map((one) => one.rating),
   ]);
   if (kept?.key !== key || kept.hasFailed || performance.now() - kept.at > KEEP_MILLIS) {
-    const asked = [get("history", { hours: HOURS }), get("changes", { hours: HOURS }), get("map")];
+    const asked = [get("history", { hours: HOURS, components: true }), get("changes", { hours: HOURS }), get("map")];
     const answers = await Promise.all(
       asked.map((answer) => answer.catch((broken) => ({ error: broken.message }))),
     );
@@ -97,7 +122,7 @@ function sentence(status, worst) {
     state: stateOf(status),
     more: cause &&
       cause.kind !== "source" && [
-        cause.kind === "component" && cause.worst && votes(cause.worst.voters),
+        cause.kind === "component" && cause.worst?.voters.length > 1 && votes(cause.worst.voters),
         controls("cause", cause, link),
       ],
     aside: firstStep(isOther ? cause.step : status.step),
@@ -113,6 +138,28 @@ function past(recorded, status) {
     "past",
     strip(history.spans, within),
     axis(within, "Now"),
+  );
+}
+
+/** Returns a function that draws the history of a component, over the same period as that of the cluster. */
+function strips(recorded, status) {
+  if (!recorded?.components) return () => null;
+  const now = live.serverTime();
+  const within = stretch(untilNow(recorded, status.rating, now));
+  const spans = new Map(recorded.components.map((one) => [one.id, one.spans]));
+  return ({ id, rating }) =>
+    spans.has(id) && strip(untilNow({ ...recorded, spans: spans.get(id) }, rating, now).spans, within);
+}
+
+/** The values of the check that shows best what users get. */
+function symptom(answer, status) {
+  if (!answer || !status.symptom || isBlind(status)) return null;
+  const { check, past } = answer;
+  return sectionWith(
+    [named(live.titleOf(check.component)), ": ", named(check.title)],
+    sideLink(addressOf(check.component, check.check), "Open the check"),
+    "symptom",
+    lines(past, check, status.interval, { room: SIDE_WIDTH, height: SYMPTOM_HEIGHT }),
   );
 }
 
@@ -156,8 +203,8 @@ function changes(answer) {
 }
 
 /** Of many components, those without a row. */
-function rest(status) {
+function rest(status, stripOf) {
   const all = ordered(status).filter((one) => isBlind(status) || isHealthy(one));
   const title = count(all.length, isBlind(status) ? "component" : "healthy component");
-  return status.components.length > FEW && all.length > 0 && names(title, all, status, linkTo);
+  return status.components.length > FEW && all.length > 0 && names(title, all, status, linkTo, stripOf);
 }

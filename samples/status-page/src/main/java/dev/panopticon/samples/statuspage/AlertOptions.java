@@ -18,6 +18,10 @@ import picocli.CommandLine.Option;
 
 /** The options that select the Alertmanagers. */
 final class AlertOptions {
+
+  /** Makes the overview go on to the incident of an alert. */
+  private static final String ALERT = "&alert=%7Bcomponent%7D&start=%7Bstart%7D";
+
   @Option(
       names = "--alertmanager",
       paramLabel = "URL|FILE",
@@ -53,7 +57,9 @@ final class AlertOptions {
     }
     Alertmanager all = hasHeartbeat ? connect().withHeartbeat() : connect();
     return Optional.of(
-        id -> page.map(root -> all.withGeneratorUrl(root.resolve("/?cluster=" + id))).orElse(all));
+        id ->
+            page.map(root -> all.withGeneratorUrl(root.resolve("/?cluster=" + id + ALERT)))
+                .orElse(all));
   }
 
   private Alertmanager connect() {

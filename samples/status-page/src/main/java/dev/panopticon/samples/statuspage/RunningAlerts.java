@@ -5,12 +5,15 @@ import dev.panopticon.prometheus.AlertDelivery;
 import dev.panopticon.prometheus.Alertmanager;
 import dev.panopticon.prometheus.SilenceReconciler;
 import dev.panopticon.samples.statuspage.archive.AcknowledgementRepository;
+import dev.panopticon.samples.statuspage.archive.Alerting;
 import dev.panopticon.samples.statuspage.live.AlertState;
 import dev.panopticon.samples.statuspage.live.LiveCluster;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
@@ -31,6 +34,7 @@ final class RunningAlerts implements Consumer<Round>, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningAlerts.class);
   private static final Duration CLOSING = Duration.ofSeconds(2);
 
+  private final String id;
   private final Clock clock;
   private final Runnable changed;
   private final AtomicReference<Optional<Instant>> problemSince =
@@ -58,7 +62,7 @@ final class RunningAlerts implements Consumer<Round>, AutoCloseable {
       LiveCluster.Plan plan,
       AcknowledgementRepository acknowledgements,
       Runnable changed) {
-    String id = plan.rules().cluster().id();
+    id = plan.rules().cluster().id();
     this.clock = plan.clock();
     this.changed = changed;
     Alertmanager logging =
@@ -98,6 +102,23 @@ final class RunningAlerts implements Consumer<Round>, AutoCloseable {
   AlertState state() {
     SilenceReconciler.Result silences = relay.silences();
     return new AlertState(delivery.map(this::state), silences.others(), silences.problems());
+  }
+
+  /** Returns what became of the alerts, for the record of incidents. */
+  Alerting alerting() {
+    if (delivery.isEmpty()) {
+      return Alerting.impossible("Exported rules send the alerts, so the page has no record.");
+    }
+    Map<String, String> silencers = new HashMap<>();
+    for (SilenceReconciler.Other silence : relay.silences().others()) {
+      silence.components().forEach(component -> silencers.put(component, silence.by()));
+    }
+    AlertDelivery alerts = delivery.get();
+    String obstacle =
+        alerts.isFailing()
+            ? "The delivery failed: " + String.join("; ", alerts.problems()) + "."
+            : "";
+    return new Alerting(alerts.accepted(id), silencers, obstacle);
   }
 
   private AlertState.Delivery state(AlertDelivery alerts) {

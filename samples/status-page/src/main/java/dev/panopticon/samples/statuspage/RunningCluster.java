@@ -3,6 +3,7 @@ package dev.panopticon.samples.statuspage;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.options.MaintenanceFile;
+import dev.panopticon.samples.statuspage.archive.Alerting;
 import dev.panopticon.samples.statuspage.archive.Archive;
 import dev.panopticon.samples.statuspage.archive.ArchiveException;
 import dev.panopticon.samples.statuspage.live.AlertState;
@@ -117,7 +118,7 @@ final class RunningCluster implements AutoCloseable {
 
   private void save(Round round) {
     LiveCluster live = api().live();
-    archive.accept(live.summary(round));
+    archive.accept(live.summary(round), alerts.map(RunningAlerts::alerting).orElse(Alerting.NONE));
     replay.afterRound(live);
     if (!round.transitions().isEmpty()) {
       publish(); // again, with the incident that was just saved

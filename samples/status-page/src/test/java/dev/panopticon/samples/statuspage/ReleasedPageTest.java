@@ -123,6 +123,7 @@ class ReleasedPageTest {
                   page.get("/api/v1/incidents/20261221-060433").json().path("actions"), "by"))
           .as("it is migrated once")
           .containsExactly("ann");
+      assertReports(page, "20261221-060429");
     }
   }
 
@@ -148,10 +149,20 @@ class ReleasedPageTest {
       assertHolds(first.path("actions"), stored.path("actions"));
       assertHolds(first.at("/check/voters"), stored.path("voters"));
 
+      assertReports(page, stored.at("/incidents/1/id").asString());
       String body = "{\"component\":\"consul\",\"by\":\"cy\"}";
       assertThat(page.post("/api/v1/acknowledgements", body).json().path("id").asInt())
           .isEqualTo(3);
     }
+  }
+
+  /** An old incident has a report that claims nothing, and old ratings count as availability. */
+  private static void assertReports(RunningPage page, String endedIncident) throws Exception {
+    assertThat(page.get("/api/v1/incidents/" + endedIncident).json().path("markdown"))
+        .map(JsonNode::asString)
+        .contains("- **What users got:** Not recorded.", "- **Alert:** Not recorded.");
+    assertThat(page.get("/api/v1/availability").json().at("/months/0/served").asDouble())
+        .isPositive();
   }
 
   /** Puts a database that a released page wrote into the folder, and returns what it answered. */

@@ -53,6 +53,21 @@ class SilencesIT {
         folder.resolve("log"));
   }
 
+  /** An alert leads to its incident, which knows when it was sent. */
+  private static void followTheLink(RunningPage page, JsonNode alert) throws Exception {
+    String component = alert.at("/labels/component").asString();
+    Instant start = Instant.parse(alert.path("startsAt").asString());
+    assertThat(alert.path("generatorURL").asString()).contains("&alert=" + component + "&start=");
+    String id =
+        page.awaitJson(
+                "alert?component=%s&start=%s".formatted(component, start),
+                found -> found.path("incident").isString())
+            .path("incident")
+            .asString();
+    JsonNode incident = page.awaitJson("incidents/" + id, one -> one.path("alerted").isString());
+    assertThat(incident.path("headline").asString()).isEqualTo("node3 is gone");
+  }
+
   private RunningPage page(String fault) throws Exception {
     return RunningPage.command(
         folder,
@@ -81,7 +96,8 @@ class SilencesIT {
       try (RunningPage page = page("node-crashed")) {
         awaitAll(server, "alerts", "active");
         assertThat(each(get(server, "alerts"), "generatorURL"))
-            .containsOnly("https://status.example.org/?cluster=docker-swarm");
+            .allMatch(url -> url.startsWith("https://status.example.org/?cluster=docker-swarm&"));
+        followTheLink(page, get(server, "alerts").get(0));
 
         JsonNode given = page.post(ACKNOWLEDGEMENTS, NODE).json();
         awaitAll(server, "alerts", "suppressed");

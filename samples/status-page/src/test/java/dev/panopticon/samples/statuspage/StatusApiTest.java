@@ -120,7 +120,7 @@ class StatusApiTest {
     assertThat(consul.path("depends").toString())
         .isEqualTo(
             "[{\"on\":\"host\",\"impact\":\"warn\",\"title\":\"Hosts\",\"rating\":\"healthy\","
-                + "\"sentence\":\"15-minute load per core: 3 of 3 healthy.\"}]");
+                + "\"sentence\":\"4 checks pass.\"}]");
     assertThat(consul.path("supports").toString())
         .isEqualTo(
             "[{\"component\":\"docker-swarm\",\"impact\":\"hard\",\"title\":\"Docker Swarm\","
@@ -154,7 +154,7 @@ class StatusApiTest {
     JsonNode check = named(get("components/consul").path("checks"), "raft-leader");
     assertThat(check.path("queries").toString())
         .isEqualTo(
-            "[{\"name\":\"value\",\"query\":\"consul_raft_leader\",\"link\":"
+            "[{\"name\":\"value\",\"query\":\"consul_raft_leader\",\"answered\":true,\"link\":"
                 + "\"http://prometheus.example.org:9090/mon/graph?g0.expr=consul_raft_leader"
                 + "&g0.tab=0&g0.range_input=60m\"}]");
   }
@@ -186,8 +186,37 @@ class StatusApiTest {
             "host", "docker", "consul", "docker-swarm", "weave-net", "glusterfs", "application");
     assertThat(map.path("edges").toString())
         .contains(
-            "{\"from\":\"docker-swarm\",\"to\":\"consul\",\"impact\":\"hard\",\"carries\":true}",
-            "{\"from\":\"application\",\"to\":\"glusterfs\",\"impact\":\"hard\",\"carries\":false}");
+            "{\"from\":\"docker-swarm\",\"to\":\"consul\",\"impact\":\"hard\",\"carries\":true,",
+            "{\"from\":\"application\",\"to\":\"glusterfs\",\"impact\":\"hard\",\"carries\":false,");
+  }
+
+  @Test
+  void causes_areTheShortFormOfTheStatus() throws Exception {
+    JsonNode causes = get("causes");
+
+    assertThat(causes.propertyNames())
+        .containsExactly(
+            "schema",
+            "cluster",
+            "rating",
+            "state",
+            "sentence",
+            "at",
+            "now",
+            "staleAfter",
+            "causes");
+    assertThat(texts(causes.path("causes"), "id")).containsExactly("consul");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "availability?zone=Mars, '400 zone must be a time zone such as Europe/Berlin'",
+    "availability?component=nope, 404 there is no component",
+    "components/consul/nope, 404 there is no check",
+    "alert?component=consul&start=soon, 400 start must be a time"
+  })
+  void requestOfThePast_withAWrongParameter_isRefused(String path, String error) throws Exception {
+    assertThat(page.get("/api/v1/" + path).error()).startsWith(error);
   }
 
   @Test

@@ -143,12 +143,18 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
                     .formatted(name));
   }
 
-  /** Saves a round and the state of its tracker in one transaction. */
+  /** Saves a round of a page without an Alertmanager. */
   @Override
-  public synchronized void accept(Summary summary) {
+  public void accept(Summary summary) {
+    accept(summary, Alerting.NONE);
+  }
+
+  /** Saves a round and the state of its tracker in one transaction. */
+  public synchronized void accept(Summary summary, Alerting alerting) {
     try {
       List<Runnable> committed = new ArrayList<>();
-      database.write(() -> committed.add(save(summary)), () -> committed.forEach(Runnable::run));
+      database.write(
+          () -> committed.add(save(summary, alerting)), () -> committed.forEach(Runnable::run));
       isMigrated = true;
       if (rounds % ROUNDS_BETWEEN_COMPACTING == 1) {
         database.compact();
@@ -174,7 +180,7 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
   }
 
   /** Saves a round, and returns what to run once the transaction has succeeded. */
-  private Runnable save(Summary summary) throws SQLException {
+  private Runnable save(Summary summary, Alerting alerting) throws SQLException {
     if (!isMigrated) {
       migrate();
     }
@@ -192,7 +198,7 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
     numbers.save(round.status(), at);
     transitions.save(at, round.transitions());
     troubles.save(summary, at, removed);
-    incidents.save(summary, at);
+    incidents.save(summary, alerting, at);
     TrackerStateRepository.save(database, round.state());
     maintenance.save(now);
     Runnable committed = acknowledgements.save(now);

@@ -17,6 +17,7 @@ import dev.panopticon.samples.statuspage.summary.Nodes;
 import dev.panopticon.samples.statuspage.summary.Summary;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,6 +37,7 @@ import java.util.stream.Stream;
 public final class IncidentRepository {
   private static final int MAX_INCIDENTS = 200;
   private static final int MAX_VOTERS = 12;
+  private static final Duration MAX_ALERT_LEAD = Duration.ofMinutes(15);
   private static final DateTimeFormatter NAME =
       DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -119,7 +122,7 @@ public final class IncidentRepository {
   }
 
   /** Saves a round; part of a transaction. */
-  void save(Summary summary, Instant at) throws SQLException {
+  void save(Summary summary, Alerting alerting, Instant at) throws SQLException {
     List<Incident> ended = new ArrayList<>(open());
     List<Previous<Incident>> previous =
         ended.stream().map(one -> new Previous<>(one, one.from(), one.faults())).toList();
@@ -127,15 +130,65 @@ public final class IncidentRepository {
         OpenIncident.next(previous, summary.status(), summary.causes(), at)) {
       List<Incident> parts = now.continues();
       ended.removeAll(parts);
+      long number;
       if (parts.isEmpty()) {
-        track(add(at, Optional.empty(), peak(summary, now)), now.faults(), involved(now));
+        number = add(at, Optional.empty(), peak(summary, now));
+        track(number, now.faults(), involved(now));
       } else {
+        number = parts.get(0).number();
         update(parts, summary, now);
       }
+      Set<String> alerted = new HashSet<>(now.faults());
+      now.cause().map(Cause::components).ifPresent(alerted::addAll);
+      Instant from = parts.isEmpty() ? at : parts.get(0).from();
+      tell(number, Story.of(summary, involved(now), now.cause()).with(alerting, alerted, from));
     }
     for (Incident one : ended) {
       database.update("update incident set to_at = ? where id = ?", at, one.number());
+      // The alert of its last round was sent after that round.
+      Story last = Story.EMPTY.with(alerting, one.faults(), one.from());
+      if (last.alerted().isPresent() && story(one).isPresent()) {
+        tell(one.number(), last);
+      }
     }
+  }
+
+  /** Adds to the story of an incident. */
+  private void tell(long number, Story more) throws SQLException {
+    Story before = story(number).orElse(Story.EMPTY);
+    Story story = before.and(more);
+    if (!story.equals(before)) {
+      database.update(
+          "merge into incident_story values (?, ?, ?, ?, ?, ?)",
+          number,
+          story.harm(),
+          story.users(),
+          story.changed(),
+          story.alerted().orElse(null),
+          story.obstacle());
+    }
+  }
+
+  /** Returns the story of an incident; empty if it ended under an older version. */
+  public Optional<Story> story(Incident incident) {
+    return story(incident.number());
+  }
+
+  private Optional<Story> story(long number) {
+    return database
+        .read(
+            "select harm, users, changed, alerted_at, obstacle from incident_story"
+                + " where incident = ?",
+            row ->
+                new Story(
+                    row.getDouble(1),
+                    row.getString(2),
+                    row.getString(3),
+                    Database.instant(row, 4),
+                    row.getString(5)),
+            number)
+        .stream()
+        .findFirst();
   }
 
   /** Continues the first of these incidents. The addresses of the others lead to it from now on. */
@@ -147,6 +200,7 @@ public final class IncidentRepository {
     parts.forEach(part -> involved.addAll(part.involved()));
     for (Incident other : parts.subList(1, parts.size())) {
       peak = other.peak().rating().isWorseThan(peak.rating()) ? other.peak() : peak;
+      tell(kept.number(), story(other).orElse(Story.EMPTY));
       database.update("insert into incident_alias values (?, ?)", other.id(), kept.number());
       database.update(
           "update incident_alias set incident = ? where incident = ?",
@@ -291,10 +345,12 @@ public final class IncidentRepository {
       if (continued.isEmpty()) {
         long number = add(one.from(), one.to().or(() -> Optional.of(first)), one.peak());
         track(number, one.faults(), one.involved());
+        tell(number, past.story(one).orElse(Story.EMPTY));
         continue;
       }
       Incident next = continued.get();
       ofFirstRound.remove(next);
+      tell(next.number(), past.story(one).orElse(Story.EMPTY));
       database.update("update incident set from_at = ? where id = ?", one.from(), next.number());
       if (!next.peak().rating().isWorseThan(one.peak().rating())) {
         describe(next.number(), one.peak());
@@ -313,7 +369,8 @@ public final class IncidentRepository {
   /** Deletes entries that ended before an instant; part of a transaction. */
   void deleteBefore(Instant before) throws SQLException {
     database.update("delete from incident where to_at < ?", before);
-    for (String table : List.of("incident_detail", "incident_cause", "incident_alias")) {
+    for (String table :
+        List.of("incident_detail", "incident_cause", "incident_story", "incident_alias")) {
       database.update("delete from " + table + " where incident not in (select id from incident)");
     }
   }
@@ -335,6 +392,24 @@ public final class IncidentRepository {
             .flatMap(cause -> open.stream().filter(one -> one.faults().contains(cause.id())))
             .findFirst()
             .or(() -> open.stream().reduce((earlier, later) -> later));
+  }
+
+  /**
+   * Returns the incident of the alert for a component that began at an instant. A hold time can put
+   * the start of the alert before that of the incident.
+   */
+  public Optional<Incident> ofAlert(String component, Instant start) {
+    Comparator<Incident> nearest =
+        Comparator.comparing(
+                (Incident one) ->
+                    !one.faults().contains(component)
+                        && !one.peak().rootCauses().contains(component))
+            .thenComparing(one -> one.from().isAfter(start))
+            .thenComparing(one -> Duration.between(one.from(), start).abs());
+    return where("(to_at is null or to_at > ?) and from_at < ?", start, start.plus(MAX_ALERT_LEAD))
+        .stream()
+        .filter(one -> one.involves(component))
+        .min(nearest);
   }
 
   /** Returns the incident with an id, or the one that it became part of. */

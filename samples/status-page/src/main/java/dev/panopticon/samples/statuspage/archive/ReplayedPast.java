@@ -18,6 +18,8 @@ public final class ReplayedPast implements AutoCloseable {
   public static final Duration STEP = Duration.ofMinutes(1);
 
   private static final int STEPS_BETWEEN_VALUES = 5;
+  private static final Alerting NOT_RUNNING =
+      Alerting.impossible("The page was not running yet, and replayed this time later.");
 
   private final Database past = Database.inMemory();
   private final RatingRepository ratings = new RatingRepository(past, STEP);
@@ -48,7 +50,7 @@ public final class ReplayedPast implements AutoCloseable {
           ratings.save(status, status.at());
           transitions.save(status.at(), summary.round().transitions());
           troubles.save(summary, status.at(), Set.of());
-          incidents.save(summary, status.at());
+          incidents.save(summary, NOT_RUNNING, status.at());
           if (isCharted && status.at().isAfter(first.minus(Archive.NUMBERS_KEPT))) {
             numbers.save(status, status.at());
           }

@@ -32,6 +32,9 @@ final class Schema {
               + " headline text not null, subject varchar, needed int, expected int, voters text)",
           "incident_cause (incident bigint primary key, faults text not null,"
               + " involved text not null)",
+          "incident_story (incident bigint primary key, harm double precision not null,"
+              + " users text not null, changed text not null, alerted_at bigint,"
+              + " obstacle text not null)",
           "incident_alias (alias varchar primary key, incident bigint not null)",
           "trouble (subject varchar not null, name varchar not null, from_at bigint not null,"
               + " to_at bigint, word varchar not null)",

@@ -11,6 +11,7 @@ import dev.panopticon.core.sample.VisibleText;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.samples.statuspage.archive.RatingRepository.Span;
+import dev.panopticon.samples.statuspage.summary.Downtime;
 import dev.panopticon.samples.statuspage.summary.Nodes;
 import dev.panopticon.samples.statuspage.summary.Summary;
 import dev.panopticon.samples.statuspage.summary.Titles;
@@ -25,12 +26,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The periods in which voters were not healthy, nodes were lost and causes stood. The start and the
- * end of a cause are also kept as news. Thread-safe.
+ * The periods in which voters were not healthy, nodes were lost, causes stood, and a bad rating was
+ * no outage or a planned one. The start and the end of a cause are also kept as news. Thread-safe.
  */
 public final class TroubleRepository {
   private static final String NODES = "(nodes)";
   private static final String CAUSES = "(causes)";
+  private static final String USERS = "(users)";
+
+  /** The word for a period in which users were served despite a bad rating. */
+  public static final String SERVED = "served";
+
+  /** The word for a period in which only maintenance made a rating critical. */
+  public static final String PLANNED = "planned";
 
   /** The name that stands for all voters of a check that was not answered. */
   private static final String EVERYBODY = "(all)";
@@ -65,6 +73,9 @@ public final class TroubleRepository {
     Map<Key, String> now = votes(summary.round());
     trackNodes(summary, at, before, now);
     trackCauses(summary, at, removed, before, now);
+    Downtime.planned(summary).forEach(one -> now.put(new Key(USERS, one.toString()), PLANNED));
+    Downtime.served(summary.status())
+        .forEach(one -> now.put(new Key(USERS, one.toString()), SERVED));
     for (Map.Entry<Key, String> old : before.entrySet()) {
       if (!old.getValue().equals(now.get(old.getKey()))) {
         end(old.getKey(), at);
@@ -215,6 +226,14 @@ public final class TroubleRepository {
   }
 
   /**
+   * Returns the periods in which the cluster or a component was {@link #SERVED} or its outage was
+   * {@link #PLANNED}, the oldest first.
+   */
+  public List<Span> service(Subject subject, Instant from, Instant to) {
+    return periods(USERS, subject.toString(), new Span(from, to, ""));
+  }
+
+  /**
    * Returns the votes of a voter as periods without gaps, the oldest first.
    *
    * @param ofCheck the ratings of the check, which tell the time that was seen
@@ -225,7 +244,7 @@ public final class TroubleRepository {
       boolean isSeen = !rated.rating().equals(RatingRepository.UNSEEN);
       String otherwise = isSeen ? Vote.HEALTHY.word() : RatingRepository.UNSEEN;
       Instant known = rated.from();
-      for (Span trouble : isSeen ? troubles(check, voter, rated) : List.<Span>of()) {
+      for (Span trouble : isSeen ? periods(check.toString(), voter, rated) : List.<Span>of()) {
         RatingRepository.add(spans, known, trouble.from(), otherwise);
         RatingRepository.add(spans, trouble.from(), trouble.to(), trouble.rating());
         known = trouble.to();
@@ -235,7 +254,7 @@ public final class TroubleRepository {
     return spans;
   }
 
-  private List<Span> troubles(Subject check, String voter, Span within) {
+  private List<Span> periods(String subject, String name, Span within) {
     return database.read(
         "select from_at, to_at, word from trouble where subject = ? and name in (?, ?)"
             + " and from_at < ? and (to_at is null or to_at > ?) order by from_at",
@@ -244,8 +263,8 @@ public final class TroubleRepository {
                 RatingRepository.max(within.from(), Instant.ofEpochMilli(row.getLong(1))),
                 RatingRepository.min(within.to(), Database.instant(row, 2).orElse(within.to())),
                 row.getString(3)),
-        check.toString(),
-        voter,
+        subject,
+        name,
         EVERYBODY,
         within.to(),
         within.from());

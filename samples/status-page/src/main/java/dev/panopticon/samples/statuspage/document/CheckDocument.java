@@ -10,13 +10,16 @@ import dev.panopticon.core.check.Unit;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.rating.Votes;
+import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.samples.statuspage.json.JsonObject;
 import dev.panopticon.samples.statuspage.summary.Advice;
 import dev.panopticon.samples.statuspage.summary.CheckText;
 import dev.panopticon.samples.statuspage.summary.ComponentText;
+import dev.panopticon.samples.statuspage.summary.Symptom;
 import dev.panopticon.samples.statuspage.summary.Titles;
 import java.net.URI;
 import java.time.Duration;
@@ -44,6 +47,7 @@ final class CheckDocument {
             .filter(any -> !status.rating().isHealthy())
             .map(since -> since.at());
     Duration reach = Links.reach(fault, round.status().at());
+    Snapshot samples = round.status().scenario().snapshot();
     return brief(round, component, status)
         .with("sentence", CheckText.sentence(status))
         .with("fault", component.fault(status).orElse(""))
@@ -57,7 +61,7 @@ final class CheckDocument {
         .with("remarks", status.remarks())
         .with("expected", status.votes().map(Votes::expected))
         .with("votes", status.votes().map(CheckDocument::votes))
-        .with("queries", queries(check.question(), graphs, reach, Optional.empty()))
+        .with("queries", queries(check.question(), samples, graphs, reach, Optional.empty()))
         .with("bands", bands(check.bands()))
         .with("unit", check.unit().map(Unit::name))
         .with("numbers", check.unit().map(unit -> numbers(status, unit)).orElse(List.of()))
@@ -112,6 +116,16 @@ final class CheckDocument {
                             .toList()));
   }
 
+  /** Returns what a chart of a symptom needs besides its history. */
+  static JsonObject symptom(Symptom symptom) {
+    Check check = symptom.check().check();
+    return JsonObject.of("component", symptom.component().component().id())
+        .with("check", check.id())
+        .with("title", CheckText.title(symptom.check()))
+        .with("bands", bands(check.bands()))
+        .with("unit", check.unit().map(Unit::name));
+  }
+
   private static JsonObject votes(Votes votes) {
     return JsonObject.of("healthy", votes.healthy())
         .with("warning", votes.warning())
@@ -123,13 +137,20 @@ final class CheckDocument {
 
   /** Returns the queries, each with a link to its graph over a period. */
   static List<JsonObject> queries(
-      Question question, Optional<URI> graphs, Duration length, Optional<Instant> end) {
+      Question question,
+      Snapshot samples,
+      Optional<URI> graphs,
+      Duration length,
+      Optional<Instant> end) {
     List<JsonObject> queries = new ArrayList<>();
     for (Question.Input input : question.inputs()) {
       for (Query query : input.alternatives()) {
         queries.add(
             JsonObject.of("name", input.name())
                 .with("query", query.text())
+                .with(
+                    "answered",
+                    samples.answer(query) instanceof Answer.Samples all && !all.samples().isEmpty())
                 .with("link", graphs.map(server -> Links.graph(server, query, length, end))));
       }
     }

@@ -1,16 +1,21 @@
 package dev.panopticon.samples.statuspage.document;
 
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.samples.statuspage.archive.Archive;
 import dev.panopticon.samples.statuspage.archive.RatingRepository;
 import dev.panopticon.samples.statuspage.archive.VoterValueRepository;
 import dev.panopticon.samples.statuspage.json.JsonObject;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
 /** The history as JSON: ratings, values of voters and transitions. */
 public final class HistoryDocument {
   private static final int MAX_CHANGES = 50;
+  private static final int FIRED_DAYS = 30;
 
   private HistoryDocument() {}
 
@@ -24,6 +29,51 @@ public final class HistoryDocument {
       history.with("lines", lines(archive, subject, from, to));
     }
     return history;
+  }
+
+  /** Returns the past ratings of each component. */
+  public static List<JsonObject> components(
+      Archive archive, Cluster cluster, Instant from, Instant to) {
+    return cluster.components().stream()
+        .map(Component::id)
+        .map(
+            id ->
+                JsonObject.of("id", id)
+                    .with("spans", spans(archive.ratings().spans(Subject.component(id), from, to))))
+        .toList();
+  }
+
+  /**
+   * Returns how often a check had a warning or was critical in the last 30 days. Only a healthy
+   * rating ends a fault, so a gap does not make two of one.
+   */
+  public static JsonObject fired(Archive archive, Subject check, Instant now) {
+    int times = 0;
+    int critical = 0;
+    Duration length = Duration.ZERO;
+    Duration observed = Duration.ZERO;
+    Rating worst = Rating.HEALTHY;
+    Instant from = now.minus(Duration.ofDays(FIRED_DAYS));
+    for (RatingRepository.Span span : archive.ratings().spans(check, from, now)) {
+      Duration time = Duration.between(span.from(), span.to());
+      boolean isCritical = span.rating().equals(Rating.CRITICAL.word());
+      if (!span.rating().equals(RatingRepository.UNSEEN)) {
+        observed = observed.plus(time);
+      }
+      if (span.rating().equals(Rating.HEALTHY.word())) {
+        worst = Rating.HEALTHY;
+      } else if (isCritical || span.rating().equals(Rating.WARNING.word())) {
+        times += worst.isHealthy() ? 1 : 0;
+        critical += isCritical && worst != Rating.CRITICAL ? 1 : 0;
+        worst = Rating.worst(worst, isCritical ? Rating.CRITICAL : Rating.WARNING);
+        length = length.plus(time);
+      }
+    }
+    return JsonObject.of("days", FIRED_DAYS)
+        .with("times", times)
+        .with("critical", critical)
+        .with("length", length)
+        .with("observed", observed);
   }
 
   static List<JsonObject> lines(Archive archive, Subject check, Instant from, Instant to) {

@@ -3,7 +3,9 @@ package dev.panopticon.samples.statuspage.document;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Unit;
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.text.Text;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.samples.statuspage.archive.ActionRepository.Action;
@@ -12,6 +14,7 @@ import dev.panopticon.samples.statuspage.archive.IncidentRepository.DecidingChec
 import dev.panopticon.samples.statuspage.archive.IncidentRepository.Incident;
 import dev.panopticon.samples.statuspage.archive.RatingRepository;
 import dev.panopticon.samples.statuspage.archive.RatingRepository.Span;
+import dev.panopticon.samples.statuspage.archive.Story;
 import dev.panopticon.samples.statuspage.json.JsonObject;
 import dev.panopticon.samples.statuspage.summary.Titles;
 import dev.panopticon.samples.statuspage.summary.Words;
@@ -29,6 +32,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** One incident as JSON: votes, components and the actions of people on one axis of time. */
 public final class IncidentReport {
@@ -37,8 +41,11 @@ public final class IncidentReport {
   /** The axis has a margin of this fraction of the incident on each side. */
   private static final int MARGINS = 4;
 
+  private static final String NOT_RECORDED = "Not recorded.";
+
   private final Archive archive;
   private final Cluster cluster;
+  private final Snapshot samples;
   private final Incident incident;
   private final Optional<URI> graphs;
   private final Instant end;
@@ -48,10 +55,11 @@ public final class IncidentReport {
   private record Event(Instant at, Optional<String> rating, String sentence) {}
 
   private IncidentReport(
-      Archive archive, Cluster cluster, Incident incident, Instant now, Optional<URI> graphs) {
+      Archive archive, ClusterStatus status, Incident incident, Instant now, Optional<URI> graphs) {
     this.archive = archive;
     this.graphs = graphs;
-    this.cluster = cluster;
+    cluster = status.cluster();
+    samples = status.scenario().snapshot();
     this.incident = incident;
     end = incident.to().orElse(Collections.max(List.of(now, archive.ratings().lastSeen())));
     Duration margin =
@@ -64,20 +72,22 @@ public final class IncidentReport {
   }
 
   /**
-   * Returns the document, with the titles, limits and links of the current rules.
+   * Returns the document, with the titles, limits and links of the current status.
    *
    * @param graphs the Prometheus server whose pages show the results of queries
    */
   public static JsonObject of(
-      Archive archive, Cluster cluster, Incident incident, Instant now, Optional<URI> graphs) {
-    return IncidentDocument.incident(archive, cluster.id(), incident, now)
-        .withAll(new IncidentReport(archive, cluster, incident, now, graphs).details());
+      Archive archive, ClusterStatus status, Incident incident, Instant now, Optional<URI> graphs) {
+    return IncidentDocument.incident(archive, status.cluster().id(), incident, now)
+        .withAll(new IncidentReport(archive, status, incident, now, graphs).details());
   }
 
   private JsonObject details() {
     List<Action> actions =
         archive.actions().between(incident.from(), end).stream().filter(this::isRelated).toList();
     AffectedComponents affected = new AffectedComponents(archive, cluster, incident.from(), end);
+    List<Event> events = events(actions);
+    Optional<Story> story = archive.incidents().story(incident);
     return JsonObject.of("axis", JsonObject.of("from", axisFrom).with("to", axisTo))
         .with("spans", HistoryDocument.spans(spans(Subject.cluster())))
         .with(
@@ -89,8 +99,73 @@ public final class IncidentReport {
         .with("withoutData", affected.withoutData())
         .with("gaps", HistoryDocument.spans(affected.gaps()))
         .with("actions", actions.stream().map(this::action).toList())
-        .with("events", events(actions))
+        .with("events", events.stream().map(IncidentReport::event).toList())
+        .with("users", users(story))
+        .with("changed", story.map(Story::changed).orElse(""))
+        .with("alerted", story.flatMap(Story::alerted))
+        .with("alert", alert(story, Instant::toString))
+        .with("markdown", markdown(story, events))
         .with("links", links());
+  }
+
+  private static String users(Optional<Story> story) {
+    return story.map(Story::users).orElse(NOT_RECORDED);
+  }
+
+  /** Says when the incident was alerted, or why it was not. */
+  private String alert(Optional<Story> story, Function<Instant, String> time) {
+    if (story.isEmpty()) {
+      return NOT_RECORDED;
+    }
+    String obstacle = story.get().obstacle();
+    Optional<Instant> alerted = story.get().alerted();
+    if (alerted.isPresent()) {
+      return "Alertmanager accepted it at %s, %s after the start. %s"
+          .formatted(
+              time.apply(alerted.get()),
+              Words.duration(Duration.between(incident.from(), alerted.get())),
+              obstacle)
+          .strip();
+    }
+    if (!obstacle.isEmpty()) {
+      return "None from this page. " + obstacle;
+    }
+    return incident.to().isEmpty()
+        ? "No new alert so far."
+        : "None. It ended before a new alert was sent.";
+  }
+
+  private List<String> markdown(Optional<Story> story, List<Event> events) {
+    String length = Words.duration(Duration.between(incident.from(), end));
+    boolean isRemoved = !archive.removals().unrecovered(incident).isEmpty();
+    Duration unseen =
+        archive.ratings().unseen(incident.from(), axisTo.isBefore(end) ? axisTo : end);
+    IncidentMarkdown report =
+        new IncidentMarkdown(
+                "Incident %s in %s"
+                    .formatted(incident.id(), Titles.of(cluster.about(), cluster.id())))
+            .item("Cause", incident.peak().headline())
+            .item("Worst rating", incident.peak().rating().word())
+            .item("Start", IncidentMarkdown.time(incident.from()))
+            .item(
+                "End",
+                incident.to().map(IncidentMarkdown::time).orElse("still open")
+                    + ", after "
+                    + length
+                    + (isRemoved ? ", by removal from the rules; no recovery was seen" : ""))
+            .item("Without a record", unseen.toSeconds() == 0 ? "" : Words.duration(unseen))
+            .item("What users got", users(story))
+            .item(
+                "What changed",
+                story
+                    .map(one -> one.changed().isEmpty() ? "No change was found." : one.changed())
+                    .orElse(NOT_RECORDED))
+            .item("Alert", alert(story, IncidentMarkdown::time));
+    if (!events.isEmpty()) {
+      report.section("Timeline");
+      events.forEach(event -> report.item(IncidentMarkdown.time(event.at()), event.sentence()));
+    }
+    return report.lines();
   }
 
   /** An acknowledgement is of faults that existed when it was given. */
@@ -138,7 +213,7 @@ public final class IncidentReport {
   private List<JsonObject> queries(Check check) {
     Instant to = end.plus(LINK_MARGIN);
     Duration length = Duration.between(incident.from().minus(LINK_MARGIN), to);
-    return CheckDocument.queries(check.question(), graphs, length, Optional.of(to));
+    return CheckDocument.queries(check.question(), samples, graphs, length, Optional.of(to));
   }
 
   private List<JsonObject> components(List<String> withoutData) {
@@ -202,7 +277,7 @@ public final class IncidentReport {
     return Text.and(action.covers().stream().map(id -> Titles.of(cluster, id)).toList());
   }
 
-  private List<JsonObject> events(List<Action> actions) {
+  private List<Event> events(List<Action> actions) {
     List<Event> events = new ArrayList<>();
     archive
         .troubles()
@@ -222,14 +297,14 @@ public final class IncidentReport {
       }
     }
     events.sort(Comparator.comparing(Event::at));
-    return events.stream()
-        .map(
-            event ->
-                JsonObject.of("at", event.at())
-                    .with("kind", event.rating().isPresent() ? "change" : "action")
-                    .with("rating", event.rating())
-                    .with("sentence", event.sentence()))
-        .toList();
+    return events;
+  }
+
+  private static JsonObject event(Event event) {
+    return JsonObject.of("at", event.at())
+        .with("kind", event.rating().isPresent() ? "change" : "action")
+        .with("rating", event.rating())
+        .with("sentence", event.sentence());
   }
 
   private String sentence(Action action) {

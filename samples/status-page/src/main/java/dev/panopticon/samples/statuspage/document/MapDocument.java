@@ -1,15 +1,22 @@
 package dev.panopticon.samples.statuspage.document;
 
+import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Dependency;
+import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.samples.statuspage.json.JsonObject;
 import dev.panopticon.samples.statuspage.summary.Titles;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The dependency graph as JSON, with edges from a component to those that it depends on. */
 public final class MapDocument {
@@ -18,15 +25,54 @@ public final class MapDocument {
 
   private MapDocument() {}
 
-  /** Returns the document. */
-  public static JsonObject of(ClusterStatus status) {
+  /**
+   * Returns the document.
+   *
+   * @param written the cluster as the rule files define it, before any discovery
+   */
+  public static JsonObject of(ClusterStatus status, Cluster written) {
+    Map<String, Set<String>> guesses = guesses(status.cluster(), written);
     List<JsonObject> nodes = new ArrayList<>();
     List<JsonObject> edges = new ArrayList<>();
     for (ComponentStatus component : status.components()) {
       nodes.add(node(component));
-      edges.addAll(edges(component, status));
+      edges.addAll(
+          edges(component, status, guesses.getOrDefault(component.component().id(), Set.of())));
     }
     return JsonObject.of("nodes", nodes).with("edges", edges);
+  }
+
+  /**
+   * Returns the targets of the {@code maybe} dependencies in the rule files, by component. All
+   * others are calls that discovery found. What every member of a family has is from its template.
+   */
+  private static Map<String, Set<String>> guesses(Cluster cluster, Cluster written) {
+    Map<String, Set<String>> guesses = new HashMap<>();
+    Cluster rules = cluster.discovery().isPresent() ? written : cluster;
+    rules.components().forEach(one -> guesses.put(one.id(), maybe(rules, one.id())));
+    for (List<String> members :
+        cluster.discovery().map(Discovery::members).orElse(Map.of()).values()) {
+      Set<String> shared = members.size() < 2 ? new HashSet<>() : maybe(cluster, members.get(0));
+      members.forEach(id -> shared.retainAll(maybe(cluster, id)));
+      members.forEach(id -> guesses.computeIfAbsent(id, any -> new HashSet<>()).addAll(shared));
+    }
+    return guesses;
+  }
+
+  private static Set<String> maybe(Cluster cluster, String id) {
+    return cluster.component(id).stream()
+        .flatMap(component -> component.dependencies().stream())
+        .filter(edge -> edge.impact().equals(Impact.maybe()))
+        .map(Dependency::on)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** Returns whether a dependency is the cause of a component's faults, or on the way to it. */
+  private static boolean explains(ClusterStatus status, String on, ComponentStatus from) {
+    return from.explainedBy().contains(on)
+        || status.component(on).stream()
+            .flatMap(target -> target.explainedBy().stream())
+            .anyMatch(from.explainedBy()::contains);
   }
 
   private static JsonObject node(ComponentStatus component) {
@@ -37,16 +83,17 @@ public final class MapDocument {
         .with("role", component.role().word());
   }
 
-  private static List<JsonObject> edges(ComponentStatus from, ClusterStatus status) {
+  private static List<JsonObject> edges(
+      ComponentStatus from, ClusterStatus status, Set<String> guesses) {
     List<JsonObject> edges = new ArrayList<>();
     Component component = from.component();
     for (Dependency dependency : component.dependencies()) {
       Rating felt = dependency.impact().passes(rating(status, dependency.on()));
-      boolean carries =
-          !felt.isHealthy()
-              || (dependency.impact().equals(Impact.maybe())
-                  && from.explainedBy().contains(dependency.on()));
-      edges.add(edge(component, dependency.on(), dependency.impact().word(), carries));
+      boolean isMaybe = dependency.impact().equals(Impact.maybe());
+      boolean carries = !felt.isHealthy() || (isMaybe && explains(status, dependency.on(), from));
+      edges.add(
+          edge(component, dependency.on(), dependency.impact().word(), carries)
+              .with("measured", isMaybe && !guesses.contains(dependency.on())));
     }
     component
         .group()
@@ -58,7 +105,8 @@ public final class MapDocument {
                         member -> {
                           boolean carries =
                               !from.own().isHealthy() && !rating(status, member).isHealthy();
-                          edges.add(edge(component, member, MEMBER, carries));
+                          edges.add(
+                              edge(component, member, MEMBER, carries).with("measured", false));
                         }));
     return edges;
   }

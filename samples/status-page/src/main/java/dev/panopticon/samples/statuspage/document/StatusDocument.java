@@ -10,6 +10,7 @@ import dev.panopticon.samples.statuspage.live.LiveCluster;
 import dev.panopticon.samples.statuspage.live.RuleState;
 import dev.panopticon.samples.statuspage.summary.Headline;
 import dev.panopticon.samples.statuspage.summary.Summary;
+import dev.panopticon.samples.statuspage.summary.Symptom;
 import dev.panopticon.samples.statuspage.summary.Titles;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
@@ -48,6 +49,7 @@ public final class StatusDocument {
         .with("sentence", headline.sentence())
         .with("service", status.service().word())
         .with("users", summary.sentences().users())
+        .with("symptom", Symptom.worst(status, id -> true).map(CheckDocument::symptom))
         .withAll(answer(headline, summary, rules, causes, tolerance))
         .withAll(since(summary.round().since(Subject.cluster())))
         .with("incident", stored.incident().filter(id -> !status.rating().isHealthy()))
@@ -69,6 +71,21 @@ public final class StatusDocument {
         .withAll(stored.alerting())
         .with("survivedLosses", tolerance.map(FaultTolerance::survivedLosses).orElse(0))
         .with("survivedLossesKnown", tolerance.isPresent());
+  }
+
+  /** Returns the short form of the document: its causes, and what is needed to trust them. */
+  public static JsonObject causes(LiveCluster live, Summary round, StoredState stored) {
+    CauseDocument causes = new CauseDocument(live.plan(), round, stored);
+    Summary summary = round.openFirst(causes::isOpen);
+    return JsonObject.of("schema", SCHEMA)
+        .with("cluster", summary.status().cluster().id())
+        .with("rating", summary.status().rating())
+        .with("state", summary.state())
+        .with("sentence", Headline.of(summary).sentence())
+        .with("at", summary.status().at())
+        .with("now", live.now())
+        .with("staleAfter", live.staleAfter())
+        .with("causes", summary.causes().stream().map(causes::cause).toList());
   }
 
   /**

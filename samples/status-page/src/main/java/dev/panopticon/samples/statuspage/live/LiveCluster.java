@@ -31,6 +31,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * A watched cluster, with statistics about its rounds. Thread-safe; closing it stops the rounds.
@@ -45,6 +46,7 @@ public final class LiveCluster implements AutoCloseable {
   private final Plan plan;
   private final PolledSource source;
   private final RoundTimer timer;
+  private final RoundLog log = new RoundLog();
   private final Watch watch;
   private final Supplier<MaintenancePlan> planned;
   private volatile MaintenancePlan maintenance;
@@ -168,13 +170,10 @@ public final class LiveCluster implements AutoCloseable {
     tookInAll.add(timer.over(round.status().at()).toNanos());
     rounds.incrementAndGet();
     problem = "";
-    round
-        .transitions()
-        .forEach(
-            told -> LOG.info("{}: {}", round.state().cluster(), VisibleText.of(told.toString())));
-    round
-        .remarks()
-        .forEach(remark -> LOG.warn("{}: {}", round.state().cluster(), VisibleText.of(remark)));
+    for (RoundLog.Line line : log.lines(round)) {
+      LOG.atLevel(line.isWarning() ? Level.WARN : Level.INFO)
+          .log("{}: {}", round.state().cluster(), VisibleText.of(line.text()));
+    }
   }
 
   private void report(Throwable thrown) {

@@ -61,17 +61,21 @@ public record Advice(String command, String then, String consequence, String run
       int end = sentence.lookingAt() ? sentence.end() : text.length();
       consequence = text.substring(end).strip();
       text = text.substring(0, end);
+      if (consequence.startsWith("Then ")) { // a further step, and no consequence
+        text = text + " " + consequence;
+        consequence = "";
+      }
     }
     // A command further on is not the first step, and may do harm without what comes before it.
     Matcher command = COMMAND.matcher(text);
     if (!command.matches()) {
       return new Advice("", Words.capital(text), consequence, link);
     }
-    boolean isPartOfSentence = command.group(3) != null;
     String next =
         Objects.requireNonNullElse(command.group(2), "").replaceFirst("^and (?:then )?", "then ");
-    return new Advice(
-        command.group(1), Words.capital(isPartOfSentence ? text : next), consequence, link);
+    // If the sentence goes on after the command, so does the text below it.
+    String then = command.group(3) == null ? Words.capital(next) : "…" + command.group(3);
+    return new Advice(command.group(1), then, consequence, link);
   }
 
   /**

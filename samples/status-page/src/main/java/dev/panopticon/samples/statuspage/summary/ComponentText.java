@@ -5,6 +5,7 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Role;
+import dev.panopticon.core.cluster.ServiceState;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.text.Text;
 import dev.panopticon.core.watch.Round;
@@ -146,12 +147,28 @@ public final class ComponentText {
     return status.checks().stream()
         .flatMap(check -> heldBack(check).stream())
         .findFirst()
-        .or(() -> leading(status).map(this::ofCheck))
+        .or(() -> status.troubled().stream().findFirst().map(this::ofCheck))
+        .or(this::calm)
         .orElseGet(
             () ->
                 needs(component).isEmpty()
                     ? "Has no checks."
                     : "Needs " + titles(needs(component)) + ".");
+  }
+
+  /** Describes a component without a failing check. No single check stands for all of them. */
+  private Optional<String> calm() {
+    List<CheckStatus> checks = status.checks();
+    Optional<CheckStatus> unmeasured =
+        checks.stream().filter(check -> check.votes().isEmpty()).findFirst();
+    if (checks.isEmpty() || unmeasured.isPresent()) {
+      return unmeasured.map(this::ofCheck);
+    }
+    if (status.service() == ServiceState.WORKING) {
+      return Optional.of("Serves its requests.");
+    }
+    return Optional.of(
+        checks.size() + Text.plural(checks.size(), " check passes.", " checks pass."));
   }
 
   private String ofCheck(CheckStatus check) {
@@ -221,7 +238,8 @@ public final class ComponentText {
             .map(Dependency::on)
             .toList();
     List<String> down = deciding.stream().filter(id -> rating(id) == Rating.CRITICAL).toList();
-    if (down.isEmpty() || status.rating() == Rating.UNKNOWN) {
+    boolean isPartial = status.rating() == Rating.CRITICAL && !summary.isDown(status);
+    if (down.isEmpty() || isPartial || status.rating() == Rating.UNKNOWN) {
       return "Needs " + titles(deciding) + ".";
     }
     return (status.rating() == Rating.CRITICAL ? "Stops without " : "Keeps running without ")

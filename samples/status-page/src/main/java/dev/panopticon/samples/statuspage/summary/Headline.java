@@ -16,6 +16,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The first sentence of the page: whether a cluster works, and if not, why.
@@ -25,6 +27,11 @@ import java.util.Set;
  */
 public record Headline(String verdict, String text) {
   private static final String BUT = ", but ";
+  private static final Pattern ID = Pattern.compile(" \\([a-z][a-z0-9-]*\\)");
+  private static final Pattern REST = Pattern.compile("(?:\\.$|[.:;] | (?=\\(|on |for ))(.*)");
+
+  /** Any other first word may be a name, which keeps its spelling. */
+  private static final Pattern PLAIN_START = Pattern.compile("(?:on|for|the|it|its|one|only|no) ");
 
   /**
    * Returns the headline of a status that has no history, such as the result of a what-if
@@ -73,7 +80,7 @@ public record Headline(String verdict, String text) {
     List<ComponentStatus> down =
         front.stream().filter(one -> one.rating() == Rating.CRITICAL).toList();
     if (down.size() == front.size()) {
-      return join(name + (front.isEmpty() ? " is critical" : " is down"), ": ", summary);
+      return join(name + " is " + state(front, summary), ": ", summary);
     }
     if (down.isEmpty()) {
       return front.stream().anyMatch(one -> one.rating() == Rating.UNKNOWN)
@@ -83,15 +90,19 @@ public record Headline(String verdict, String text) {
               : join(name + " is critical", ": ", summary);
     }
     // A count includes the components behind the front, as people compare it with the red tiles.
-    long critical =
-        summary.status().components().stream()
-            .filter(one -> one.rating() == Rating.CRITICAL)
-            .count();
+    List<ComponentStatus> named =
+        down.size() > 2
+            ? summary.status().components().stream()
+                .filter(one -> one.rating() == Rating.CRITICAL)
+                .toList()
+            : down;
     String which =
         down.size() > 2
-            ? critical + " components"
+            ? named.size() + " components"
             : Text.and(down.stream().map(ComponentText::title).toList());
-    String verdict = "%s: %s %s down".formatted(name, which, Text.plural(down.size(), "is", "are"));
+    String verdict =
+        "%s: %s %s %s"
+            .formatted(name, which, Text.plural(down.size(), "is", "are"), state(named, summary));
     boolean isItsOwnCause =
         down.size() == 1 && summary.causes().get(0).id().equals(down.get(0).component().id());
     return isItsOwnCause
@@ -99,8 +110,16 @@ public record Headline(String verdict, String text) {
         : join(verdict, ", ", summary);
   }
 
+  /** Returns the word for critical components. Only what serves nothing is down. */
+  private static String state(List<ComponentStatus> critical, Summary summary) {
+    if (!critical.isEmpty() && critical.stream().allMatch(summary::isDown)) {
+      return "down";
+    }
+    return summary.status().service() == ServiceState.FAILING ? "failing" : "critical";
+  }
+
   /** If users' requests are not measured, a guessed dependency may be one that they need. */
-  private static boolean isKnownToRun(ClusterStatus status) {
+  static boolean isKnownToRun(ClusterStatus status) {
     if (status.service() != ServiceState.NOT_MEASURED) {
       return status.service() != ServiceState.FAILING;
     }
@@ -161,15 +180,43 @@ public record Headline(String verdict, String text) {
       case RATED ->
           summary.causes().isEmpty()
               ? tolerance.map(known -> reserve(summary.status(), known)).orElse("")
-              : users(summary) + summary.detail(summary.causes().get(0));
+              : evidence(summary, summary.causes().get(0));
     };
   }
 
-  private static String users(Summary summary) {
+  /** Says what users get and what shows the cause, without repeating the headline. */
+  private static String evidence(Summary summary, Cause cause) {
+    String detail = summary.detail(cause);
+    String rest = after(summary.headline(cause), detail);
     String users = summary.sentences().users();
-    return users.isEmpty() || summary.detail(summary.causes().get(0)).startsWith(users)
-        ? ""
-        : users.replaceFirst("^users ", "Users ") + ". ";
+    String fact =
+        users
+            .replaceFirst("^users are affected: ", "")
+            .replace(" of the requests to " + cause.id() + " fail", "");
+    if (users.isEmpty() || detail.contains(fact)) {
+      return rest.equals(detail) || !PLAIN_START.matcher(rest).lookingAt()
+          ? rest
+          : Words.capital(rest);
+    }
+    // After a sentence on another component, the rest needs its subject again.
+    String subject =
+        rest.isEmpty() || rest.equals(detail)
+            ? ""
+            : Titles.of(summary.status().cluster(), cause.id()) + ": ";
+    return (users.replaceFirst("^users ", "Users ") + ". " + subject + rest).strip();
+  }
+
+  /**
+   * Returns what a sentence adds to the headline that it begins with. It may name the component
+   * with its id, as in {@code Orders (db) has no primary: db1 does not answer.}
+   */
+  static String after(String headline, String sentence) {
+    String plain = sentence.startsWith(headline) ? sentence : ID.matcher(sentence).replaceFirst("");
+    if (!plain.startsWith(headline)) {
+      return sentence;
+    }
+    Matcher rest = REST.matcher(plain.substring(headline.length()));
+    return rest.matches() ? rest.group(1).replaceFirst("^\\((.*)\\)(?=[.;])", "$1") : sentence;
   }
 
   private static String reserve(ClusterStatus status, FaultTolerance tolerance) {

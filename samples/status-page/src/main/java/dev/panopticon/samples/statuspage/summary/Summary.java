@@ -13,6 +13,7 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.text.Text;
+import dev.panopticon.core.watch.Maintenance;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.TrackerState;
 import java.util.Comparator;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -33,6 +35,7 @@ public final class Summary {
   private final State state;
   private final List<LostNode> lost;
   private final List<Cause> causes;
+  private final Set<String> down;
 
   /** Whether a status is based on samples, and if not, why. */
   public enum State {
@@ -66,6 +69,7 @@ public final class Summary {
     this.state = state;
     status = round.status();
     sentences = StatusSummary.of(status);
+    down = Set.copyOf(Downtime.down(status));
     List<Cause> all = state == State.STARTING ? List.of() : Cause.in(status);
     lost = all.stream().flatMap(cause -> cause.lost().stream()).toList();
     causes = all.stream().filter(cause -> state == State.RATED || cause.isSource()).toList();
@@ -78,6 +82,7 @@ public final class Summary {
     source = other.source;
     state = other.state;
     lost = other.lost;
+    down = other.down;
     this.causes = causes;
   }
 
@@ -247,6 +252,21 @@ public final class Summary {
     return cause.components().stream()
         .flatMap(id -> status.component(id).stream())
         .max(Comparator.comparing(ComponentStatus::own));
+  }
+
+  /** Returns whether the component of a cause, or each of its nodes, is in maintenance. */
+  public boolean isInMaintenance(Cause cause) {
+    List<Maintenance> active =
+        round.state().maintenance().stream().filter(one -> one.isActive(status.at())).toList();
+    return cause.isNodes()
+        ? cause.nodes().stream()
+            .allMatch(node -> active.stream().anyMatch(one -> one.nodes().contains(node)))
+        : active.stream().anyMatch(one -> one.components().contains(cause.id()));
+  }
+
+  /** Returns whether a component is critical and serves nothing. */
+  boolean isDown(ComponentStatus component) {
+    return down.contains(component.component().id());
   }
 
   /** Returns the first error of the source; empty if it answered all queries. */

@@ -1,7 +1,6 @@
 package dev.panopticon.samples.statuspage.web;
 
 import dev.panopticon.samples.statuspage.document.ClustersDocument;
-import dev.panopticon.samples.statuspage.document.MapDocument;
 import dev.panopticon.samples.statuspage.json.JsonObject;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -33,12 +32,19 @@ public final class ApiRoutes {
 
   void addTo(RoutesConfig routes, RequestGuard guard) {
     get(routes, "status", ctx -> isQuick(ctx) ? reading(ctx).quickStatus() : reading(ctx).status());
+    get(routes, "causes", ctx -> reading(ctx).causes());
     get(routes, "nodes", ctx -> reading(ctx).nodes());
     get(routes, "components/{id}", ctx -> reading(ctx).component(ctx.pathParam("id")));
-    get(routes, "map", ctx -> MapDocument.of(cluster(ctx).live().status()));
+    get(
+        routes,
+        "components/{id}/{check}",
+        ctx -> reading(ctx).check(ctx.pathParam("id"), ctx.pathParam("check")));
+    get(routes, "map", ctx -> reading(ctx).map());
     get(routes, "what-if", ctx -> reading(ctx).whatIf(new QueryParameters(ctx)));
     get(routes, "tolerance", ctx -> reading(ctx).tolerance());
     get(routes, "history", ctx -> reading(ctx).history(new QueryParameters(ctx)));
+    get(routes, "availability", ctx -> reading(ctx).availability(new QueryParameters(ctx)));
+    get(routes, "alert", ctx -> reading(ctx).alert(new QueryParameters(ctx)));
     get(routes, "transitions", ctx -> reading(ctx).transitions(new QueryParameters(ctx)));
     get(routes, "changes", ctx -> reading(ctx).news(new QueryParameters(ctx)));
     get(routes, "incidents", ctx -> reading(ctx).incidents(new QueryParameters(ctx)));

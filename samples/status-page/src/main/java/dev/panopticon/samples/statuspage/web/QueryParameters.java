@@ -3,7 +3,9 @@ package dev.panopticon.samples.statuspage.web;
 import dev.panopticon.core.text.Instants;
 import dev.panopticon.rules.problem.Suggestion;
 import io.javalin.http.Context;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -39,6 +41,17 @@ final class QueryParameters {
   String text(String name) {
     String text = ctx.queryParam(name);
     return text == null ? "" : text;
+  }
+
+  /** Returns a time zone, or UTC if none is given. */
+  ZoneId zone(String name) {
+    try {
+      return ZoneId.of(text(name).isEmpty() ? "UTC" : text(name));
+    } catch (DateTimeException unknown) {
+      throw new RequestException(
+          400,
+          "%s must be a time zone such as Europe/Berlin, was '%s'".formatted(name, text(name)));
+    }
   }
 
   /** Returns an instant, if it is given. */

@@ -7,7 +7,10 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.samples.statuspage.archive.Archive;
 import dev.panopticon.samples.statuspage.archive.ArchiveException;
+import dev.panopticon.samples.statuspage.archive.IncidentRepository.Incident;
+import dev.panopticon.samples.statuspage.document.Availability;
 import dev.panopticon.samples.statuspage.document.Badge;
+import dev.panopticon.samples.statuspage.document.CheckTuning;
 import dev.panopticon.samples.statuspage.document.ClustersDocument;
 import dev.panopticon.samples.statuspage.document.ComponentDocument;
 import dev.panopticon.samples.statuspage.document.HealthyTime;
@@ -15,6 +18,7 @@ import dev.panopticon.samples.statuspage.document.HistoryDocument;
 import dev.panopticon.samples.statuspage.document.IncidentDocument;
 import dev.panopticon.samples.statuspage.document.IncidentReport;
 import dev.panopticon.samples.statuspage.document.LastKnownDocument;
+import dev.panopticon.samples.statuspage.document.MapDocument;
 import dev.panopticon.samples.statuspage.document.StatusDocument;
 import dev.panopticon.samples.statuspage.document.StoredState;
 import dev.panopticon.samples.statuspage.document.ToleranceDocument;
@@ -39,6 +43,7 @@ public final class StatusApi {
 
   private final LiveCluster live;
   private final Archive archive;
+  private final CheckTuning tuning;
   private final int clusters;
   private final Supplier<AlertState> alerts;
   private final Supplier<List<String>> problems;
@@ -62,6 +67,7 @@ public final class StatusApi {
     this.problems = problems;
     this.live = live;
     this.archive = archive;
+    tuning = new CheckTuning(live);
   }
 
   /** Returns the document of the last status. */
@@ -79,6 +85,14 @@ public final class StatusApi {
     return StatusDocument.of(live, summary, stored(), search.apply(summary.status()))
         .with("lastKnown", LastKnownDocument.of(summary, archive))
         .with("clusters", clusters);
+  }
+
+  JsonObject causes() {
+    return StatusDocument.causes(live, live.detailed(), stored());
+  }
+
+  JsonObject map() {
+    return MapDocument.of(live.status(), live.rules().cluster());
   }
 
   JsonObject nodes() {
@@ -139,6 +153,30 @@ public final class StatusApi {
     }
   }
 
+  JsonObject check(String component, String id) {
+    Subject check = subject(component, id);
+    return JsonObject.of("fired", HistoryDocument.fired(archive, check, live.now()))
+        .with("settings", tuning.of(check));
+  }
+
+  JsonObject availability(QueryParameters parameters) {
+    return Availability.of(
+        archive, subject(parameters.text("component"), ""), parameters.zone("zone"), live.now());
+  }
+
+  /** The link of an alert has these parameters. The heartbeat has no incident. */
+  JsonObject alert(QueryParameters parameters) {
+    Instant start = parameters.instant("start").orElseGet(live::now);
+    String component = parameters.text("component");
+    return JsonObject.of(
+        "incident",
+        archive
+            .incidents()
+            .ofAlert(component, start)
+            .filter(any -> !component.isEmpty())
+            .map(Incident::id));
+  }
+
   JsonObject whatIf(QueryParameters parameters) {
     Summary summary = live.detailed();
     ClusterStatus status = summary.status();
@@ -159,13 +197,19 @@ public final class StatusApi {
     if (!from.isBefore(to.orElse(now))) {
       throw new RequestException(400, "from must be earlier than to, which defaults to now");
     }
-    return HistoryDocument.of(
-        archive, subject(parameters), from, to.orElseGet(() -> archive.ratings().knownUntil(now)));
+    Instant end = to.orElseGet(() -> archive.ratings().knownUntil(now));
+    JsonObject history = HistoryDocument.of(archive, subject(parameters), from, end);
+    return parameters.text("components").equals("true")
+        ? history.with(
+            "components", HistoryDocument.components(archive, live.status().cluster(), from, end))
+        : history;
   }
 
   private Subject subject(QueryParameters parameters) {
-    String component = parameters.text("component");
-    String check = parameters.text("check");
+    return subject(parameters.text("component"), parameters.text("check"));
+  }
+
+  private Subject subject(String component, String check) {
     if (component.isEmpty()) {
       if (!check.isEmpty()) {
         throw new RequestException(400, "check requires component: add component=ID");
@@ -201,8 +245,7 @@ public final class StatusApi {
         .find(id)
         .map(
             incident ->
-                IncidentReport.of(
-                    archive, live.status().cluster(), incident, live.now(), live.graphs()))
+                IncidentReport.of(archive, live.status(), incident, live.now(), live.graphs()))
         .orElseThrow(
             () ->
                 new RequestException(

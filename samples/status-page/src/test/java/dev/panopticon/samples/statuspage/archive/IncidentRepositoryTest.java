@@ -84,6 +84,10 @@ class IncidentRepositoryTest {
               "20260101-120020 [load] critical 20-30");
       assertThat(page.archive.incidents().find("20260101-120020").orElseThrow().peak().check())
           .isPresent();
+      assertThat(page.incidents())
+          .map(one -> page.archive.incidents().story(one).isPresent())
+          .as("only those that this version saw have a story")
+          .containsExactly(true, true, false);
     }
   }
 

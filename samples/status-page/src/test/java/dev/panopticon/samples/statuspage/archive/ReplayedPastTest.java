@@ -117,7 +117,7 @@ class ReplayedPastTest {
               .readTree(
                   IncidentReport.of(
                           archive,
-                          RULES,
+                          RULES.evaluate(new Snapshot(Instant.EPOCH, Map.of())),
                           archive.incidents().find("20260101-120100").orElseThrow(),
                           LATER,
                           Optional.empty())

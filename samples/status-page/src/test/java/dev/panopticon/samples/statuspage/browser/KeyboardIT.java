@@ -88,7 +88,7 @@ class KeyboardIT {
     assertThat(visit.at("[data-key=memory]"))
         .containsText("Healthy from 15 %, else a warning from 5 %.");
     assertThat(visit.at("[data-key=memory]")).containsText("limits 15 % and 5 %");
-    assertThat(visit.at(".shares li")).containsText(new String[] {"in 30 days", "in 90 days"});
+    assertThat(visit.at("#availability li").first()).containsText("so far");
     visit.audit("charts");
     visit.picture("charts");
   }

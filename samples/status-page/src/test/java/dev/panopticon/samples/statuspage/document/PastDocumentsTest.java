@@ -226,7 +226,13 @@ class PastDocumentsTest {
             .findFirst()
             .orElseThrow();
     URI graphs = URI.create("http://me:secret@prometheus.example.org/");
-    return json(IncidentReport.of(archive, cluster, incident, now, Optional.of(graphs)));
+    return json(
+        IncidentReport.of(
+            archive,
+            cluster.evaluate(new Snapshot(now, Map.of())),
+            incident,
+            now,
+            Optional.of(graphs)));
   }
 
   private static String describe(JsonNode known) {

@@ -16,9 +16,11 @@ import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.samples.statuspage.SimulatedShop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -124,8 +126,8 @@ class SummaryTest {
       delimiter = '|',
       textBlock =
           """
-          0 1     | shop still runs, but db has no primary | web serves its requests. db has no primary.
-          0 2     | shop is critical: db has no primary    | db has no primary.
+          0 1     | shop still runs, but db has no primary | web serves its requests.
+          0 2     | shop is critical: db has no primary    | ''
           1 1 0 0 1 0 | shop is down: db is recovering     | Users are affected: web fails requests. The fault of db has ended, but its effects have not yet.
           """)
   void headline_withAGuessedDependency_dependsOnWhatUsersGet(
@@ -164,6 +166,42 @@ class SummaryTest {
       delimiter = '|',
       textBlock =
           """
+          db 1   | Shop is down: Orders DB has no primary    | 100 % of the requests to web fail.
+          db 0.3 | Shop is failing: Orders DB has no primary | 30 % of the requests to web fail.
+          db slow | Shop is failing: Orders DB has no primary | Users are affected: Web shop is slow (3 s, above the limit of 1 s).
+          0.3    | Shop: Web shop fails requests             | 30 %, above the limit of 5 %; the checks of db and backup do not explain this, so its cause may not be measured.
+          """)
+  void headline_saysDownOnlyIfNothingIsServed_andEachThingOnce(
+      String faults, String headline, String detail, @TempDir Path folder) throws IOException {
+    try (SimulatedShop shop = new SimulatedShop(folder, NOON, Duration.ofMinutes(5))) {
+      Summary summary = shop.play(faults);
+
+      assertThat(Headline.of(summary).text()).isEqualTo(headline);
+      assertThat(Headline.detail(summary, Optional.empty())).isEqualTo(detail);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          db has no primary.                          | ''
+          db (pg) has no primary: db1 is gone.        | db1 is gone.
+          db has no primary on n1.                    | on n1.
+          db has no primary (0 of 3); one is slow.    | 0 of 3; one is slow.
+          db has no primary key.                      | db has no primary key.
+          No answer from db (n1).                     | No answer from db (n1).
+          """)
+  void detail_leavesOutTheHeadline(String sentence, String rest) {
+    assertThat(Headline.after("db has no primary", sentence)).isEqualTo(rest);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
           healthy           | Shop works | The loss of one node can be critical.
           node-crashed      | Shop is down: node3 is gone | Nothing on node3 answers; node1 and node2 do.
           node-silent       | Shop works, but 1 of 3 instances of Hosts can’t be reached | No answer from 1 of 3 instances of Hosts; one more loss is critical.
@@ -184,7 +222,7 @@ class SummaryTest {
       delimiter = '|',
       textBlock =
           """
-          healthy                     | weave-net    | Connections to other routers: 3 of 3 healthy.
+          healthy                     | weave-net    | 2 checks pass.
           healthy                     | docker       | Needs Hosts.
           node-crashed                | glusterfs    | 2 of 3 instances. One more loss is critical.
           node-crashed                | application  | Stops without Weave Net.
@@ -229,8 +267,9 @@ class SummaryTest {
           First: `a b`. Writes fail.                    | a b   | ''                      | Writes fail.
           First: `ls . A`, then start it. Writes fail.  | ls . A | Then start it.         | Writes fail.
           First: run `a`, and compare v1.2 with it.     | a     | Then compare v1.2 with it. | ''
-          First: `top` shows the load. It is slow.      | top   | `top` shows the load.   | It is slow.
+          First: `top` shows the load. It is slow.      | top   | … shows the load.       | It is slow.
           First: back up, then `wipe`. It is full.      | ''    | Back up, then `wipe`.   | It is full.
+          First: `a`. Then call Ann.                    | a     | Then call Ann.          | ''
           Call Ann. Then wait.                          | ''    | Call Ann. Then wait.    | ''
           First: `unclosed                              | ''    | `unclosed               | ''
           """)
