@@ -9,7 +9,6 @@ const PART = /^\s*value\s*(<=|>=|==|<|>)\s*(.+?)\s*$/;
 const LIMIT =
   /^(?:quorum\(([a-z0-9_]+)\)|([a-z][a-z0-9_]*)|(-?\d+(?:\.\d+)?(?:[eE][-+]?\d+)?))(?:\s*([-+])\s*(\d+(?:\.\d+)?))?$/;
 const AT_MOST = /^at most (\d+(?:\.\d+)?) (%|s) /; // the limits of request checks, which are in words
-const FORMULA = /[<>=&|(]/;
 const NARROW = matchMedia("(max-width: 600px)");
 const MARGIN = 24;
 const MAX_MARKS = 60;
@@ -51,9 +50,14 @@ export function range(condition) {
   return low <= high ? { low, high } : null;
 }
 
+/** Tells whether a text quotes a condition of the rules. */
+export function isFormula(text) {
+  return /[<>=&|]/.test(text);
+}
+
 /** A condition in words, such as "from 15 %"; null for a formula that is more than one comparison. */
 export function conditionText(check, condition) {
-  if (!FORMULA.test(condition) && condition.includes(" ")) return `with ${condition}`;
+  if (!isFormula(condition) && /^[^(]+ [^(]+$/.test(condition)) return `with ${condition}`;
   const allowed = range(condition);
   if (allowed === null || condition.includes("&&")) return null;
   const limit = [allowed.low, allowed.high].find(Number.isFinite);

@@ -8,6 +8,7 @@ import { capital } from "./words.js";
 const WIDTH = 1000;
 const HEIGHT = 24;
 const MIN_WIDTH = 4;
+const SMALL_MIN_WIDTH = 36;
 const MIN_MILLIS = 60e3;
 const MINUTES_MILLIS = 600e3;
 const DAY_MILLIS = 25 * 3600e3;
@@ -46,13 +47,15 @@ export function period(history, asked) {
   return begin === undefined ? `Last ${asked}` : `Since ${moment(begin)}, when recording started`;
 }
 
-/** Draws spans of ratings within a period. */
-export function strip(spans, within) {
+/** Draws spans of ratings within a period. In a small strip, a short fault is widened more. */
+export function strip(spans, within, isSmall = false) {
   const seen = spans.filter((span) => Date.parse(span.to) > within.from);
   const fills = Object.entries(HEIGHTS).flatMap(([rating, height]) =>
     seen
       .filter((span) => span.rating === rating)
-      .map((span) => fill(span, within, height, rating === "unseen" ? rating : colour(rating))),
+      .map((span) =>
+        fill(span, within, height, rating === "unseen" ? rating : colour(rating), isSmall ? SMALL_MIN_WIDTH : MIN_WIDTH),
+      ),
   );
   return picture(summary(seen, within), fills);
 }
@@ -76,10 +79,10 @@ function picture(label, fills) {
   );
 }
 
-function fill(span, { from, to }, height, kind) {
+function fill(span, { from, to }, height, kind, least = MIN_WIDTH) {
   const at = (instant) =>
     (WIDTH * (Math.min(to, Math.max(from, Date.parse(instant))) - from)) / Math.max(1, to - from);
-  const width = Math.max(MIN_WIDTH, at(span.to) - at(span.from));
+  const width = Math.max(least, at(span.to) - at(span.from));
   const x = Math.min(at(span.from), WIDTH - width);
   return svg("rect", {
     class: `fill ${kind}`,

@@ -2,7 +2,7 @@
 
 import { address, addressOf } from "../address.js";
 import { get } from "../api.js";
-import { bands } from "../bands.js";
+import { bands, isFormula } from "../bands.js";
 import { h, hidden, named, outward, prose, said } from "../dom.js";
 import { lines } from "../lines.js";
 import { answered, columns, folded, further, quiet, section, sectionWith } from "../parts.js";
@@ -49,9 +49,8 @@ export default {
       [tree(component, check, status), values(check), history(check, past, status, place)],
       [
         tuning(record),
-        outlook(check),
         remarks(check),
-        section("Details", "details", rules(check), queries(check, place)),
+        section("Details", "details", outlook(check), rules(check), queries(check, place)),
         further(check.links, check.runbook),
       ],
     ),
@@ -158,7 +157,7 @@ function voter(check, one) {
           ),
         )
       : h("span", { class: "value" }, named(shown(check, one.value))),
-    one.reason ? h("span", { class: "muted" }, prose(one.reason)) : null,
+    one.reason && (one.value === null || !isFormula(one.reason)) ? h("span", { class: "muted" }, prose(one.reason)) : null,
   );
 }
 
@@ -234,9 +233,8 @@ function reason(check) {
 }
 
 function outlook(check) {
-  return section(
+  return folded(
     "What would change the rating",
-    "outlook",
     h(
       "dl",
       {},

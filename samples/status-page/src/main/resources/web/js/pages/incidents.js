@@ -5,10 +5,11 @@ import { address, addressOf, addressOfIncident } from "../address.js";
 import { foreignSilences } from "../alerting.js";
 import { get, send } from "../api.js";
 import { availability, loadAvailability } from "../availability.js";
+import { isFormula } from "../bands.js";
 import { h, named, prose } from "../dom.js";
 import { end, endable, field, form, options, signature } from "../forms.js";
 import { titleOf } from "../live.js";
-import { becomes, columns, events, notices, quiet, row, rows, section, sectionWith } from "../parts.js";
+import { becomes, columns, events, folded, notices, quiet, row, rows, section, sectionWith } from "../parts.js";
 import { INCIDENT_PERIODS, chooser, chosen } from "../periods.js";
 import { say } from "../say.js";
 import { axis, period, stretch, strip } from "../strip.js";
@@ -108,6 +109,7 @@ function transitions(all, { order }) {
 
 /** A component that was removed from the rules has no screen to link to. */
 function transition(one, isInRules) {
+  const reason = one.reason && h("span", { class: "reason muted" }, prose(inLocalTime(one.reason)));
   return [
     one.component
       ? h(
@@ -120,7 +122,7 @@ function transition(one, isInRules) {
     ": ",
     becomes(one.from, one.to),
     one.told === false && ", no notification",
-    one.reason && h("span", { class: "reason muted" }, prose(inLocalTime(one.reason))),
+    reason && (isFormula(one.reason) ? folded("Reason", reason) : reason),
   ];
 }
 

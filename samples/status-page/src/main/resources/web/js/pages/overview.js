@@ -148,7 +148,7 @@ function strips(recorded, status) {
   const within = stretch(untilNow(recorded, status.rating, now));
   const spans = new Map(recorded.components.map((one) => [one.id, one.spans]));
   return ({ id, rating }) =>
-    spans.has(id) && strip(untilNow({ ...recorded, spans: spans.get(id) }, rating, now).spans, within);
+    spans.has(id) && strip(untilNow({ ...recorded, spans: spans.get(id) }, rating, now).spans, within, true);
 }
 
 /** The values of the check that shows best what users get. */

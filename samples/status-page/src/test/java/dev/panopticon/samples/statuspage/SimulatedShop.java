@@ -1,11 +1,14 @@
 package dev.panopticon.samples.statuspage;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Maintenance;
+import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.samples.statuspage.archive.Alerting;
@@ -74,6 +77,7 @@ public final class SimulatedShop implements AutoCloseable {
   public Instant now;
   public Alerting alerting = Alerting.NONE;
   public Summary last;
+  private Map<String, RecentChange> changes = Map.of();
 
   /** Writes the rules into a folder, and opens the archive of a page there. */
   public SimulatedShop(Path folder, Instant start, Duration validity) throws IOException {
@@ -105,7 +109,11 @@ public final class SimulatedShop implements AutoCloseable {
                 cluster.queries().stream()
                     .collect(Collectors.toMap(query -> query, query -> Answer.failed("timed out"))))
             : RecordedSamples.of(SampleText.parse(samples(faults)), now).fetch(cluster.queries());
-    last = new Summary(tracker.track(cluster, snapshot).orElseThrow(), "Prometheus");
+    Round round = tracker.track(cluster, snapshot).orElseThrow();
+    ClusterStatus status = round.status().withChanges(changes);
+    last =
+        new Summary(
+            new Round(status, round.state(), round.transitions(), round.remarks()), "Prometheus");
     archive.accept(last, alerting);
     now = now.plus(time);
     return last;
@@ -117,6 +125,12 @@ public final class SimulatedShop implements AutoCloseable {
       play(faults.strip(), Duration.ofMinutes(1));
     }
     return last;
+  }
+
+  /** Lets the next fault of a component follow a release by 40 seconds. */
+  public void release(String id, String from, String to) {
+    Instant at = now.minusSeconds(40);
+    changes = Map.of(id, new RecentChange(RecentChange.Kind.VERSION, id, at, List.of(), from, to));
   }
 
   public void maintain(String component, Duration time) {

@@ -44,7 +44,7 @@ public record Story(
     ClusterStatus status = summary.status();
     String obstacle =
         cause.filter(summary::isInMaintenance).isPresent() ? "The cause was in maintenance." : "";
-    String changed = "";
+    String changed = cause.map(Cause::change).orElse("");
     Optional<Symptom> worst = Symptom.worst(status, id -> true);
     Optional<Symptom> own = Symptom.worst(status, involved::contains);
     String users = summary.sentences().users();

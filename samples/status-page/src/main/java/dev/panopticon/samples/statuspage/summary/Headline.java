@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 public record Headline(String verdict, String text) {
   private static final String BUT = ", but ";
   private static final Pattern ID = Pattern.compile(" \\([a-z][a-z0-9-]*\\)");
-  private static final Pattern REST = Pattern.compile("(?:\\.$|[.:;] | (?=\\(|on |for ))(.*)");
+  private static final Pattern REST = Pattern.compile("(?:\\.$|[:;] | (?=\\(|on |for ))(.*)");
 
   /** Any other first word may be a name, which keeps its spelling. */
   private static final Pattern PLAIN_START = Pattern.compile("(?:on|for|the|it|its|one|only|no) ");
@@ -180,13 +180,16 @@ public record Headline(String verdict, String text) {
       case RATED ->
           summary.causes().isEmpty()
               ? tolerance.map(known -> reserve(summary.status(), known)).orElse("")
-              : evidence(summary, summary.causes().get(0));
+              : (evidence(summary, summary.causes().get(0))
+                      + " "
+                      + summary.causes().get(0).change())
+                  .strip();
     };
   }
 
   /** Says what users get and what shows the cause, without repeating the headline. */
   private static String evidence(Summary summary, Cause cause) {
-    String detail = summary.detail(cause);
+    String detail = summary.detail(cause).replace(cause.change(), "").strip();
     String rest = after(summary.headline(cause), detail);
     String users = summary.sentences().users();
     String fact =

@@ -39,6 +39,7 @@ class MorningAfterIT {
         shop.play("0.00" + minute % 7);
       }
       start = shop.now;
+      shop.release("db", "16.1", "16.2");
       shop.play("db 0.12");
       shop.alerting = new Alerting(Map.of("db", start.plusSeconds(1)), Map.of(), "");
       shop.play("db 0.31, db 0.44, db 0.47, db 0.41, db 0.45, db 0.4, db 0.43, db 0.46, db 0.41");
@@ -87,6 +88,7 @@ class MorningAfterIT {
     visit.page().context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
     visit.open("/?alert=web&start=" + start.toEpochMilli());
     assertThat(visit.at("#report")).containsText("At worst, 47 % of the requests to web fail.");
+    assertThat(visit.at("#report dl")).containsText("db was updated from 16.1 to 16.2");
     assertThat(visit.at(".say .first pre")).hasText("patronictl list");
     visit.inspect("shop-incident");
     visit.at("#report button").click();

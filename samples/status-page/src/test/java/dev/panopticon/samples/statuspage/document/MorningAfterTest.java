@@ -124,7 +124,9 @@ class MorningAfterTest {
   @Test
   void markdown_hasTheWholeStory_andKeepsTextAsText() {
     shop.alerting = Alerting.impossible("");
-    shop.play(", db 0.2");
+    shop.play("");
+    shop.release("db", "16.1", "16.2_rc");
+    shop.play("db 0.2");
     shop.alerting = new Alerting(Map.of("db", APRIL.plusSeconds(61)), Map.of(), "");
     Period period = new Period(shop.now, shop.now.plus(HOUR));
     String comment = "*a* [b](https://x.org) <i> `c`\n# www.x.org @all";
@@ -148,7 +150,7 @@ class MorningAfterTest {
             - **Start:** 2026-04-01 00:01:00 UTC
             - **End:** 2026-04-01 00:04:00 UTC, after 3 min
             - **What users got:** At worst, 60 % of the requests to web fail.
-            - **What changed:** No change was found.
+            - **What changed:** db was updated from 16.1 to 16.2\\_rc, 40 s earlier.
             - **Alert:** Alertmanager accepted it at 2026-04-01 00:01:01 UTC, 1 s after the start.
 
             ### Timeline

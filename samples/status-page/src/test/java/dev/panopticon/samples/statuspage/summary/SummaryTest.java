@@ -181,6 +181,17 @@ class SummaryTest {
     }
   }
 
+  @Test
+  void detail_endsWithWhatChanged(@TempDir Path folder) throws IOException {
+    try (SimulatedShop shop = new SimulatedShop(folder, NOON, Duration.ofMinutes(5))) {
+      shop.play("");
+      shop.release("db", "1", "2");
+
+      assertThat(Headline.detail(shop.play("db 0.3"), Optional.empty()))
+          .isEqualTo("30 % of the requests to web fail. db was updated from 1 to 2, 40 s earlier.");
+    }
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
