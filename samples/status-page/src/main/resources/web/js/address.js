@@ -2,11 +2,19 @@
 
 const OPENED = new URL(location.href);
 
+/** The path under which a proxy serves the page, such as "/status"; else empty. */
+export const PREFIX = new URL("..", import.meta.url).pathname.slice(0, -1);
+
+/** Returns the path of one of the page's URLs without the prefix. */
+export function pathOf(url) {
+  return url.pathname.slice(PREFIX.length) || "/";
+}
+
 /** The id of this window's cluster, or null for the first one. */
 export const CLUSTER = OPENED.searchParams.get("cluster") || null;
 
 /** Whether this window shows the list of all clusters instead of one. */
-export const IS_LIST = OPENED.pathname === "/clusters";
+export const IS_LIST = pathOf(OPENED) === "/clusters";
 
 /** Whether this window is part of a dashboard or wiki. */
 export const IS_FRAMED = OPENED.searchParams.has("frame");
@@ -18,7 +26,7 @@ export function address(path, parameters = {}) {
     for (const one of [value].flat()) if (one) search.append(name, one);
   }
   const text = search.toString();
-  return text === "" ? path : `${path}?${text}`;
+  return PREFIX + (text === "" ? path : `${path}?${text}`);
 }
 
 /** Returns the address of a component, or of one of its checks. */
@@ -34,5 +42,5 @@ export function addressOfIncident(id, cluster = CLUSTER) {
 
 /** Tells whether a URL shows the status that this window listens to, and so needs no reload. */
 export function hasSameStatus(url) {
-  return !IS_LIST && url.pathname !== "/clusters" && url.searchParams.get("cluster") === CLUSTER;
+  return !IS_LIST && pathOf(url) !== "/clusters" && url.searchParams.get("cluster") === CLUSTER;
 }

@@ -8,7 +8,7 @@ let token = null;
 
 /** Returns the JSON at a path below /api/v1/, or throws an error with what the server says of it. */
 export async function get(path, parameters) {
-  return ask(address(path, parameters), { cache: "no-store" });
+  return ask(address(`/api/v1/${path}`, parameters), { cache: "no-store" });
 }
 
 /** Sends a change; the token proves that it comes from this page. */
@@ -16,7 +16,7 @@ export async function send(method, path, body) {
   const wasKnown = token !== null;
   token ??= (await get("session")).token;
   try {
-    return await ask(address(path), {
+    return await ask(address(`/api/v1/${path}`), {
       method,
       headers: { "X-Panopticon-Token": token, ...(body ? { "Content-Type": "application/json" } : {}) },
       body: body ? JSON.stringify(body) : undefined,
@@ -29,11 +29,9 @@ export async function send(method, path, body) {
   }
 }
 
-async function ask(path, request) {
+async function ask(url, request) {
   try {
-    return await read(
-      await fetch(`/api/v1/${path}`, { ...request, signal: AbortSignal.timeout(TIMEOUT_MILLIS) }),
-    );
+    return await read(await fetch(url, { ...request, signal: AbortSignal.timeout(TIMEOUT_MILLIS) }));
   } catch (broken) {
     if (broken.name === "TimeoutError")
       throw unanswered(`The server did not answer within ${TIMEOUT_MILLIS / 1000} s`);

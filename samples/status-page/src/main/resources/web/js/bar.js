@@ -1,6 +1,6 @@
 // The frame of every screen: the top bar, the window's title and icon, and screen reader announcements.
 
-import { IS_LIST, address } from "./address.js";
+import { IS_LIST, PREFIX, address } from "./address.js";
 import { announce, clipped, h, hidden, named, svg } from "./dom.js";
 import * as live from "./live.js";
 import { colour, glyph, word } from "./rating.js";
@@ -42,7 +42,7 @@ function where(status, path) {
   const isOneOfMany = IS_LIST || status === null || status.clusters > 1;
   return h(
     "a",
-    { class: "where", href: isOneOfMany ? "/clusters" : address("/") },
+    { class: "where", href: isOneOfMany ? `${PREFIX}/clusters` : address("/") },
     status &&
       status.rating !== "healthy" &&
       !["/", "/map", "/clusters"].includes(path) &&
@@ -80,7 +80,7 @@ export function dress(status, page) {
     .join(" – ")}`;
   if (document.title !== title) document.title = title;
   const icon = document.querySelector("link[rel=icon]");
-  const file = `/favicon-${["stale", "lost"].includes(fresh) ? "stale" : rating}.svg`;
+  const file = `${PREFIX}/favicon-${["stale", "lost"].includes(fresh) ? "stale" : rating}.svg`;
   if (icon.getAttribute("href") !== file) icon.setAttribute("href", file);
   Object.assign(document.body.dataset, { freshness: fresh, rating });
   if (status === null) return;

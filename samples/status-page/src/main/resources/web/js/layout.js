@@ -1,6 +1,6 @@
 // The places of the boxes and lines of a map, from left to right. Dagre computes them once for each graph.
 
-import "/vendor/dagre.min.js";
+import "../vendor/dagre.min.js";
 
 const { graphlib, layout: arrange } = globalThis.dagre;
 

@@ -3,7 +3,7 @@
 // A screen has `title`, `load` and `view`, and `actions` if it has forms. One that `standsAlone` is drawn from the
 // status at once, and does not wait for `load`.
 
-import { IS_FRAMED, hasSameStatus } from "./address.js";
+import { IS_FRAMED, hasSameStatus, pathOf } from "./address.js";
 import { undelivered } from "./alerting.js";
 import { bar, dress } from "./bar.js";
 import { believed } from "./belief.js";
@@ -55,13 +55,12 @@ let drawnMinute = null;
 
 function place() {
   const url = new URL(location.href);
-  if (url.pathname === "/incidents" && url.searchParams.has("maintain")) url.pathname = "/maintenance";
+  const path = pathOf(url) === "/incidents" && url.searchParams.has("maintain") ? "/maintenance" : pathOf(url);
   for (const [pattern, page] of ROUTES) {
-    const match = pattern.exec(url.pathname);
-    if (match)
-      return { page, path: url.pathname, ids: match.slice(1).map(decoded), search: url.searchParams };
+    const match = pattern.exec(path);
+    if (match) return { page, path, ids: match.slice(1).map(decoded), search: url.searchParams };
   }
-  return { page: MISSING, path: url.pathname, ids: [], search: url.searchParams };
+  return { page: MISSING, path, ids: [], search: url.searchParams };
 }
 
 function decoded(part) {
@@ -108,7 +107,7 @@ async function refresh() {
 function drawBar(status) {
   dress(status, shown.place ? shown.page.title(shown) : "");
   document.body.dataset.shown = isBehind() ? "old" : "current";
-  morphChildren(document.getElementById("bar"), bar(status, shown.place?.path ?? location.pathname));
+  morphChildren(document.getElementById("bar"), bar(status, shown.place?.path ?? pathOf(location)));
 }
 
 /** Tells whether the page shows what is older than the status, which must not look like it. */
