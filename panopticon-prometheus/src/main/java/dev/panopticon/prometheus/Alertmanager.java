@@ -81,7 +81,8 @@ import java.util.function.Consumer;
  *
  * <p>If you remove a component from the rules while its alert is firing, the alert keeps firing for
  * 24 hours. If you remove the failing check, it keeps firing for 1 hour. The alert's summary
- * mentions the removal.
+ * mentions the removal. If you {@linkplain dev.panopticon.core.cluster.Cluster#withDisabled
+ * disable} either instead, the alert is resolved at once.
  *
  * <p>When your application restarts, it takes over the cluster's alerts that are still firing in
  * Alertmanager. They keep their labels and start times, and are resolved if their faults are over.

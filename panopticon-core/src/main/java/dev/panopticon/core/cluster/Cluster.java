@@ -56,6 +56,7 @@ public final class Cluster {
   private final Duration together;
   private final boolean downgradesUnneeded;
   private final Map<String, String> labels;
+  private final Set<String> disabled;
   private final Optional<Discovery> discovery;
   private final Map<String, Component> components;
 
@@ -71,6 +72,7 @@ public final class Cluster {
       Duration together,
       boolean downgradesUnneeded,
       Map<String, String> labels,
+      Set<String> disabled,
       Optional<Discovery> discovery,
       Collection<Component> components) {
     this.id = Ids.check("cluster", id);
@@ -79,6 +81,7 @@ public final class Cluster {
     this.together = together;
     this.downgradesUnneeded = downgradesUnneeded;
     this.labels = labels;
+    this.disabled = disabled;
     this.discovery = discovery;
     Map<String, Component> byId = new LinkedHashMap<>();
     for (Component component : components) {
@@ -110,6 +113,7 @@ public final class Cluster {
         DEFAULT_TOGETHER,
         false,
         Map.of(),
+        Set.of(),
         Optional.empty(),
         components);
   }
@@ -135,6 +139,7 @@ public final class Cluster {
         together,
         downgradesUnneeded,
         labels,
+        disabled,
         discovery,
         components.values());
   }
@@ -151,7 +156,15 @@ public final class Cluster {
   public Cluster withLabels(Map<String, String> further) {
     Map<String, String> all = CustomLabels.inherit(CustomLabels.add(labels, further), Map.of());
     return new Cluster(
-        id, about, hostLabel, together, downgradesUnneeded, all, discovery, components.values());
+        id,
+        about,
+        hostLabel,
+        together,
+        downgradesUnneeded,
+        all,
+        disabled,
+        discovery,
+        components.values());
   }
 
   /**
@@ -164,7 +177,15 @@ public final class Cluster {
    */
   public Cluster withComponents(Collection<Component> others) {
     return new Cluster(
-        id, about, hostLabel, together, downgradesUnneeded, labels, Optional.empty(), others);
+        id,
+        about,
+        hostLabel,
+        together,
+        downgradesUnneeded,
+        labels,
+        disabled,
+        Optional.empty(),
+        others);
   }
 
   /** Returns a copy with the given title, description, runbook and links. */
@@ -176,6 +197,7 @@ public final class Cluster {
         together,
         downgradesUnneeded,
         labels,
+        disabled,
         discovery,
         components.values());
   }
@@ -186,7 +208,15 @@ public final class Cluster {
    */
   public Cluster withHostLabel(String label) {
     return new Cluster(
-        id, about, label, together, downgradesUnneeded, labels, discovery, components.values());
+        id,
+        about,
+        label,
+        together,
+        downgradesUnneeded,
+        labels,
+        disabled,
+        discovery,
+        components.values());
   }
 
   /**
@@ -199,7 +229,15 @@ public final class Cluster {
   public Cluster withTogether(Duration limit) {
     require(!limit.isNegative() && !limit.isZero(), "together must be positive", limit);
     return new Cluster(
-        id, about, hostLabel, limit, downgradesUnneeded, labels, discovery, components.values());
+        id,
+        about,
+        hostLabel,
+        limit,
+        downgradesUnneeded,
+        labels,
+        disabled,
+        discovery,
+        components.values());
   }
 
   /**
@@ -218,7 +256,52 @@ public final class Cluster {
    */
   public Cluster withUnneededDowngraded() {
     return new Cluster(
-        id, about, hostLabel, together, true, labels, discovery, components.values());
+        id, about, hostLabel, together, true, labels, disabled, discovery, components.values());
+  }
+
+  /**
+   * Returns a copy that records which components and checks were left out on purpose, as with
+   * {@code enabled: false} in a rule file. Their alerts are resolved at once, whereas the alerts of
+   * rules that are merely missing keep firing for a while. It removes nothing, and changes no
+   * rating.
+   *
+   * @param paths ids of components, such as {@code db}, and paths of checks, such as {@code db/lag}
+   */
+  public Cluster withDisabled(Set<String> paths) {
+    return new Cluster(
+        id,
+        about,
+        hostLabel,
+        together,
+        downgradesUnneeded,
+        labels,
+        Set.copyOf(paths),
+        discovery,
+        components.values());
+  }
+
+  /**
+   * Returns whether a component or check is missing because it was {@linkplain #withDisabled left
+   * out on purpose}. That includes the checks of a disabled component, and the checks of a member
+   * that the template of its family disables.
+   *
+   * @param path the id of a component, such as {@code db}, or the path of a check, such as {@code
+   *     db/lag}
+   */
+  public boolean isDisabled(String path) {
+    String[] ids = path.split("/", 2);
+    Component component = components.get(ids[0]);
+    if (component == null) {
+      return disabled.contains(ids[0]) || disabled.contains(path);
+    }
+    if (ids.length == 1 || component.checks().stream().anyMatch(one -> one.id().equals(ids[1]))) {
+      return false;
+    }
+    return disabled.contains(path)
+        || discovery.stream()
+            .flatMap(found -> found.members().entrySet().stream())
+            .filter(family -> family.getValue().contains(ids[0]))
+            .anyMatch(family -> disabled.contains(family.getKey() + "/" + ids[1]));
   }
 
   /**
@@ -234,6 +317,7 @@ public final class Cluster {
         together,
         downgradesUnneeded,
         labels,
+        disabled,
         Optional.of(families),
         families.components());
   }
@@ -284,7 +368,7 @@ public final class Cluster {
   }
 
   private List<Object> settings() {
-    return List.of(id, about, hostLabel, together, downgradesUnneeded, labels);
+    return List.of(id, about, hostLabel, together, downgradesUnneeded, labels, disabled);
   }
 
   private static void require(boolean holds, String what, Object was) {

@@ -295,15 +295,19 @@ public final class AcknowledgedFaults {
    * <p>The result is false if the recovery cannot be seen:
    *
    * <ul>
-   *   <li>An acknowledged component or check has been removed from the rules.
+   *   <li>An acknowledged component or check has been removed from the rules. One that is disabled
+   *       counts as recovered.
    *   <li>An instance of an acknowledged check still fails, and is only tolerated because its node
    *       is in maintenance.
    *   <li>The source delivers no usable samples.
    * </ul>
    */
   public boolean isOver(ClusterStatus status) {
-    return components().stream().allMatch(id -> isOver(id, status))
-        && subjects.keySet().stream().allMatch(one -> one.isComponent() || isVisible(one, status));
+    return components().stream()
+            .allMatch(id -> status.cluster().isDisabled(id) || isOver(id, status))
+        && subjects.keySet().stream()
+            .filter(one -> !status.cluster().isDisabled(one.toString()))
+            .allMatch(one -> one.isComponent() || isVisible(one, status));
   }
 
   private static boolean isVisible(Subject check, ClusterStatus status) {

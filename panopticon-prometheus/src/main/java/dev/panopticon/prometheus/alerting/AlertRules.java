@@ -78,8 +78,12 @@ final class AlertRules {
     SourceState source = context.source();
     Map<String, List<Alert>> open = new LinkedHashMap<>();
     for (Alert alert : firing) {
+      // Left without checks, it would be taken for the alert of a dependency that cannot be seen.
+      if (source.cause().isPresent() && isDisabled(alert, status.cluster())) {
+        continue;
+      }
       open.computeIfAbsent(alert.name().component(), id -> new ArrayList<>())
-          .add(alert.with(removed.correct(alert.name(), alert.evidence(), now)));
+          .add(alert.with(removed.correct(alert.name(), alert.evidence(), status.cluster(), now)));
     }
     source(context, take(open, RootCause.SOURCE)).ifPresent(alerts::add);
     // Root causes come first, because other alerts may join their groups.
@@ -98,6 +102,15 @@ final class AlertRules {
     open.values().stream()
         .flatMap(List::stream)
         .forEach(alert -> removed(alert, status.cluster(), now).ifPresent(alerts::add));
+  }
+
+  /** Returns whether all checks of an alert are disabled, and no silence would hide its end. */
+  private boolean isDisabled(Alert alert, Cluster rules) {
+    String id = alert.name().component();
+    Collection<String> checks = alert.evidence().checks().keySet();
+    return !checks.isEmpty()
+        && checks.stream().allMatch(check -> rules.isDisabled(id + "/" + check))
+        && !acknowledgements.holds(id, alert.severity());
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.panopticon.prometheus.alerting;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.rating.Rating;
@@ -8,12 +9,13 @@ import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Subject;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the last known ratings of the checks that were removed from the rules. An alert
- * outlives them only if they were not seen to recover. Not thread-safe.
+ * outlives them only if they were neither disabled nor seen to recover. Not thread-safe.
  */
 final class RemovedRules {
   private final Map<Subject, Removed> checks = new HashMap<>();
@@ -27,10 +29,14 @@ final class RemovedRules {
     ClusterStatus before = lastWithSamples;
     if (before != null && before.cluster() != round.status().cluster()) {
       SourceState then = new SourceState(before);
+      List<String> disabledMembers = disabledMembers(before.cluster(), round.status().cluster());
       for (ComponentStatus component : before.components()) {
         for (CheckStatus check : component.checks()) {
-          if (then.showsFault(check) || (!then.hides(check) && check.maintenance().isEmpty())) {
-            Subject subject = Subject.check(component.component().id(), check.check().id());
+          Subject subject = Subject.check(component.component().id(), check.check().id());
+          if (disabledMembers.contains(subject.component())) {
+            checks.put(subject, new Removed(Rating.HEALTHY, now));
+          } else if (then.showsFault(check)
+              || (!then.hides(check) && check.maintenance().isEmpty())) {
             checks.putIfAbsent(subject, new Removed(check.rating(), now));
           }
         }
@@ -44,10 +50,11 @@ final class RemovedRules {
   }
 
   /**
-   * Returns the evidence of an alert without the checks that had recovered when they were removed.
-   * Unless it is about lost nodes, it gets those that were failing, a short time ago.
+   * Returns the evidence of an alert without the checks that are disabled, or had recovered when
+   * they were removed. Unless it is about lost nodes, it gets those that were failing, a short time
+   * ago.
    */
-  AlertEvidence correct(Alert.Name alert, AlertEvidence evidence, Instant now) {
+  AlertEvidence correct(Alert.Name alert, AlertEvidence evidence, Cluster rules, Instant now) {
     Map<String, AlertEvidence.Finding> all = new HashMap<>(evidence.checks());
     checks.forEach(
         (subject, check) -> {
@@ -61,6 +68,16 @@ final class RemovedRules {
             all.putIfAbsent(subject.check(), new AlertEvidence.Finding(check.rating(), false));
           }
         });
+    all.keySet().removeIf(check -> rules.isDisabled(alert.component() + "/" + check));
     return new AlertEvidence(all, evidence.removedSince());
+  }
+
+  /** Returns the former members of the families that are disabled now. */
+  private static List<String> disabledMembers(Cluster before, Cluster now) {
+    return before.discovery().stream()
+        .flatMap(found -> found.members().entrySet().stream())
+        .filter(family -> now.isDisabled(family.getKey()))
+        .flatMap(family -> family.getValue().stream())
+        .toList();
   }
 }

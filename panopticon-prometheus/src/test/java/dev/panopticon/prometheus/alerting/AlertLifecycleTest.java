@@ -136,6 +136,18 @@ class AlertLifecycleTest {
           component removed      | leader; cut:db; +23; +1               | db critical; db critical; db critical; none
           component returns      | leader; cut:db restart; -cut:db -leader | db critical; db critical; none
           check removed          | leader; cut:leader; +1                | db critical; db critical; none
+          check disabled         | leader; cut:leader off:db/leader      | db critical; none
+          one of two disabled    | leader disk@n1; cut:leader off:db/leader | db critical; db warning
+          other check disabled   | leader; cut:leader cut:disk off:db/disk | db critical; db critical
+          removed, then disabled | leader; cut:leader; off:db/leader     | db critical; db critical; none
+          disabled in a gap      | leader; gap; cut:leader off:db/leader | db critical; db critical; none
+          disabled in a restart  | leader; restart cut:leader off:db/leader | db critical; none
+          seen check is disabled | leader; ack; cut:leader off:db/leader; . | db critical; db critical; db critical; none
+          cause is disabled      | needs leader web; cut:leader off:db/leader | db critical; web critical
+          component disabled     | leader; cut:db off:db                 | db critical; none
+          disabled in a template | discovered leader; cut:leader off:services/leader | db critical; none
+          enabled in one member  | discovered leader off:services/leader; gap | db critical; db critical
+          family disabled        | discovered leader; cut:db off:services | db critical; none
           removed in a restart   | leader; restart cut:leader; +1        | db critical; db critical; none
           maintenance elsewhere  | n3; disk@n1; plan:n1; -n3             | db warning n3, web warning n3; db warning n3, web warning n3; db warning n3, web warning n3; none
           planned maintenance    | plan:n3 n3; n2; -n2                   | none; db critical n2, web critical n2; none
@@ -376,7 +388,13 @@ class AlertLifecycleTest {
 
   private void round() {
     now = now.plus(step);
-    Cluster rules = cluster();
+    Cluster rules =
+        cluster()
+            .withDisabled(
+                faults.stream()
+                    .filter(word -> word.startsWith("off:"))
+                    .map(word -> word.substring(4))
+                    .collect(Collectors.toSet()));
     Cluster cluster =
         faults.contains("discovered")
             ? rules.withDiscovery(new Found(List.copyOf(rules.components())))

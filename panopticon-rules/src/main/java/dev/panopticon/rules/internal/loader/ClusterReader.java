@@ -91,6 +91,7 @@ final class ClusterReader {
     List<Component> rated = components.stream().map(LoadedComponent::component).toList();
     Cluster cluster =
         Cluster.of(id.get(), List.of())
+            .withDisabled(disabled(rules, components))
             .withAbout(about)
             .withHostLabel(hostLabel)
             .withLabels(labels);
@@ -118,6 +119,25 @@ final class ClusterReader {
                 .toList(),
             context.written(),
             where));
+  }
+
+  /** Returns the paths of the components, members and checks that the files switch off. */
+  private Set<String> disabled(FamilyRules rules, List<LoadedComponent> components) {
+    Set<String> paths = new HashSet<>(rules.disabled());
+    paths.addAll(changes.excluded());
+    for (LoadedComponent one : components) {
+      if (one.source().map().get("checks").orElse(null) instanceof Mapping checks) {
+        checks
+            .entries()
+            .forEach(
+                (id, entry) -> {
+                  if (entry.value() instanceof Mapping keys && MemberChanges.isDisabled(keys)) {
+                    paths.add(one.component().id() + "/" + id);
+                  }
+                });
+      }
+    }
+    return paths;
   }
 
   private About about() {

@@ -83,7 +83,7 @@ final class MemberChanges {
         && !isDisabled(keys);
   }
 
-  private static boolean isDisabled(Mapping keys) {
+  static boolean isDisabled(Mapping keys) {
     return !new MappingReader(keys, new Problems()).flag("enabled", true);
   }
 
