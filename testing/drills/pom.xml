@@ -74,6 +74,33 @@
       <artifactId>panopticon-test-support</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- ServeIT runs the jars of these two modules, so they must be built first. -->
+    <dependency>
+      <groupId>dev.panopticon</groupId>
+      <artifactId>panopticon-status-page</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.panopticon</groupId>
+      <artifactId>panopticon-cli</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -113,32 +140,6 @@
         <dependency>
           <groupId>dev.panopticon</groupId>
           <artifactId>panopticon-benchmarks</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>dev.panopticon</groupId>
-          <artifactId>panopticon-status-page</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>dev.panopticon</groupId>
-          <artifactId>panopticon-cli</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

@@ -2,6 +2,7 @@ groups:
   - name: status-page
     rules:
       - alert: StatusPageStopped
+        # With an --interval above 30s, replace the 120 seconds with four intervals.
         expr: >-
           up{job="status-page"} == 0
           or absent(up{job="status-page"})

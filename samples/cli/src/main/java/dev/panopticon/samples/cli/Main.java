@@ -49,6 +49,7 @@ public final class Main {
           "export",
           "test",
           "explain",
+          "serve",
           "watch",
           "replay",
           "whatif",
@@ -81,6 +82,9 @@ public final class Main {
     if (args.length == 0 || OF_STATUS.contains(args[0].split("=", 2)[0])) {
       return run(shell, Stream.concat(Stream.of("status"), Stream.of(args)).toArray(String[]::new));
     }
+    if (List.of(args).equals(List.of("help", "serve"))) {
+      return run(shell, "serve", "--help");
+    }
     boolean isPlugin = MonitoringPlugin.isAsked(args);
     int code =
         isPlugin
@@ -101,10 +105,17 @@ public final class Main {
             ? new FolderFiles(shell).withServer(List.of(args)).toArray(String[]::new)
             : args;
     try {
+      if (args[0].equals("serve") && (ServeCommand.hasPage() || !asksForHelp(args))) {
+        return errors.execute(commandLine(shell, errors, args), "serve"); // the page parses them
+      }
       return errors.execute(commandLine(shell, errors, whole), whole);
     } catch (Error broken) { // Java would end with 1, and that is a warning
       return errors.reportInternal(broken);
     }
+  }
+
+  private static boolean asksForHelp(String... args) {
+    return Stream.of(args).anyMatch(List.of("-h", "--help", "-V", "--version")::contains);
   }
 
   private static CommandLine commandLine(Shell shell, ErrorReporter errors, String... args) {
@@ -154,6 +165,7 @@ public final class Main {
       case "export" -> new ExportCommand(shell, args);
       case "test" -> new TestCommand(shell);
       case "explain" -> new ExplainCommand(shell);
+      case "serve" -> new ServeCommand(shell, args);
       case "watch" -> new WatchCommand(shell);
       case "replay" -> new ReplayCommand(shell);
       case "whatif" -> new WhatIfCommand(shell, PreloadedRules.of(args));

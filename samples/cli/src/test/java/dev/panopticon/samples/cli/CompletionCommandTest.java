@@ -15,8 +15,8 @@ class CompletionCommandTest {
     assertThat(ran.err()).isEmpty();
     assertThat(ran.out())
         .contains(
-            "local commands=\"init status check import export test explain watch replay whatif gate wait graph diff"
-                + " packs schema completion help\"")
+            "local commands=\"init status check import export test explain serve watch replay whatif"
+                + " gate wait graph diff packs schema completion help\"")
         .contains("\"text\" \"json\" \"nagios\"", "\"mermaid\" \"dot\"", "--without");
   }
 

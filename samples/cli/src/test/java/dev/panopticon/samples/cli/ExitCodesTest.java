@@ -127,6 +127,7 @@ class ExitCodesTest {
             "export",
             "test",
             "explain",
+            "serve",
             "watch",
             "replay",
             "whatif",

@@ -39,7 +39,7 @@ final class AlertOptions {
   /**
    * Returns the Alertmanager for the id of a cluster, if one is given.
    *
-   * @param page the address that alerts link to
+   * @param page the address that alerts link to, without a final slash
    * @param hasVerdicts whether exported rules send the alerts instead of the page
    */
   Optional<Function<String, Alertmanager>> open(Optional<URI> page, boolean hasVerdicts) {
@@ -58,7 +58,7 @@ final class AlertOptions {
     Alertmanager all = hasHeartbeat ? connect().withHeartbeat() : connect();
     return Optional.of(
         id ->
-            page.map(root -> all.withGeneratorUrl(root.resolve("/?cluster=" + id + ALERT)))
+            page.map(root -> all.withGeneratorUrl(URI.create(root + "/?cluster=" + id + ALERT)))
                 .orElse(all));
   }
 

@@ -38,8 +38,11 @@ import picocli.CommandLine.Option;
       "65:the rule files are wrong",
       "70:an internal error"
     },
-    footerHeading = "%nExample:%n",
-    footer = "  java -jar status-page.jar rules/swarm-cluster.yaml --prometheus http://mon:9090")
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  panopticon serve --alertmanager http://localhost:9093",
+      "  java -jar status-page.jar rules/swarm-cluster.yaml --prometheus http://mon:9090"
+    })
 public final class Main implements Callable<Integer> {
   private final PrintStream out;
   private final CountDownLatch stopped = new CountDownLatch(1);
@@ -94,21 +97,32 @@ public final class Main implements Callable<Integer> {
 
   /** Runs until the thread is interrupted, and returns the exit code. */
   static int run(PrintStream out, PrintStream err, String... args) {
+    return run("status-page", out, err, List.of(args));
+  }
+
+  /**
+   * Runs until the thread is interrupted, and returns the exit code. {@code panopticon serve} calls
+   * this method by reflection.
+   *
+   * @param name the name of the command in messages
+   */
+  public static int run(String name, PrintStream out, PrintStream err, List<String> args) {
     ErrorReporter errors = new ErrorReporter(err, System.getenv());
     CommandLine command =
         new CommandLine(new Main(out))
+            .setCommandName(name)
             .setExpandAtFiles(false)
             .setOut(new PrintWriter(out, true, UTF_8))
             .setErr(new PrintWriter(err, true, UTF_8))
             .setParameterExceptionHandler(errors)
             .setExecutionExceptionHandler(errors);
-    return errors.execute(command, args);
+    return errors.execute(command, args.toArray(String[]::new));
   }
 
   @Override
   public Integer call() {
     Clock clock = Clock.systemUTC();
-    SourceOptions.Sources sources = source.open(clock);
+    SourceOptions.Sources sources = source.open(rules.files(), clock);
     Map<Path, RuleWatch> watched = rules.start();
     try (StatusPage page =
         StatusPage.start(sources.plans(watched, interval, clock), settings(), door.door())) {
@@ -116,6 +130,7 @@ public final class Main implements Callable<Integer> {
       Runtime.getRuntime().addShutdownHook(hook);
       List<String> ids = watched.values().stream().map(watch -> watch.cluster().id()).toList();
       out.println("%s shows %s".formatted(page.address(), String.join(", ", ids)));
+      out.flush();
       stopped.await();
     } catch (InterruptedException end) {
       Thread.currentThread().interrupt();

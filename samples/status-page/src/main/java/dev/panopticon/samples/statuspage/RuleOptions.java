@@ -6,6 +6,7 @@ import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.options.ParameterOptions;
 import dev.panopticon.samples.options.RootOption;
 import dev.panopticon.samples.options.RuleProblems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,12 +20,22 @@ import picocli.CommandLine.Parameters;
 final class RuleOptions {
   @Parameters(
       paramLabel = "RULES",
-      arity = "1..*",
-      description = "The cluster files, one for each cluster.")
+      description = "The cluster files, one for each cluster. Default: cluster.yaml.")
   private List<Path> files = new ArrayList<>();
 
   @Mixin private ParameterOptions parameters = new ParameterOptions();
   @Mixin private RootOption root = new RootOption();
+
+  /** Returns the files that are named, or else the one that {@code panopticon init} writes. */
+  List<Path> files() {
+    Path written = Path.of("cluster.yaml");
+    if (files.isEmpty() && !Files.exists(written)) {
+      throw CommandException.usage(
+          "there is no cluster.yaml here: name a rule file, or create one with 'init'",
+          "panopticon init --prometheus http://localhost:9090");
+    }
+    return files.isEmpty() ? List.of(written) : files;
+  }
 
   /**
    * Loads the rules of each file, and loads them again when they change. The caller closes them.
@@ -33,7 +44,7 @@ final class RuleOptions {
     Map<Path, RuleWatch> started = new LinkedHashMap<>();
     Map<String, Path> ids = new HashMap<>();
     try {
-      for (Path file : files) {
+      for (Path file : files()) {
         String id = started.computeIfAbsent(file, this::start).cluster().id();
         Path other = ids.put(id, file);
         if (other != null) {

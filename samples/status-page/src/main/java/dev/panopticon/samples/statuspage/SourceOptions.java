@@ -9,6 +9,7 @@ import dev.panopticon.samples.options.ServerOptions;
 import dev.panopticon.samples.options.VerdictOptions;
 import dev.panopticon.samples.statuspage.live.LiveCluster;
 import dev.panopticon.samples.statuspage.live.SharedVerdicts;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,6 +25,8 @@ import picocli.CommandLine.Option;
 /** The options that select the source of samples: servers, exporters or recorded files. */
 final class SourceOptions {
   private static final String SOURCE = "--source";
+  private static final String CLIENT = "client.yaml";
+  private static final String SERVER = "PROMETHEUS_URL";
 
   @Mixin private ServerOptions servers = new ServerOptions();
 
@@ -86,22 +89,39 @@ final class SourceOptions {
     return verdicts.isGiven();
   }
 
-  /** Opens the sources. */
-  Sources open(Clock clock) {
+  /** Opens the sources of some cluster files. */
+  Sources open(List<Path> files, Clock clock) {
     int count = servers.count() + (samples == null ? 0 : 1);
     if (count > 1) {
       throw CommandException.usage(
           "--samples, --prometheus and --client cannot be combined", "Use only one of them.");
     }
     if (count == 0 && sources.isEmpty() && !verdicts.isGiven()) {
-      throw CommandException.usage(
-          "no source of samples is given",
-          "Add --prometheus URL, --client FILE or --samples DIR|FILE.");
+      return new Sources(Map.of(), Optional.of(openDefault(files)), Optional.empty());
     }
     return new Sources(
         openOwn(clock),
         count == 0 ? Optional.empty() : Optional.of(openCommon(clock)),
         verdicts.isGiven() ? Optional.of(verdicts.open(Optional.empty())) : Optional.empty());
+  }
+
+  /** Opens the client file next to the cluster files, or else the server of the environment. */
+  private SampleFeed openDefault(List<Path> files) {
+    List<Path> clients =
+        files.stream().map(file -> file.resolveSibling(CLIENT)).distinct().toList();
+    String server = System.getenv().getOrDefault(SERVER, "");
+    List<String> labels = servers.replicaLabels();
+    if (clients.size() == 1 && Files.exists(clients.get(0))) {
+      return servers.withMergingOption(
+          ServerOptions.openClient(CLIENT, clients.get(0), Optional.empty(), labels));
+    }
+    if (server.isEmpty() || clients.stream().anyMatch(Files::exists)) {
+      throw CommandException.usage(
+          "no source of samples is given",
+          "Add --prometheus URL, --client FILE or --samples DIR|FILE.");
+    }
+    return servers.withMergingOption(
+        ServerOptions.openServers(SERVER, List.of(server), Optional.empty(), labels));
   }
 
   private SampleFeed openCommon(Clock clock) {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options for the address of the page, TLS and access control. */
@@ -30,8 +31,8 @@ final class WebServerOptions {
       names = "--host",
       paramLabel = "ADDRESS",
       description =
-          "The address to listen on. Default: 127.0.0.1. A non-loopback address requires TLS, and"
-              + " --users or --client-ca.")
+          "The address to listen on. Default: 127.0.0.1. A non-loopback address requires --proxy,"
+              + " or TLS with --users or --client-ca.")
   private String host = "127.0.0.1";
 
   @Option(
@@ -83,9 +84,26 @@ final class WebServerOptions {
           "A site that may show the page in a frame, such as https://wiki.example.org; repeatable.")
   private List<String> frameAncestors = new ArrayList<>();
 
-  /** Returns the address under which people reach the page, if it is given. */
+  @Mixin private ProxyOptions proxy = new ProxyOptions();
+
+  /** Returns the address under which people reach the page, without a final slash. */
   Optional<URI> externalUrl() {
-    return Optional.ofNullable(externalUrl).map(text -> origin("--external-url", text));
+    return Optional.ofNullable(externalUrl).map(this::externalUrl);
+  }
+
+  private URI externalUrl(String text) {
+    String url = Titles.link(text).replaceFirst("/$", "");
+    if (!url.matches("\\w+://[^/?#@]+(/[\\w~-][\\w.~-]*)*")) {
+      throw CommandException.usage(
+          "--external-url must be an http or https address with at most a plain path",
+          "For example: --external-url https://www.example.org");
+    }
+    if (!proxy.isGiven() && !URI.create(url).getPath().isEmpty()) {
+      throw CommandException.usage(
+          "--external-url can only have a path with --proxy",
+          "Add the address from which the proxy connects, for example: --proxy 127.0.0.1");
+    }
+    return URI.create(url);
   }
 
   private static URI origin(String option, String text) {
@@ -104,7 +122,7 @@ final class WebServerOptions {
       throw CommandException.usage(
           "--port must be from 0 to 65535, was " + port, "For example: --port 8080");
     }
-    WebServerConfig door =
+    WebServerConfig direct =
         new WebServerConfig(
             host,
             port,
@@ -114,13 +132,14 @@ final class WebServerOptions {
             identity(),
             users(),
             frameAncestors.stream().map(text -> origin("--frame-ancestor", text)).toList());
+    WebServerConfig door = proxy.apply(direct, externalUrl().map(URI::getPath).orElse(""));
     door.danger()
         .ifPresent(
             why -> {
               throw CommandException.usage(
                   "--host %s: %s".formatted(host, why),
                   "Add --tls-certificate and --tls-key, and --users FILE or --client-ca FILE;",
-                  "or remove --host, and use a proxy on this machine for TLS and logins.");
+                  "or let a proxy handle TLS and logins, and name its address with --proxy.");
             });
     return door;
   }

@@ -44,7 +44,7 @@ class CommandLineTest {
       delimiter = '|',
       textBlock =
           """
-          ''                              | missing argument RULES: name a rule file
+          ''                              | there is no cluster.yaml here: name a rule file, or create one with 'init'
           RULES                           | no source of samples is given
           LAB RULES                       | duplicate cluster 'docker-swarm' in ../../rules/swarm-cluster.yaml and ../../rules/swarm-cluster.yaml
           LAB --source ../lab/healthy     | --source must be CLUSTER=SOURCE
@@ -59,7 +59,13 @@ class CommandLineTest {
           LAB --replay-days 91            | --replay-days must be from 0 to 90, was 91
           LAB --frame-ancestor *          | --frame-ancestor must be an http or https address without a path or a user
           LAB --frame-ancestor https://a;b | --frame-ancestor must be an http or https address without a path or a user
-          LAB --external-url https://example.org/status | --external-url must be an http or https address without a path or a user
+          LAB --external-url https://example.org/status | --external-url can only have a path with --proxy
+          LAB --proxy ::1 --external-url https://example.org/a/../b | --external-url must be an http or https address with at most a plain path
+          LAB --user-header X-User        | --user-header and --metrics-from need --proxy
+          LAB --metrics-from 127.0.0.1    | --user-header and --metrics-from need --proxy
+          LAB --proxy ::1 --user-header X: | --user-header must be the name of a header, was 'X:'
+          LAB --proxy localhost           | --proxy must be an IP address or a range smaller than /0, was 'localhost'
+          LAB --proxy ::1 --metrics-from ::/0 | --metrics-from must be an IP address or a range smaller than /0, was '::/0'
           RULES --prot 80                 | unknown option '--prot'; did you mean '--port'?
           RULES --samples a --client b    | --samples, --prometheus and --client cannot be combined
           RULES --samples nowhere         | --samples: file or folder 'nowhere' does not exist

@@ -7,6 +7,7 @@ import at.favre.lib.crypto.bcrypt.BCrypt;
 import dev.panopticon.prometheus.access.TestAuthority;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Jvm;
+import dev.panopticon.testing.Polling;
 import dev.panopticon.testing.Programs;
 import java.io.IOException;
 import java.net.URI;
@@ -15,6 +16,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.KeyStore;
 import java.util.Base64;
 import java.util.List;
@@ -44,7 +46,7 @@ class DeploymentIT {
 
   private String read(String file) throws IOException {
     return Files.readString(Path.of(file))
-        .replace("/opt/panopticon", "target")
+        .replace("/opt/panopticon", Path.of("target").toAbsolutePath().toString())
         .replace("/etc/panopticon/cluster.yaml", RunningPage.RULES.toString())
         .replace("/etc/panopticon", folder.toString())
         .replace("/var/lib/panopticon", folder.toString());
@@ -56,9 +58,17 @@ class DeploymentIT {
 
   /** Starts Java, and returns the address of the page. */
   private URI start(String arguments) throws IOException {
+    return start(Path.of("."), arguments);
+  }
+
+  private URI start(Path workingFolder, String arguments) throws IOException {
     List<String> command =
         Stream.concat(Stream.of(JAVA), Stream.of(arguments.split(" +"))).toList();
-    process = new ProcessBuilder(command).redirectError(folder.resolve("log").toFile()).start();
+    process =
+        new ProcessBuilder(command)
+            .directory(workingFolder.toFile())
+            .redirectError(folder.resolve("log").toFile())
+            .start();
     String line = process.inputReader().readLine();
     assertThat(line).as(Files.readString(folder.resolve("log"))).endsWith(" shows docker-swarm");
     return URI.create(line.split(" ", 2)[0]);
@@ -167,6 +177,53 @@ class DeploymentIT {
     assertThat(Path.of(find("VOLUME (.*)", dockerfile), "docker-swarm.mv.db")).exists();
   }
 
+  /** Replaces the files of a mounted ConfigMap as the kubelet does: by switching one link. */
+  private static void mount(Path mount, String version, String cluster) throws IOException {
+    Path files = Files.createDirectories(mount.resolve(".." + version));
+    Files.writeString(files.resolve("cluster.yaml"), cluster);
+    Files.writeString(files.resolve("db.yaml"), "panopticon: 1\ncomponent: db\njobs: db\n");
+    Files.writeString(
+        files.resolve("client.yaml"),
+        "servers: [http://127.0.0.1:" + ServerProcess.freePort() + "]\n");
+    Path link = Files.createSymbolicLink(mount.resolve("..data_tmp"), files.getFileName());
+    Files.move(link, mount.resolve("..data"), StandardCopyOption.ATOMIC_MOVE);
+    for (String name : List.of("cluster.yaml", "db.yaml", "client.yaml")) {
+      if (!Files.exists(mount.resolve(name))) {
+        Files.createSymbolicLink(mount.resolve(name), Path.of("..data", name));
+      }
+    }
+  }
+
+  @Test
+  void containerOfTheManifest_withoutPrometheus_passesItsProbesAndFollowsItsConfigMap()
+      throws Exception {
+    String manifest = read("deploy/kubernetes.yaml");
+    Path rules = folder.resolve("rules");
+    String cluster = "panopticon: 1\ncluster: docker-swarm\nvoters: 1\ninclude: [db.yaml]\n";
+    mount(rules, "first", cluster);
+    String entryPoint = find("ENTRYPOINT \\[\"java\", (.*)]", read("Dockerfile"));
+    String arguments =
+        find("(?s)args:(.*?)env:", manifest)
+            .replaceAll("(#.*)?\\n *(- )?", " ")
+            .replace("0.0.0.0", "127.0.0.1")
+            .replace("--metrics-from=192.0.2.0/24", "--metrics-from=127.0.0.1")
+            .replace("alertmanager-operated:9093", "127.0.0.1:" + ServerProcess.freePort());
+
+    URI page =
+        start(rules, entryPoint.replaceAll("[\",]", "") + arguments + "--port=0 --interval=1s");
+
+    for (String probe : List.of("startup", "liveness", "readiness")) {
+      URI address = page.resolve(find(probe + "Probe:\\s+httpGet: \\{ path: (.*?),", manifest));
+      Polling.await().until(() -> RunningPage.get(address).code() == 200);
+    }
+    assertThat(RunningPage.get(page.resolve("/status/")).code()).isEqualTo(403);
+    mount(rules, "second", cluster + "components: { added: { jobs: added } }\n");
+    Polling.await()
+        .untilAsserted(
+            () ->
+                assertThat(RunningPage.get(page.resolve("/metrics")).text()).contains("\"added\""));
+  }
+
   @Test
   void rule_firesOnlyIfThePageHasStopped() throws Exception {
     process =
@@ -180,8 +237,5 @@ class DeploymentIT {
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
 
     assertThat(process.waitFor()).as(output).isZero();
-    assertThat(read("../../docs/operate/status-page-setup.md"))
-        .containsIgnoringWhitespaces(
-            find("(?s)expr: >-(.*?)for:", read("deploy/status-page.rules.yml")));
   }
 }

@@ -2,6 +2,8 @@ package dev.panopticon.samples.statuspage.web;
 
 import dev.panopticon.samples.statuspage.document.ClustersDocument;
 import dev.panopticon.samples.statuspage.json.JsonObject;
+import dev.panopticon.samples.statuspage.live.LiveCluster;
+import dev.panopticon.samples.statuspage.summary.Summary;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
@@ -9,12 +11,15 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The routes of the API. The parameter {@code cluster} selects a cluster; without it, the first one
  * answers.
  */
 public final class ApiRoutes {
+  static final String LIVENESS = "/-/healthy";
+  static final String READINESS = "/-/ready";
   private static final String API = "/api/v1/";
 
   private final List<ClusterApi> clusters;
@@ -63,6 +68,8 @@ public final class ApiRoutes {
     WebServer.read(routes, API + "events", this::events);
     WebServer.read(routes, "/badge.svg", this::badge);
     WebServer.read(routes, "/health", this::health);
+    WebServer.read(routes, LIVENESS, ctx -> probe(ctx, LiveCluster::isAlive));
+    WebServer.read(routes, READINESS, ctx -> probe(ctx, ApiRoutes::isReady));
     routes.post(
         API + "acknowledgements", ctx -> changes(ctx).addAcknowledgement(ctx, guard.user(ctx)));
     routes.delete(
@@ -118,6 +125,18 @@ public final class ApiRoutes {
         .max(Comparator.comparing(Health::status).thenComparing(one -> !one.problem().isEmpty()))
         .orElseThrow()
         .answer(ctx);
+  }
+
+  /**
+   * Answers a probe, which anybody may send, with nothing but a status code. Neither a source that
+   * is down nor a full disk fails it: the page is needed most then, and a restart repairs neither.
+   */
+  private void probe(Context ctx, Predicate<LiveCluster> passes) {
+    ctx.status(clusters.stream().map(ClusterApi::live).allMatch(passes) ? 200 : 503);
+  }
+
+  private static boolean isReady(LiveCluster live) {
+    return live.isAlive() && live.summary().state() != Summary.State.STARTING;
   }
 
   /** Ends the live updates. */

@@ -1,7 +1,9 @@
 package dev.panopticon.samples.statuspage.web;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.panopticon.core.sample.VisibleText;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
 import java.net.URI;
@@ -20,7 +22,7 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 
 /**
- * Checks each request before it is handled: host name, user, and the origin of changes.
+ * Checks each request before it is handled: proxy, host name, user, and the origin of changes.
  * Thread-safe.
  */
 final class RequestGuard {
@@ -33,6 +35,9 @@ final class RequestGuard {
 
   private final Set<String> names;
   private final Optional<Logins> logins;
+  private final List<AddressRange> proxies;
+  private final List<AddressRange> scrapers;
+  private final Optional<String> userHeader;
   private final String frameAncestors;
   private final String token = newToken();
 
@@ -44,8 +49,15 @@ final class RequestGuard {
   RequestGuard(WebServerConfig door, Runnable loginFailed) {
     names = door.allNames();
     logins = door.users().map(users -> new Logins(users, loginFailed, Logins::pause));
+    proxies = ranges(door.proxies());
+    scrapers = ranges(door.scrapers());
+    userHeader = door.userHeader();
     frameAncestors =
         door.frameAncestors().stream().map(URI::toString).collect(Collectors.joining(" "));
+  }
+
+  private static List<AddressRange> ranges(List<String> texts) {
+    return texts.stream().map(text -> AddressRange.parse(text).orElseThrow()).toList();
   }
 
   private static String newToken() {
@@ -74,6 +86,13 @@ final class RequestGuard {
   /** Rejects requests that are not allowed. */
   void check(Context ctx) {
     String host = text(ctx, "Host");
+    if (isProbe(ctx) || isScrape(ctx, name(host))) {
+      return;
+    }
+    if (!proxies.isEmpty() && !isFrom(proxies, ctx)) {
+      throw new RequestException(
+          403, "use the proxy: %s is not a --proxy address".formatted(ctx.req().getRemoteAddr()));
+    }
     if (!isOurs(name(host))) {
       // Protects against DNS rebinding: a foreign page whose name resolves to this server.
       throw new RequestException(421, "unknown host name: use one of " + names);
@@ -82,24 +101,45 @@ final class RequestGuard {
       ctx.header("WWW-Authenticate", "Basic realm=\"Panopticon\", charset=\"UTF-8\"");
       throw new RequestException(401, "user name or password is missing or wrong");
     }
+    if (userHeader.isPresent() && user(ctx).isEmpty()) {
+      throw new RequestException(
+          403, "the proxy must name the user in one header %s".formatted(userHeader.get()));
+    }
     if (!READING.contains(ctx.method())) {
       checkChange(ctx, host);
     }
   }
 
-  private static String client(Context ctx) {
+  private static boolean isProbe(Context ctx) {
+    return READING.contains(ctx.method())
+        && (ctx.path().equals(ApiRoutes.LIVENESS) || ctx.path().equals(ApiRoutes.READINESS));
+  }
+
+  /** Prometheus addresses a pod by its IP address, which DNS rebinding cannot do. */
+  private boolean isScrape(Context ctx, String name) {
+    return READING.contains(ctx.method())
+        && ctx.path().equals(WebServer.METRICS)
+        && isFrom(scrapers, ctx)
+        && (isOurs(name) || AddressRange.address(name).isPresent());
+  }
+
+  private static boolean isFrom(List<AddressRange> ranges, Context ctx) {
+    return ranges.stream().anyMatch(range -> range.contains(ctx.req().getRemoteAddr()));
+  }
+
+  private String client(Context ctx) {
     List<String> forwarded = Collections.list(ctx.req().getHeaders("X-Forwarded-For"));
-    return client(ctx.req().getRemoteAddr(), String.join(",", forwarded));
+    return client(ctx.req().getRemoteAddr(), isFrom(proxies, ctx), String.join(",", forwarded));
   }
 
   /**
-   * Returns the IP address of a client. Only a proxy on this machine is trusted to name it, and
-   * only in the last entry of {@code X-Forwarded-For}, which that proxy wrote itself.
+   * Returns the IP address of a client. Only a known proxy or one on this machine is trusted to
+   * name it, and only in the last entry of {@code X-Forwarded-For}, which that proxy wrote itself.
    */
-  static String client(String peer, String forwardedFor) {
+  static String client(String peer, boolean isProxy, String forwardedFor) {
     String address = peer.replaceAll("[\\[\\]]", "");
     String last = forwardedFor.substring(forwardedFor.lastIndexOf(',') + 1).strip();
-    return LOOPBACK.matcher(address).matches() && IP_ADDRESS.matcher(last).matches()
+    return (isProxy || LOOPBACK.matcher(address).matches()) && IP_ADDRESS.matcher(last).matches()
         ? last
         : address;
   }
@@ -138,10 +178,17 @@ final class RequestGuard {
   }
 
   /**
-   * Returns the name of the login or of the client certificate of a checked request; else an empty
-   * text.
+   * Returns the user of a checked request, from the proxy, the login or the client certificate;
+   * else an empty text.
    */
   String user(Context ctx) {
+    if (userHeader.isPresent()) {
+      // If there are two, the proxy has added its header to one that the client sent.
+      List<String> users = Collections.list(ctx.req().getHeaders(userHeader.get()));
+      return users.size() == 1
+          ? VisibleText.of(new String(users.get(0).getBytes(ISO_8859_1), UTF_8).strip())
+          : "";
+    }
     if (logins.isPresent()) {
       return Logins.name(text(ctx, "Authorization"));
     }

@@ -1,5 +1,8 @@
 package dev.panopticon.samples.statuspage.web;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -42,9 +45,16 @@ final class StaticFiles {
    * @param address its location
    */
   record File(String type, URL address) {
-    InputStream open() {
+    /** Opens the file. The links of an HTML file get the path under which a proxy serves it. */
+    InputStream open(String prefix) {
       try {
-        return address.openStream();
+        if (!type.startsWith("text/html")) {
+          return address.openStream();
+        }
+        try (InputStream in = address.openStream()) {
+          String html = new String(in.readAllBytes(), UTF_8).replace("=\"/", "=\"" + prefix + "/");
+          return new ByteArrayInputStream(html.getBytes(UTF_8));
+        }
       } catch (IOException broken) {
         throw new UncheckedIOException(broken);
       }

@@ -13,9 +13,11 @@ import io.javalin.http.HttpResponseException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
@@ -27,6 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /** Serves the page and its API until it is closed. */
 public final class WebServer implements AutoCloseable {
+  static final String METRICS = "/metrics";
   private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
   private static final long MAX_BODY_BYTES = 16 * 1024;
   private static final Duration MAX_HEADER_TIME = Duration.ofSeconds(30);
@@ -55,8 +58,8 @@ public final class WebServer implements AutoCloseable {
         config -> {
           listen(config, door);
           api.addTo(config.routes, guard);
-          read(config.routes, "/metrics", ctx -> metrics(ctx, metrics));
-          route(config, guard);
+          read(config.routes, METRICS, ctx -> metrics(ctx, metrics));
+          route(config, guard, door.prefix());
           refuse(config);
         });
   }
@@ -74,11 +77,25 @@ public final class WebServer implements AutoCloseable {
         (server, http) -> {
           HttpConfiguration ours = new HttpConfiguration(http);
           ours.setSendServerVersion(false);
+          if (!door.prefix().isEmpty()) {
+            ours.addCustomizer((request, headers) -> withoutPrefix(request, door.prefix()));
+          }
           ServerConnector connector = new ServerConnector(server, connections(ours, door));
           connector.setHost(door.host());
           connector.setPort(door.port());
           return connector;
         });
+  }
+
+  /** Some proxies remove the prefix themselves, and probes never have it. */
+  private static Request withoutPrefix(Request request, String prefix) {
+    HttpURI uri = request.getHttpURI();
+    String path = String.valueOf(uri.getPath());
+    if (!(path + "/").startsWith(prefix + "/")) {
+      return request;
+    }
+    String rest = path.equals(prefix) ? "/" : path.substring(prefix.length());
+    return Request.serveAs(request, HttpURI.build(uri).path(rest).asImmutable());
   }
 
   private static ConnectionFactory[] connections(HttpConfiguration http, WebServerConfig door) {
@@ -92,12 +109,12 @@ public final class WebServer implements AutoCloseable {
     return new ConnectionFactory[] {new SslConnectionFactory(tls, plain.getProtocol()), plain};
   }
 
-  private static void route(JavalinConfig config, RequestGuard guard) {
+  private static void route(JavalinConfig config, RequestGuard guard, String prefix) {
     config.routes.before(guard::harden);
     config.routes.before(guard::check);
 
-    read(config.routes, "/", WebServer::file);
-    read(config.routes, "/<path>", WebServer::file);
+    read(config.routes, "/", ctx -> file(ctx, prefix));
+    read(config.routes, "/<path>", ctx -> file(ctx, prefix));
   }
 
   /** Adds a route for GET and HEAD. */
@@ -121,7 +138,7 @@ public final class WebServer implements AutoCloseable {
     ctx.contentType(page.type()).result(page.text());
   }
 
-  private static void file(Context ctx) {
+  private static void file(Context ctx, String prefix) {
     if (OperatorApi.isPath(ctx.path())) {
       throw new RequestException(405, "method not allowed");
     }
@@ -130,7 +147,7 @@ public final class WebServer implements AutoCloseable {
             .filter(path -> !path.startsWith("/api/"))
             .flatMap(StaticFiles::find)
             .orElseThrow(() -> new RequestException(404, "not found"));
-    ctx.contentType(file.type()).result(file.open());
+    ctx.contentType(file.type()).result(file.open(prefix));
   }
 
   static void json(Context ctx, JsonObject document) {

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The configuration of the web server: address, TLS and users.
+ * The configuration of the web server: address, TLS, users and proxies.
  *
  * @param host the address to listen on
  * @param port the port; 0 for a free one
@@ -18,6 +18,10 @@ import java.util.TreeSet;
  * @param tls the certificate and key; empty for plain HTTP
  * @param users the allowed users; empty if no password is required
  * @param frameAncestors the origins of the sites that may show the page in a frame
+ * @param proxies the address ranges of reverse proxies; if there are any, only they are served
+ * @param userHeader the header in which a proxy names the user
+ * @param scrapers the address ranges that may read the metrics without passing a proxy
+ * @param prefix the path under which a proxy serves the page, such as {@code /status}; or empty
  */
 public record WebServerConfig(
     String host,
@@ -25,13 +29,30 @@ public record WebServerConfig(
     Set<String> names,
     Optional<TlsIdentity> tls,
     Optional<Users> users,
-    List<URI> frameAncestors) {
+    List<URI> frameAncestors,
+    List<String> proxies,
+    Optional<String> userHeader,
+    List<String> scrapers,
+    String prefix) {
   private static final Set<String> OF_THIS_MACHINE = Set.of("127.0.0.1", "localhost", "[::1]");
 
   /** Copies the names. */
   public WebServerConfig {
     names = Set.copyOf(names);
     frameAncestors = List.copyOf(frameAncestors);
+    proxies = List.copyOf(proxies);
+    scrapers = List.copyOf(scrapers);
+  }
+
+  /** Creates a configuration without a proxy. */
+  public WebServerConfig(
+      String host,
+      int port,
+      Set<String> names,
+      Optional<TlsIdentity> tls,
+      Optional<Users> users,
+      List<URI> frameAncestors) {
+    this(host, port, names, tls, users, frameAncestors, List.of(), Optional.empty(), List.of(), "");
   }
 
   /** Creates a configuration that allows no frames. */
@@ -45,9 +66,21 @@ public record WebServerConfig(
     return new WebServerConfig("127.0.0.1", port, Set.of(), Optional.empty(), Optional.empty());
   }
 
+  /** Returns a copy for running behind proxies. */
+  public WebServerConfig behind(
+      List<String> proxies, Optional<String> userHeader, List<String> scrapers, String prefix) {
+    return new WebServerConfig(
+        host, port, names, tls, users, frameAncestors, proxies, userHeader, scrapers, prefix);
+  }
+
+  /** Returns whether a text can name proxies or scrapers. */
+  public static boolean isAddressRange(String text) {
+    return AddressRange.parse(text).isPresent();
+  }
+
   /** Returns why this configuration is insecure; empty if it is secure. */
   public Optional<String> danger() {
-    if (isOfThisMachine()) {
+    if (!proxies.isEmpty() || isOfThisMachine()) {
       return Optional.empty();
     }
     if (tls.isEmpty()) {

@@ -70,7 +70,7 @@ final class Visit implements AutoCloseable {
 
   /** Opens a page, and waits until it shows what it knows. */
   Visit open(String path) {
-    page.navigate(origin.resolve(path).toString());
+    page.navigate(origin.resolve(origin.getPath() + path).toString());
     page.locator("body[data-freshness=live] main[data-path] h1").waitFor();
     return this;
   }

@@ -139,6 +139,12 @@ class LoginsTest {
     "[2001:db8:0:0:0:0:0:1], 192.0.2.9, 2001:db8:0:0:0:0:0:1"
   })
   void client_isOnlyNamedByAProxyOnThisMachine(String peer, String forwarded, String client) {
-    assertThat(RequestGuard.client(peer, forwarded)).isEqualTo(client);
+    assertThat(RequestGuard.client(peer, false, forwarded)).isEqualTo(client);
+  }
+
+  @Test
+  void client_behindANamedProxy_isTheAddressThatItForwards() {
+    assertThat(RequestGuard.client("192.0.2.1", true, "192.0.2.2, 192.0.2.3"))
+        .isEqualTo("192.0.2.3");
   }
 }

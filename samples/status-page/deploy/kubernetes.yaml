@@ -1,0 +1,100 @@
+# The status page on Kubernetes; see docs/operate/status-page-setup.md. Change the lines marked EDIT.
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: status-page
+spec:
+  # A second replica would have its own history, acknowledgements and maintenance.
+  replicas: 1
+  # Lets an update replace a pod that never became ready.
+  podManagementPolicy: Parallel
+  serviceName: status-page
+  selector:
+    matchLabels: { app.kubernetes.io/name: status-page }
+  template:
+    metadata:
+      labels: { app.kubernetes.io/name: status-page }
+    spec:
+      automountServiceAccountToken: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        seccompProfile: { type: RuntimeDefault }
+      containers:
+        - name: status-page
+          image: registry.example.org/status-page:0.1.0 # EDIT
+          args:
+            - --host=0.0.0.0
+            - --proxy=192.0.2.0/24 # EDIT: the addresses that the proxy's pods can have
+            - --metrics-from=192.0.2.0/24 # EDIT: those of Prometheus
+            - --user-header=X-Forwarded-User
+            - --external-url=https://example.org/status # EDIT
+            - --alertmanager=http://alertmanager-operated:9093 # EDIT: once for each replica
+            - --heartbeat
+          env:
+            - { name: JAVA_TOOL_OPTIONS, value: "-XX:MaxRAMPercentage=60" }
+          ports:
+            - { name: http, containerPort: 8080 }
+          startupProbe:
+            httpGet: { path: /-/healthy, port: http }
+            failureThreshold: 30
+          livenessProbe:
+            httpGet: { path: /-/healthy, port: http }
+            timeoutSeconds: 5
+          readinessProbe:
+            httpGet: { path: /-/ready, port: http }
+            timeoutSeconds: 5
+          resources:
+            requests: { cpu: 100m, memory: 1Gi }
+            limits: { memory: 1Gi }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          volumeMounts:
+            - { name: rules, mountPath: /etc/panopticon, readOnly: true }
+            - { name: data, mountPath: /var/lib/panopticon }
+            - { name: tmp, mountPath: /tmp }
+      volumes:
+        - { name: rules, configMap: { name: status-page } }
+        - { name: tmp, emptyDir: {} }
+  volumeClaimTemplates:
+    - metadata: { name: data }
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources: { requests: { storage: 5Gi } }
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: status-page
+  labels: { app.kubernetes.io/name: status-page }
+spec:
+  selector: { app.kubernetes.io/name: status-page }
+  ports:
+    - { name: http, port: 8080, targetPort: http }
+---
+# Any pod in the range of --proxy could name a user, so only the proxy and Prometheus may connect.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: status-page
+spec:
+  podSelector:
+    matchLabels: { app.kubernetes.io/name: status-page }
+  ingress:
+    - from:
+        - podSelector: { matchLabels: { app.kubernetes.io/name: oauth2-proxy } } # EDIT
+        - podSelector: { matchLabels: { app.kubernetes.io/name: prometheus } }
+---
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: status-page # EDIT: add the labels that your Prometheus selects
+spec:
+  selector:
+    matchLabels: { app.kubernetes.io/name: status-page }
+  endpoints:
+    - { port: http, honorLabels: true }
