@@ -36,3 +36,6 @@ tests:
   the query fails:
     fail: { consul-servers-trends/commits: timeout }
     expect: { consul-servers-trends/commits: unknown }
+  the server returns no sample:
+    answer: { consul-servers-trends/commits: '# no sample' }
+    expect: { consul-servers-trends/commits: unknown }
