@@ -51,6 +51,7 @@ class ExportsTest {
             tuple(
                 "dev.panopticon.core.node",
                 Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
+            tuple("dev.panopticon.core.evidence", Set.of("dev.panopticon.rules")),
             tuple("dev.panopticon.core.pairing", Set.of("dev.panopticon.rules")),
             tuple("dev.panopticon.core.traffic", Set.of("dev.panopticon.rules")),
             tuple(
