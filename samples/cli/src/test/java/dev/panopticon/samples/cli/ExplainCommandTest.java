@@ -26,12 +26,12 @@ class ExplainCommandTest {
                       nodes: 5                                           # --set
                       consul_exporter_job: consul                        # ../../rules/consul.yaml:10, default
                     checks:
-                      raft-leader:                                       # ../../rules/consul.yaml:24
-                        title: Raft leader                               # ../../rules/consul.yaml:25
+                      raft-leader:                                       # ../../rules/consul.yaml:27
+                        title: Raft leader                               # ../../rules/consul.yaml:28
                         runbook: First: `consul operator raft list-peers -stale`. Without a majority, nothing can be written.  # ../../rules/consul.yaml:7
-                        fault: has no leader                             # ../../rules/consul.yaml:26
-                        query: consul_raft_leader                        # ../../rules/consul.yaml:27
-                        healthy: value == 1                              # ../../rules/consul.yaml:28
+                        fault: has no leader                             # ../../rules/consul.yaml:29
+                        query: consul_raft_leader                        # ../../rules/consul.yaml:30
+                        healthy: value == 1                              # ../../rules/consul.yaml:31
                         else: critical                                   # built in
                         bands: healthy at 1 · critical below 1, above 1  # computed
                         voters: 5 (nodes)                                # ../../rules/consul.yaml:11
