@@ -56,8 +56,8 @@ public record InitHints(
         keys.text("joins"),
         keys.flag("scales", false),
         keys.flag("used-by-pods", false),
-        names(keys, "requests").stream()
-            .map(one -> parsed(one, keys, "requests", problems))
+        keys.someScalars("requests").stream()
+            .map(one -> parsed(one.text().strip(), keys, "requests", problems))
             .toList(),
         query(keys, "members", problems),
         names(keys, "replaces"),
