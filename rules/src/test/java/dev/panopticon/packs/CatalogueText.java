@@ -20,7 +20,7 @@ final class CatalogueText {
       """;
 
   /** What each pack was run against, by its file. */
-  static final Map<?, ?> REAL_SYSTEMS = Pack.read("src/test/resources/real-systems.yaml");
+  static final Map<?, ?> REAL_SYSTEMS = Pack.read("src/test/resources/real-systems.txt");
 
   private CatalogueText() {}
 
