@@ -30,7 +30,7 @@ checks:
     fault: are slow to commit changes
     unit: seconds
     # Only the leader measures it, in milliseconds. The comparison drops the NaN of a time without writes.
-    query: max(consul_raft_commitTime{job="${consul_job}",quantile="0.5"} >= 0) / 1000 or vector(0)
+    query: max(consul_raft_commitTime{job="${consul_job}",quantile="0.5"} >= 0) / 1000 or 0 * max(up{job="${consul_job}"})
     by: whole-cluster
     silent: unknown
     healthy: value <= consul_commit_time
