@@ -47,7 +47,7 @@ public final class Check {
     id = builder.id;
     about = builder.about;
     question = builder.question;
-    queries = question.queries();
+    queries = TrafficFormula.queries(question);
     voters = builder.voters;
     bands = builder.bands;
     combination = builder.combination;

@@ -46,6 +46,13 @@ final class CheckEvaluator {
           CheckStatus.unanswered(check, List.copyOf(failures), List.copyOf(remarks));
       return isRejected() ? unanswered.rejected() : unanswered;
     }
+    Optional<String> objection =
+        TrafficFormula.of(check)
+            .flatMap(TrafficFormula::guard)
+            .flatMap(guard -> guard.objection(snapshot));
+    if (objection.isPresent()) {
+      return CheckStatus.unanswered(check, List.of(objection.get()), List.of()).rejected();
+    }
     return fastCounter
         .of(check)
         .map(votes -> rated(votes, lazyVoters(fastCounter.reporting())))
@@ -108,7 +115,7 @@ final class CheckEvaluator {
   /** Returns the causes of failed answers. */
   private Set<String> readAnswers() {
     Set<String> failures = new LinkedHashSet<>();
-    for (Query query : check.queries()) {
+    for (Query query : check.question().queries()) {
       Answer answer = snapshot.answer(query);
       if (answer instanceof Answer.Failed failed) {
         failures.add(failed.cause());

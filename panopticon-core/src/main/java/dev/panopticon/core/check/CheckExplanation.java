@@ -6,6 +6,7 @@ import dev.panopticon.core.rating.Rung;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.traffic.FailedSeries;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -95,7 +96,7 @@ final class CheckExplanation {
   String text() {
     if (status.votes().isEmpty()) {
       String failures = String.join("; ", status.failures());
-      if (failures.equals(check.unknownBecause())) {
+      if (failures.equals(check.unknownBecause()) || failures.startsWith(FailedSeries.CANNOT_SEE)) {
         return failures;
       }
       return status.isRejected()

@@ -14,6 +14,8 @@ import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.text.Durations;
 import dev.panopticon.core.traffic.Counter;
 import dev.panopticon.core.traffic.CounterQueries;
+import dev.panopticon.core.traffic.FailedSeries;
+import dev.panopticon.core.traffic.FailureGuard;
 import dev.panopticon.core.traffic.FailureRule;
 import dev.panopticon.core.traffic.LatencyRule;
 import dev.panopticon.core.traffic.Limits;
@@ -218,7 +220,8 @@ public final class RequestCheck {
   }
 
   /**
-   * Returns a check on failed requests.
+   * Returns a check on failed requests. It is unknown if it could not see a failure, for example
+   * because the counter lacks the label that {@link #failedIf} names.
    *
    * @param healthy the share of the requests that may fail, from 0 to 1
    */
@@ -323,7 +326,11 @@ public final class RequestCheck {
 
   private Check.Builder check(TrafficRule rule, List<Input> inputs, String unit) {
     targets.ifPresent(query -> inputs.add(0, Input.of(TrafficRule.TARGETS, query)));
-    TrafficFormula formula = new TrafficFormula(rule, inputs.stream().map(Input::name).toList());
+    TrafficFormula formula =
+        new TrafficFormula(
+            rule,
+            inputs.stream().map(Input::name).toList(),
+            rule instanceof FailureRule ? Optional.of(guard()) : Optional.empty());
     Question question =
         new Question(
             inputs,
@@ -345,6 +352,14 @@ public final class RequestCheck {
                     "no requests",
                     numbers -> rule.hasNoRequests(numbers) && rule.rate(numbers).isHealthy()));
     return isSymptom ? check.symptom() : check;
+  }
+
+  private FailureGuard guard() {
+    FailedSeries series =
+        FailedSeries.of(
+            alternatives.stream().map(one -> one.counter(REQUESTS)).toList(),
+            alternatives.stream().map(one -> one.counter(FAILED)).toList());
+    return FailureGuard.of(series, queries(FAILED).increase(LONG));
   }
 
   private Bands bands(TrafficFormula formula) {

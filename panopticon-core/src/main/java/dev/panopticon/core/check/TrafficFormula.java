@@ -1,18 +1,21 @@
 package dev.panopticon.core.check;
 
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.traffic.FailureGuard;
 import dev.panopticon.core.traffic.TrafficRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * The formula for the value of a request check. It applies the check's rule to rows.
  *
  * @param names the names of the queries, in the order of a row
  */
-record TrafficFormula(TrafficRule rule, List<String> names)
+record TrafficFormula(TrafficRule rule, List<String> names, Optional<FailureGuard> guard)
     implements ToDoubleFunction<Row>, TrafficRule.Formula {
 
   /** Returns the formula of a check, if it is a request check. */
@@ -23,6 +26,16 @@ record TrafficFormula(TrafficRule rule, List<String> names)
         .map(Measure::formula)
         .filter(TrafficFormula.class::isInstance)
         .map(TrafficFormula.class::cast);
+  }
+
+  /** Returns the queries of a question, and the probe of its guard if it has one. */
+  static List<Query> queries(Question question) {
+    Optional<Query> probe =
+        question
+            .value()
+            .flatMap(value -> FailureGuard.of(value.formula()))
+            .flatMap(FailureGuard::probe);
+    return Stream.concat(question.queries().stream(), probe.stream()).toList();
   }
 
   @Override

@@ -90,15 +90,20 @@ public record Counter(String text) {
     return eachSelector(selector -> "%s(%s[%s])".formatted(function, selector, range));
   }
 
+  List<Selector> selectors() {
+    return PromqlParser.parse(text).all().stream()
+        .filter(Selector.class::isInstance)
+        .map(Selector.class::cast)
+        .toList();
+  }
+
   private String eachSelector(UnaryOperator<String> change) {
     StringBuilder changed = new StringBuilder();
     int copied = 0;
-    for (PromqlExpression part : PromqlParser.parse(text).all()) {
-      if (part instanceof Selector selector) {
-        changed.append(text, copied, selector.start());
-        changed.append(change.apply(text.substring(selector.start(), selector.end())));
-        copied = selector.end();
-      }
+    for (Selector selector : selectors()) {
+      changed.append(text, copied, selector.start());
+      changed.append(change.apply(text.substring(selector.start(), selector.end())));
+      copied = selector.end();
     }
     return changed.append(text, copied, text.length()).toString();
   }

@@ -13,6 +13,9 @@ public sealed interface TrafficRule permits FailureRule, LatencyRule, SteadyRule
   interface Formula {
     /** Returns the rule. */
     TrafficRule rule();
+
+    /** Returns the guard of a check on failed requests. */
+    Optional<FailureGuard> guard();
   }
 
   /** The results of the queries of one voter, by name. */

@@ -122,7 +122,8 @@ final class SnapshotGenerator {
       List<String> voters = new ArrayList<>(check.samples().expectedVoters());
       switch (random.nextInt(8)) {
         case 0 -> voters.forEach(this::silence);
-        case 1 -> failures.put(pick(check.queries()), "the server did not answer");
+        case 1 ->
+            failures.put(pick(check.check().question().queries()), "the server did not answer");
         case 2 -> voters.forEach(voter -> vote(voter, anyVote()));
         case 3 -> allButSome(voters, 1);
         default -> allButSome(voters, random.nextInt(voters.size() + 1));

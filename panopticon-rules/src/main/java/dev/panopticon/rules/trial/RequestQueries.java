@@ -11,6 +11,7 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.traffic.FailureGuard;
 import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.core.traffic.Window;
 import dev.panopticon.rules.internal.promql.Queries;
@@ -32,6 +33,7 @@ import java.util.stream.Collectors;
  * @param labels the labels that its counts are summed by
  * @param isOfCluster whether all its requests have one vote together
  * @param targets the query that lists its voters
+ * @param guard what it counts as failed, if it is a check on failures
  */
 record RequestQueries(
     TrafficRule rule,
@@ -39,7 +41,8 @@ record RequestQueries(
     String measured,
     List<String> labels,
     boolean isOfCluster,
-    Optional<Targets> targets) {
+    Optional<Targets> targets,
+    Optional<FailureGuard> guard) {
   private static final Map<Check, RequestQueries> KNOWN =
       Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -81,7 +84,8 @@ record RequestQueries(
             .map(Grouping::labels)
             .orElse(List.of()),
         check.voters().by().isEmpty(),
-        query(check, TrafficRule.TARGETS).map(Targets::of));
+        query(check, TrafficRule.TARGETS).map(Targets::of),
+        check.question().value().flatMap(value -> FailureGuard.of(value.formula())));
   }
 
   private static Optional<Query> query(Check check, String name) {

@@ -9,6 +9,7 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.traffic.FailureGuard;
 import dev.panopticon.core.traffic.FailureRule;
 import dev.panopticon.core.traffic.SteadyRule;
 import dev.panopticon.core.traffic.TrafficRule;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The traffic of a test up to one of its steps. It answers the queries of request checks as a
@@ -69,10 +71,14 @@ record Traffic(List<TrafficStatement> statements, NavigableMap<Instant, TrafficF
         if (queries == null) {
           continue;
         }
+        queries
+            .guard()
+            .flatMap(FailureGuard::probe)
+            .filter(probe -> isOpen(answers.get(probe)))
+            .ifPresent(probe -> answers.put(probe, Answer.of()));
         for (Input input : check.question().inputs()) {
           Query query = input.alternatives().get(0);
-          if (answers.get(query) instanceof Answer.Failed open
-              && open.trouble() == Answer.Trouble.REJECTED) {
+          if (isOpen(answers.get(query))) {
             List<Sample> samples = new ArrayList<>();
             result(queries, input.name(), snapshot)
                 .forEach((labels, value) -> samples.add(Sample.of(labels, value)));
@@ -82,6 +88,10 @@ record Traffic(List<TrafficStatement> statements, NavigableMap<Instant, TrafficF
       }
     }
     return snapshot.with(answers);
+  }
+
+  private static boolean isOpen(@Nullable Answer answer) {
+    return answer instanceof Answer.Failed open && open.trouble() == Answer.Trouble.REJECTED;
   }
 
   private Map<Labels, Double> result(RequestQueries check, String name, Snapshot snapshot) {

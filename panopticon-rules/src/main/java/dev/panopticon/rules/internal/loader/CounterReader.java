@@ -31,9 +31,6 @@ final class CounterReader {
   private static final Pattern MATCHERS =
       Pattern.compile("(?s)\\{?\\s*(?!__name__)(\\w+|\"[^\"]+\")\\s*(=~?|![=~])\\s*[\"'`].*");
 
-  /** Exporters write either 5xx or 503. Taken literally, the first would miss the second. */
-  private static final Pattern STATUS_CLASS = Pattern.compile("^([1-5])(?:xx|XX)$");
-
   private final MappingReader fields;
   private final Context context;
   private final RequestCheck check;
@@ -122,7 +119,7 @@ final class CounterReader {
     for (Node.Entry entry : labels) {
       String pattern =
           values.someScalars(entry.name()).stream()
-              .map(value -> STATUS_CLASS.matcher(value.text().strip()).replaceFirst("$1.."))
+              .map(value -> StatusCodes.pattern(value.text().strip()))
               .collect(Collectors.joining("|"));
       matchers.add(Names.label(label(entry.key())) + "=~" + Names.quoted(pattern));
     }

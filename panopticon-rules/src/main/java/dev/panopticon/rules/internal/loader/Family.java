@@ -62,7 +62,8 @@ record Family(
     long characters = length(template.component().about());
     for (Check check : template.component().checks()) {
       characters += length(check.about()) + check.fault().length();
-      characters += check.queries().stream().mapToLong(query -> query.text().length()).sum();
+      characters +=
+          check.question().queries().stream().mapToLong(query -> query.text().length()).sum();
     }
     return (int) Math.max(Math.max(1, template.checks().size()), characters / CHARACTERS_PER_CHECK);
   }
