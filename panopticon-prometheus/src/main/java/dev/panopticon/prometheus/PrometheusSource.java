@@ -18,6 +18,7 @@ import dev.panopticon.prometheus.query.DataHistory;
 import dev.panopticon.prometheus.query.FailoverFetch;
 import dev.panopticon.prometheus.query.FailoverFetch.Upstream;
 import dev.panopticon.prometheus.query.FetchOptions;
+import dev.panopticon.prometheus.query.LateSamples;
 import dev.panopticon.prometheus.query.MeasuredTimes;
 import dev.panopticon.prometheus.query.QueryRequests;
 import dev.panopticon.prometheus.query.ReplicaQueries;
@@ -85,6 +86,10 @@ import java.util.stream.Stream;
  * only when a header proves it wrong. If it changes by more than 5 seconds, all queries are sent
  * again with the corrected time. An offset of more than 5 seconds is reported in the snapshot's
  * remarks.
+ *
+ * <p><b>Late samples.</b> If the samples of a job reach the server late, its queries are evaluated
+ * at the time of its newest {@code up} sample instead. They fail if that is older than one scrape
+ * interval plus 2 minutes.
  *
  * <p><b>No data.</b> If all answers are empty, the source checks whether the server had any
  * matching series in the past 24 hours. If it had none, the server probably does not monitor this
@@ -329,9 +334,11 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
     Set<Query> distinct = new LinkedHashSet<>();
     queriesOfEachCluster.forEach(queries -> distinct.addAll(List.copyOf(queries)));
     long endNanos = options.retries().nanos() + options.deadline().toNanos();
-    Function<Set<Query>, Snapshot> ask =
-        asked -> askAdapted(QueryRequests::at, this::sparing, asked, endNanos);
-    Snapshot all = merge(ask.apply(distinct), distinct);
+    FailoverFetch.Plan plan = adapted(this::sparing);
+    FailoverFetch.Plan newest =
+        (send, asked) -> new LateSamples(send, queriesOfEachCluster).ask(plan, asked);
+    Snapshot all = merge(ask(QueryRequests::at, newest, distinct, endNanos), distinct);
+    Function<Set<Query>, Snapshot> ask = asked -> ask(QueryRequests::at, plan, asked, endNanos);
     List<Snapshot> each = queriesOfEachCluster.stream().map(own -> only(own, all)).toList();
     return new DataHistory(ask.andThen(old -> Collections.nCopies(each.size(), old))).explain(each);
   }
@@ -371,9 +378,9 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
     return new Replay(
         steps,
         (part, queries) ->
-            askAdapted(
+            ask(
                 (server, at, limit) -> QueryRequests.range(server, part, limit),
-                UnaryOperator.identity(),
+                adapted(UnaryOperator.identity()),
                 queries,
                 endNanos.getAsLong()),
         this::merge);
@@ -480,16 +487,11 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
     return past.around(alternatives.around(send), options.clock().instant());
   }
 
-  private Snapshot askAdapted(
-      QueryRequests.Factory requests,
-      UnaryOperator<Function<Set<Query>, Map<Query, Answer>>> sending,
-      Set<Query> queries,
-      long endNanos) {
+  private FailoverFetch.Plan adapted(
+      UnaryOperator<Function<Set<Query>, Map<Query, Answer>>> sending) {
     ReplicaQueries replicas = new ReplicaQueries(options.replicaLabels());
-    FailoverFetch.Plan plan =
-        (send, asked) ->
-            replicas.ask(new PushedJobs(new HistogramQueries(sending.apply(send))), asked);
-    return ask(requests, plan, queries, endNanos);
+    return (send, asked) ->
+        replicas.ask(new PushedJobs(new HistogramQueries(sending.apply(send))), asked);
   }
 
   private Snapshot ask(

@@ -22,9 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Which requests a source sends when a merged query goes wrong. */
 class MergedFetchTest {
   private static final List<Query> QUERIES =
-      IntStream.range(10, 42).mapToObj(i -> Query.of("load{job=\"" + i + "\"}")).toList();
+      IntStream.range(10, 42).mapToObj(i -> Query.of("load{app=\"" + i + "\"}")).toList();
   private static final String BAD_JOB = "17";
-  private static final Query BAD = Query.of("load{job=\"17\"}");
+  private static final Query BAD = Query.of("load{app=\"17\"}");
 
   /** The reply to a query that selects these jobs. */
   private interface Engine {
@@ -127,7 +127,7 @@ class MergedFetchTest {
   void fetch_serverThatAnswersInLowerCase_givesEachMemberItsSamples(String names)
       throws IOException {
     List<Query> queries =
-        Stream.of(names.split(" ", -1)).map(job -> Query.of("load{job=\"" + job + "\"}")).toList();
+        Stream.of(names.split(" ", -1)).map(job -> Query.of("load{app=\"" + job + "\"}")).toList();
     Engine ignoringCase =
         jobs ->
             FakeServer.json(
@@ -135,7 +135,7 @@ class MergedFetchTest {
                     jobs.stream()
                         .map(job -> job.toLowerCase(Locale.ROOT))
                         .distinct()
-                        .map("{\"metric\":{\"job\":\"%s\"},\"value\":[1,\"5\"]}"::formatted)
+                        .map("{\"metric\":{\"app\":\"%s\"},\"value\":[1,\"5\"]}"::formatted)
                         .collect(Collectors.joining(","))));
     try (FakeServer server = engine(ignoringCase)) {
       assertThat(source(server).fetch(queries).answers().values())
@@ -217,7 +217,7 @@ class MergedFetchTest {
               answer -> {
                 assertThat(answer.warnings()).isEmpty();
                 assertThat(answer.samples())
-                    .extracting(sample -> "load{job=\"%.0f\"}".formatted(sample.value()))
+                    .extracting(sample -> "load{app=\"%.0f\"}".formatted(sample.value()))
                     .containsExactly(query.text());
               });
     }
@@ -252,7 +252,7 @@ class MergedFetchTest {
   private static String vector(List<String> jobs) {
     return FakeServer.vector(
         jobs.stream()
-            .map("{\"metric\":{\"job\":\"%1$s\"},\"value\":[1,\"%1$s\"]}"::formatted)
+            .map("{\"metric\":{\"app\":\"%1$s\"},\"value\":[1,\"%1$s\"]}"::formatted)
             .collect(Collectors.joining(",")));
   }
 

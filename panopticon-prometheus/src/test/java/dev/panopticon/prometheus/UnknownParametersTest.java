@@ -65,7 +65,7 @@ class UnknownParametersTest {
           """
           up                             | 400 | parse error
           up                             | 400 | unknown host in /query?nocache=1&partial_response=false
-          up{a="unknown name nocache"}   | 400 | cannot parse up{a="unknown name nocache"}
+          ab{a="unknown name nocache"}   | 400 | cannot parse ab{a="unknown name nocache"}
           up                             | 422 | unknown parameter partial_response
           """)
   void fetch_otherError_leavesNothingOut(String text, int status, String error) throws Exception {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +85,20 @@ public final class FailoverFetch {
      *
      * @param send sends queries to the server, all for the same time
      */
-    Map<Query, Answer> ask(Function<Set<Query>, Map<Query, Answer>> send, Set<Query> queries);
+    Map<Query, Answer> ask(Sender send, Set<Query> queries);
+  }
+
+  /** Sends queries to one server, all for the same time. */
+  public record Sender(Instant time, BiFunction<Instant, Set<Query>, Map<Query, Answer>> send)
+      implements Function<Set<Query>, Map<Query, Answer>> {
+    Sender at(Instant other) {
+      return new Sender(other, send);
+    }
+
+    @Override
+    public Map<Query, Answer> apply(Set<Query> queries) {
+      return send.apply(time, queries);
+    }
   }
 
   /** Returns a fetch that ends at this time of the steady clock. */
@@ -202,17 +216,18 @@ public final class FailoverFetch {
   /** Sends all queries, after a test query if the server failed recently. */
   private Attempt ask(ServerFetch fetch, Upstream server, Breaker.Pass pass, Set<Query> queries) {
     Instant at = now(server);
-    QueryRequests built = requests.of(server.server(), at, fetch.limit());
+    Sender send =
+        new Sender(
+            at, (time, each) -> fetch.ask(requests.of(server.server(), time, fetch.limit()), each));
     if (pass != Breaker.Pass.ASK) {
-      Answer probe = fetch.ask(built, Set.of(PROBE)).values().iterator().next();
+      Answer probe = send.apply(Set.of(PROBE)).values().iterator().next();
       if (isMissing(probe)) {
         Map<Query, Answer> answers = new LinkedHashMap<>();
         queries.forEach(query -> answers.put(query, probe));
         return new Attempt(server, at, answers, /* isStale= */ false);
       }
     }
-    return new Attempt(
-        server, at, plan.ask(each -> fetch.ask(built, each), queries), /* isStale= */ false);
+    return new Attempt(server, at, plan.ask(send, queries), /* isStale= */ false);
   }
 
   /** Returns whether the server did not answer. A query that it rejects counts as answered. */

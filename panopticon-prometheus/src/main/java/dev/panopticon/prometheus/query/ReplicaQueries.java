@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * computed query once for each of them: {@code sum by (instance) (x)} adds up both, and no label is
  * left to show it.
  */
-public final class ReplicaQueries implements FailoverFetch.Plan {
+public final class ReplicaQueries {
   /** The label of samples that name a label by which servers differ. */
   private static final String DIFFERS = "differs";
 
@@ -91,7 +91,6 @@ public final class ReplicaQueries implements FailoverFetch.Plan {
    *
    * @param ask sends queries to one server, all for the same time
    */
-  @Override
   public Map<Query, Answer> ask(Function<Set<Query>, Map<Query, Answer>> ask, Set<Query> queries) {
     List<Query> computed = queries.stream().filter(ReplicaQueries::isComputed).toList();
     Set<Query> first = new LinkedHashSet<>(queries);

@@ -71,7 +71,7 @@ class QueryRequestsTest {
 
   @Test
   void of_longQuery_arrivesWithEveryOption() throws Exception {
-    Query query = Query.of("up{a=~\"" + "ü|".repeat(2_000) + "\"}");
+    Query query = Query.of("ab{a=~\"" + "ü|".repeat(2_000) + "\"}");
     try (FakeServer server = FakeServer.replying(request -> json(number("1")))) {
       Answer answer = FakeServer.source(server.base()).fetch(List.of(query)).answer(query);
 

@@ -4,6 +4,8 @@ import dev.panopticon.core.cause.ChangeFinder;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -54,7 +57,7 @@ final class WatchedClusters {
     }
     discovered = clusters;
     List<NodeMaintenance> windows = maintenance.get();
-    Snapshot snapshot = advanced(source.fetch(StatusOptions.queries(clusters)));
+    Snapshot snapshot = advanced(snapshot(source, clusters));
     List<Round> rounds = new ArrayList<>();
     long endNanos = System.nanoTime() + LOOKUP_TIME.toNanos();
     for (int i = 0; i < clusters.size(); i++) {
@@ -84,6 +87,24 @@ final class WatchedClusters {
       rounds.add(tracker(i).track(statuses.get(i)).orElseThrow());
     }
     return new Result(snapshot, rounds);
+  }
+
+  /** Returns one snapshot for all clusters. The source can tell if only one of them is late. */
+  static Snapshot snapshot(SampleSource source, List<Cluster> clusters) {
+    if (clusters.size() < 2 || !source.mergesQueries()) {
+      return source.fetch(StatusOptions.queries(clusters));
+    }
+    List<Snapshot> each = source.fetchEach(clusters.stream().map(Cluster::queries).toList());
+    Map<Query, Answer> answers = new LinkedHashMap<>();
+    for (Snapshot own : each) {
+      // A query that is empty for a cluster with data has failed for a cluster without any.
+      own.answers()
+          .forEach(
+              (query, answer) ->
+                  answers.merge(
+                      query, answer, (one, other) -> one instanceof Answer.Samples ? one : other));
+    }
+    return each.get(0).with(answers);
   }
 
   private StatusTracker tracker(int place) {

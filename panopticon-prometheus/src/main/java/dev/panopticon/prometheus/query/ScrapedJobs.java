@@ -1,0 +1,130 @@
+package dev.panopticon.prometheus.query;
+
+import dev.panopticon.core.promql.PromqlException;
+import dev.panopticon.core.promql.PromqlExpression.Selector;
+import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.text.Durations;
+import dev.panopticon.core.text.Names;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * The jobs that the queries of one cluster read. A job is identified by the selector of its {@code
+ * up} series.
+ */
+final class ScrapedJobs {
+  private static final Duration MAX_WINDOW = Duration.ofMinutes(5);
+  private static final Pattern RATE = Pattern.compile("\\b(rate|increase)\\(");
+  private static final Pattern RANGE = Pattern.compile("\\[(\\d\\w+)]");
+
+  private final Collection<Query> queries;
+  private final Set<String> all = new LinkedHashSet<>();
+
+  /** The matchers of each job, indexed by its matcher on the label {@code job}. */
+  private final Map<String, Map<String, List<String>>> matchers = new HashMap<>();
+
+  private final Map<Query, Set<String>> byQuery = new HashMap<>();
+  private final boolean hasUpQueries;
+
+  ScrapedJobs(Collection<Query> queries) {
+    this.queries = queries;
+    for (Query query : queries) {
+      if (query.text().startsWith("up{")) {
+        selectors(query).stream().filter(up -> isWhole(up, query)).forEach(up -> add(matchers(up)));
+      }
+    }
+    hasUpQueries = !all.isEmpty();
+    if (!hasUpQueries) {
+      queries.forEach(this::addNamedJobs);
+    }
+  }
+
+  /** Skips other computed queries, such as those of discovery, which must work on old samples. */
+  private void addNamedJobs(Query query) {
+    for (Selector selector : selectors(query)) {
+      String job = job(matchers(selector));
+      if (!job.isEmpty() && (isWhole(selector, query) || RATE.matcher(query.text()).find())) {
+        add(List.of(job));
+      }
+    }
+  }
+
+  private void add(List<String> ofJob) {
+    String up = "up{" + String.join(",", ofJob) + "}";
+    all.add(up);
+    matchers.computeIfAbsent(job(ofJob), job -> new HashMap<>()).put(up, ofJob);
+  }
+
+  Collection<Query> queries() {
+    return queries;
+  }
+
+  Set<String> all() {
+    return all;
+  }
+
+  /** Returns whether the cluster rates the scrapes of its jobs, and does not only name them. */
+  boolean hasUpQueries() {
+    return hasUpQueries;
+  }
+
+  /** Returns the jobs that a query selects by their matchers. */
+  Set<String> of(Query query) {
+    return byQuery.computeIfAbsent(query, this::find);
+  }
+
+  private Set<String> find(Query query) {
+    Set<String> jobs = new HashSet<>();
+    for (Selector selector : selectors(query)) {
+      List<String> own = matchers(selector);
+      matchers.getOrDefault(job(own), Map.of()).entrySet().stream()
+          .filter(job -> own.containsAll(job.getValue()))
+          .forEach(job -> jobs.add(job.getKey()));
+    }
+    return jobs;
+  }
+
+  /** Returns the shortest range in a query, but at most five minutes. */
+  static Duration window(Query query) {
+    return RANGE
+        .matcher(query.text())
+        .results()
+        .flatMap(range -> Durations.parse(range.group(1)).stream())
+        .reduce(MAX_WINDOW, BinaryOperator.minBy(Comparator.naturalOrder()));
+  }
+
+  private static boolean isWhole(Selector selector, Query query) {
+    return selector.end() - selector.start() == query.text().strip().length();
+  }
+
+  private static String job(List<String> matchers) {
+    return matchers.stream().filter(matcher -> matcher.startsWith("job=")).findFirst().orElse("");
+  }
+
+  private static List<String> matchers(Selector selector) {
+    return selector.matchers().stream()
+        .map(matcher -> Names.label(matcher.label()) + matcher.operator() + matcher.value())
+        .toList();
+  }
+
+  private static List<Selector> selectors(Query query) {
+    try {
+      return PromqlParser.parse(query.text()).all().stream()
+          .filter(Selector.class::isInstance)
+          .map(Selector.class::cast)
+          .toList();
+    } catch (PromqlException otherDialect) {
+      return List.of();
+    }
+  }
+}
