@@ -1,14 +1,15 @@
 # Consul through consul_exporter, one next to each server. It counts every machine with a Consul agent: where
-# clients run beside the servers, use consul-servers.yaml. Raft needs a majority of the servers.
+# clients run beside the servers, set consul_peers. Raft needs a majority of the servers.
 panopticon: 1
 component: consul
 title: Consul
 description: Key-value store and service discovery. Raft needs a majority of the servers.
 runbook: "First: `consul operator raft list-peers -stale`. Without a majority, nothing can be written."
 parameters:
-  nodes: { type: number, min: 1, description: number of servers, found-by: max(consul_raft_peers) }
+  nodes: { type: number, min: 1, description: number of servers and clients, found-by: max(consul_raft_peers) }
+  consul_peers: { type: number, default: nodes, min: 1, description: number of servers }
   consul_exporter_job: { type: text, default: consul, description: the job label of the exporters, found-by: consul_up }
-voters: nodes
+voters: consul_peers
 jobs: ${consul_exporter_job}    # adds the check up
 roles:
   host: { description: the machines of the servers, optional: true, default: host }
@@ -34,16 +35,16 @@ checks:
     query: consul_raft_peers
     counts-nodes: value
     valid: value <= 1e9  # a count is never +Inf
-    healthy: value >= nodes
-    warning: value >= quorum(nodes)
-    expect: value <= nodes
+    healthy: value >= consul_peers
+    warning: value >= quorum(consul_peers)
+    expect: value <= consul_peers
   serf-members:
     title: Gossip members
     query: consul_serf_lan_members
     counts-nodes: value
     valid: value <= 1e9
     healthy: value >= nodes
-    warning: value >= quorum(nodes)
+    warning: value >= quorum(consul_peers)
     expect: value <= nodes
   node-health:
     title: Serf health
@@ -53,7 +54,7 @@ checks:
     by: node
     healthy: value == 1
     # Clients count here, too, and may be switched off: as many healthy nodes as there are servers are enough.
-    combine: { healthy: nodes, warning: quorum(nodes) }
+    combine: { healthy: consul_peers, warning: quorum(consul_peers) }
 for: 1m                   # ours: an election and the restart of a server take less, and all checks feel them
 # The state of each member needs version 0.6, and what only the leader knows comes from the servers'
 # own metrics: see consul-servers.yaml. Missing metrics would make this component unknown.

@@ -7,7 +7,8 @@ description: Replicated file system. Each host is a peer, and holds a copy of th
 runbook: >-
   First: `gluster volume status` on any host. Containers cannot reach their data, or a copy of it is missing.
 parameters:
-  nodes: { type: number, min: 1, description: "number of peers, each with a brick of each volume" }
+  nodes: { type: number, min: 1, description: number of peers }
+  gluster_bricks: { type: number, default: nodes, min: 1, description: number of bricks of each volume }
   gluster_job: { type: text, default: gluster, description: the job label of the exporters, found-by: gluster_up }
 voters: nodes
 jobs: ${gluster_job}      # adds the check up
@@ -69,9 +70,9 @@ checks:
     query: [gluster_brick_available, gluster_brick_count]   # the second is the older name
     counts-nodes: value
     valid: value <= 1e9
-    healthy: value >= nodes
-    warning: value >= quorum(nodes)
-    expect: value <= nodes
+    healthy: value >= gluster_bricks
+    warning: value >= quorum(gluster_bricks)
+    expect: value <= gluster_bricks
     combine: worst
 for: 1m                   # ours: a brick restarts within that, and files that are being written count as unhealed
 # Space, inodes and quotas are in glusterfs-space.yaml: quotas need exporter 0.2.7 and a flag, and missing

@@ -5,7 +5,7 @@ title: Docker Swarm cluster
 description: Containers on a few hosts, based on Consul, Weave Net and GlusterFS.
 runbook: "First: fix the root causes in the order shown. Users may lack services or data."
 parameters:
-  nodes: 3
+  nodes: 3                # add consul_peers or gluster_bricks if only some nodes have a Consul server or a brick
 include:
   - host.yaml
   - docker.yaml

@@ -10,8 +10,8 @@ findings:
   - { check: consul/up, values: silent }
   - { check: consul/reachable, values: silent }
   - { check: consul/raft-leader, values: silent }
-  - { check: consul/raft-peers, voter: node1, values: "2", limit: "value >= nodes" }
-  - { check: consul/raft-peers, voter: node2, values: "2", limit: "value >= nodes" }
+  - { check: consul/raft-peers, voter: node1, values: "2", limit: "value >= consul_peers" }
+  - { check: consul/raft-peers, voter: node2, values: "2", limit: "value >= consul_peers" }
   - { check: consul/raft-peers, values: silent }
   - { check: consul/serf-members, voter: node1, values: "2", limit: "value >= nodes" }
   - { check: consul/serf-members, voter: node2, values: "2", limit: "value >= nodes" }

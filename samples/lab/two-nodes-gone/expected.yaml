@@ -11,7 +11,7 @@ findings:
   - { check: consul/reachable, values: silent }
   - { check: consul/raft-leader, voter: node1, values: "0", limit: "value == 1" }
   - { check: consul/raft-leader, values: silent }
-  - { check: consul/raft-peers, voter: node1, values: "1", limit: "value >= nodes" }
+  - { check: consul/raft-peers, voter: node1, values: "1", limit: "value >= consul_peers" }
   - { check: consul/raft-peers, values: silent }
   - { check: consul/serf-members, voter: node1, values: "1", limit: "value >= nodes" }
   - { check: consul/serf-members, values: silent }

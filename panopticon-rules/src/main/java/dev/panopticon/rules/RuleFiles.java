@@ -6,6 +6,7 @@ import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.explain.EffectiveRules;
 import dev.panopticon.rules.internal.loader.ClusterLoader;
+import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.MaintenanceReader;
 import dev.panopticon.rules.internal.loader.source.RootedPath;
 import dev.panopticon.rules.internal.loader.source.RuleFileKind;
@@ -18,10 +19,12 @@ import dev.panopticon.rules.problem.Problems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -64,7 +67,8 @@ public final class RuleFiles {
 
   /**
    * Loads a cluster file and the files it includes from the file system or the class path. The
-   * files can therefore be packaged in the application's jar.
+   * files can therefore be packaged in the application's jar. If the application has no such file,
+   * the location names a shipped pack, such as {@code classpath:swarm-cluster.yaml}.
    *
    * @param location a file path, or a class path location such as {@code
    *     classpath:rules/cluster.yaml}
@@ -85,10 +89,34 @@ public final class RuleFiles {
    * @throws RuleFilesException if the files contain an error; the exception lists all problems
    */
   public static Cluster load(String location, Map<String, ?> parameters) {
-    if (!SourceFiles.isOnClassPath(location)) {
-      return load(Path.of(location), parameters);
-    }
-    return orThrow(problems -> new ClusterLoader(problems).load(location, parameters)).cluster();
+    return loaded(location, parameters).cluster();
+  }
+
+  /**
+   * Loads a cluster like {@link #load(String, Map)}, and reports the likely mistakes with which its
+   * rules can be healthy during a fault, such as a limit in the wrong unit. These are some of the
+   * warnings of {@link #lint}.
+   *
+   * @param onWarning is called for each warning that the files do not suppress
+   * @throws RuleFilesException if the files contain an error; the exception lists all problems
+   */
+  public static Cluster load(
+      String location, Map<String, ?> parameters, Consumer<Problem> onWarning) {
+    LoadedCluster loaded = loaded(location, parameters);
+    warnings(loaded).forEach(onWarning);
+    return loaded.cluster();
+  }
+
+  static List<Problem> warnings(LoadedCluster loaded) {
+    return Lint.hidingFaults(loaded, LocalDate.now(ZoneId.systemDefault()));
+  }
+
+  private static LoadedCluster loaded(String location, Map<String, ?> parameters) {
+    return orThrow(
+        problems ->
+            SourceFiles.isOnClassPath(location)
+                ? new ClusterLoader(problems).load(location, parameters)
+                : new ClusterLoader(problems).load(Path.of(location), parameters));
   }
 
   /**

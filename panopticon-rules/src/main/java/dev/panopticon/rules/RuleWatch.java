@@ -76,14 +76,15 @@ public final class RuleWatch implements AutoCloseable {
   }
 
   /** The result of loading files with this content. */
-  private record Loaded(SeenFiles seen, Optional<Cluster> cluster, List<Problem> problems) {
+  private record Loaded(
+      SeenFiles seen, Optional<Cluster> cluster, List<Problem> problems, List<Problem> warnings) {
     boolean isCurrent(Path clusterFile) {
       return seen.isCurrent(clusterFile);
     }
   }
 
   /** The set of files that was loaded last, and the cluster of the last valid set. */
-  private record State(Loaded last, Cluster good) {}
+  private record State(Loaded last, Cluster good, List<Problem> warnings) {}
 
   private RuleWatch(Builder builder) {
     clusterFile = builder.clusterFile;
@@ -93,7 +94,9 @@ public final class RuleWatch implements AutoCloseable {
     Loaded first = load();
     state =
         new State(
-            first, first.cluster().orElseThrow(() -> new RuleFilesException(first.problems())));
+            first,
+            first.cluster().orElseThrow(() -> new RuleFilesException(first.problems())),
+            first.warnings());
   }
 
   /** Returns a builder for watching the given cluster file and the files it includes. */
@@ -112,6 +115,14 @@ public final class RuleWatch implements AutoCloseable {
    */
   public List<Problem> problems() {
     return state.last().problems();
+  }
+
+  /**
+   * Returns the likely mistakes with which the rules in effect can be healthy during a fault, such
+   * as a limit in the wrong unit. Never blocks.
+   */
+  public List<Problem> warnings() {
+    return state.warnings();
   }
 
   /**
@@ -154,7 +165,11 @@ public final class RuleWatch implements AutoCloseable {
     if (isAsBefore || closed.getCount() == 0) {
       return;
     }
-    state = new State(loaded, loaded.cluster().orElse(state.good()));
+    state =
+        new State(
+            loaded,
+            loaded.cluster().orElse(state.good()),
+            loaded.cluster().isPresent() ? loaded.warnings() : state.warnings());
     listener.accept(
         loaded
             .cluster()
@@ -165,9 +180,13 @@ public final class RuleWatch implements AutoCloseable {
   private Loaded load() {
     Problems problems = new Problems();
     ClusterLoader loader = new ClusterLoader(problems);
-    Optional<Cluster> cluster = loader.load(clusterFile, parameters).map(LoadedCluster::cluster);
+    Optional<LoadedCluster> cluster = loader.load(clusterFile, parameters);
     List<Problem> wrong = cluster.isPresent() ? List.of() : problems.sorted();
-    return new Loaded(loader.seen(), cluster, wrong);
+    return new Loaded(
+        loader.seen(),
+        cluster.map(LoadedCluster::cluster),
+        wrong,
+        cluster.map(RuleFiles::warnings).orElse(List.of()));
   }
 
   private RuleWatch start() {

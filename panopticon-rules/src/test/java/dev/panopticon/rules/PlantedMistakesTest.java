@@ -76,7 +76,7 @@ class PlantedMistakesTest {
           up{job="web"}     | up             | frontend/up/query: any job           | the database is down             | -
           database: hard    | database: soft | frontend/depends-on/database: warn   | the database is down             | -
           free / total      | total / free   | database/space/healthy: 0.22         | the disks are nearly full        | the division fails if 'free' is 0, and the instance then counts as silent
-          value < 0.5       | value < 500    | database/latency/healthy: 0.55       | the database is slow             | -
+          value < 0.5       | value < 500    | database/latency/healthy: 0.55       | the database is slow             | the limit 500 seems to be in the wrong unit: the value is in seconds, so write 0.5 for that many milliseconds
           fold: sum         | fold: max      | frontend/requests/fold: max          | requests wait in both queues     | -
           """)
   void mistake_planted_isFound(

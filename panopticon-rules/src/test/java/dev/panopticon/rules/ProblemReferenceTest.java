@@ -125,7 +125,11 @@ class ProblemReferenceTest {
           .leftOut();
     }
     if (example.startsWith("panopticon: 1")) {
-      Path file = Files.writeString(folder.resolve("linted.yaml"), example);
+      // This module does not have the packs on its class path.
+      Files.copy(
+          REFERENCE.resolveSibling("http-service.yaml"), folder.resolve("http-service.yaml"));
+      Path file =
+          Files.writeString(folder.resolve("linted.yaml"), example.replace("classpath:", ""));
       return RuleFiles.lint(file, Map.of(), LocalDate.of(2027, 1, 1));
     }
     if (example.startsWith("samples:")) {

@@ -3,6 +3,7 @@ package dev.panopticon.spring;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.VisibleText;
 import dev.panopticon.core.watch.Transition;
+import dev.panopticon.rules.RuleWatch;
 import dev.panopticon.rules.RuleWatch.Reload;
 import dev.panopticon.rules.problem.Problem;
 import org.slf4j.Logger;
@@ -33,12 +34,17 @@ final class WatchLog {
     LOG.warn("{}", VisibleText.of(problem));
   }
 
-  static void reload(Reload reload) {
+  static void reload(Reload reload, RuleWatch rules) {
     if (reload instanceof Reload.Refused refused) {
       refused.problems().forEach(WatchLog::refused);
     } else {
       LOG.info("the changed rule files are in effect");
+      rules.warnings().forEach(WatchLog::warning);
     }
+  }
+
+  static void warning(Problem problem) {
+    LOG.warn("{}", problem.toString().lines().findFirst().orElse(""));
   }
 
   private static void refused(Problem problem) {

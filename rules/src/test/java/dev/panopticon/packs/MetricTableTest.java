@@ -142,7 +142,7 @@ class MetricTableTest {
         .singleElement()
         .asString()
         .startsWith(
-            "consul/raft-peers: expected value <= nodes (nodes = %d), found node1: %d"
+            "consul/raft-peers: expected value <= consul_peers (consul_peers = %d), found node1: %d"
                 .formatted(nodes, nodes + 1));
   }
 

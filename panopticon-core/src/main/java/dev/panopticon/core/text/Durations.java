@@ -22,6 +22,7 @@ public final class Durations {
   /**
    * Parses {@code 0}, or whole numbers with the units {@code y} (365 days), {@code w}, {@code d},
    * {@code h}, {@code m}, {@code s} and {@code ms}. Units must be in that order, each at most once.
+   * A space may come before a unit.
    *
    * @return empty if the string is anything else, if a number has more than 9 digits, or if years,
    *     weeks and days add up to more than 999,999,999 days
@@ -34,13 +35,14 @@ public final class Durations {
     int previousUnit = -1;
     int start = 0;
     do {
-      int unitStart = skip(text, start, '0', '9');
+      int digitsEnd = skip(text, start, '0', '9');
+      int unitStart = text.startsWith(" ", digitsEnd) ? digitsEnd + 1 : digitsEnd;
       int end = skip(text, unitStart, 'a', 'z');
       int unit = UNITS.indexOf(text.substring(unitStart, end));
-      if (unitStart == start || unitStart - start > MAX_DIGITS || unit <= previousUnit) {
+      if (digitsEnd == start || digitsEnd - start > MAX_DIGITS || unit <= previousUnit) {
         return Optional.empty();
       }
-      long number = Long.parseLong(text, start, unitStart, 10);
+      long number = Long.parseLong(text, start, digitsEnd, 10);
       long daysPerUnit = UNIT_MILLIS[unit] / DAY_MILLIS;
       if (daysPerUnit > 0 && millis / DAY_MILLIS + number * daysPerUnit > MAX_DAYS) {
         return Optional.empty();

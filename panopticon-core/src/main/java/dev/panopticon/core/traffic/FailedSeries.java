@@ -99,6 +99,20 @@ public record FailedSeries(List<Selection> selections) {
     return selections.stream().flatMap(selection -> selection.conditions().stream());
   }
 
+  /** Returns false if the conditions rule out a request with this HTTP status. */
+  public boolean mayInclude(String code) {
+    return selections.isEmpty()
+        || selections.stream()
+            .anyMatch(
+                one ->
+                    one.conditions().stream()
+                        .allMatch(
+                            condition ->
+                                !condition.isImpossible()
+                                    && (!condition.isOfHttpCodes()
+                                        || condition.matchesStatus(code))));
+  }
+
   /** Returns the reason why a pattern for status codes matches none, if there is such a pattern. */
   public Optional<String> impossibility() {
     return conditions()

@@ -44,7 +44,7 @@ class DurationsTest {
         "-1s",
         "+1s",
         "1.5s",
-        "1 s",
+        "1  s",
         " 1s",
         "1s ",
         "1S",

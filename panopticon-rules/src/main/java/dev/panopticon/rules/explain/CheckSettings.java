@@ -77,7 +77,30 @@ final class CheckSettings {
     TIMES.forEach(this::time);
     keys.add("suppress");
     origins.override(owner.component().id(), check.id()).ifPresent(keys::addRemoved);
-    return new Setting(check.id(), "", origin(), keys.settings());
+    return new Setting(check.id(), "", origin(), withReleased(keys.settings()));
+  }
+
+  /** The parts of a released form have a place in today's pack, where they are not written. */
+  private List<Setting> withReleased(List<Setting> settings) {
+    return map.keys().stream()
+        .filter(key -> loaded.restoredFor(key).isPresent())
+        .findFirst()
+        .map(key -> withReleased(settings, map.keyPlace(key)))
+        .orElse(settings);
+  }
+
+  private static List<Setting> withReleased(List<Setting> settings, Place borrowed) {
+    String released =
+        "an earlier release of %s, because of an override".formatted(borrowed.source().name());
+    return settings.stream()
+        .map(
+            one ->
+                new Setting(
+                    one.key(),
+                    one.value(),
+                    one.origin().equals(Origins.line(borrowed)) ? released : one.origin(),
+                    withReleased(one.parts(), borrowed)))
+        .toList();
   }
 
   private String origin() {

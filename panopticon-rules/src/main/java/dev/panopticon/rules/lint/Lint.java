@@ -9,20 +9,69 @@ import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.suppress.Suppressions;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
+import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.rules.problem.Problems;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds likely mistakes in rule files that load without errors. Applications use it through {@link
  * dev.panopticon.rules.RuleFiles#lint} and {@link dev.panopticon.rules.RuleFiles#bands}.
  */
 public final class Lint {
+  /** The warnings about rules that can be healthy during a fault. */
+  private static final Set<Code> HIDING_FAULTS =
+      EnumSet.of(
+          Code.UNREACHABLE_BAND,
+          Code.NOT_MONOTONE,
+          Code.ALARM_CONDITION,
+          Code.UNUSED_PARAMETER,
+          Code.CONSTANT_CONDITION,
+          Code.UNRATED_NUMBER,
+          Code.NOTHING_ASKED,
+          Code.FOLDED_FIRST,
+          Code.ALERT_AS_QUERY,
+          Code.FOREIGN_VARIABLE,
+          Code.WRONG_UNIT,
+          Code.UNCOUNTED_FAILURES,
+          Code.RELEASED_FORMULA);
+
   private Lint() {}
+
+  /**
+   * Returns the warnings about rules that can be healthy during a fault.
+   *
+   * <p><b>Internal:</b> public only for the other packages of Panopticon. Use {@code
+   * RuleFiles.load}.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports") // only this module calls it
+  public static List<Problem> hidingFaults(LoadedCluster loaded, LocalDate today) {
+    Problems problems = new Problems();
+    LintedCluster cluster = LintedCluster.of(loaded, today, problems);
+    try {
+      for (LintedCheck check : cluster.checks()) {
+        new VariableLint().inspect(check);
+        if (check.loaded().isRequestCheck()) {
+          new RequestLint().inspect(check);
+        } else if (!check.isAsShipped()) {
+          formulaLints().forEach(lint -> lint.inspect(check));
+        }
+      }
+      new ParameterLint(cluster).inspect();
+      new ComponentLint(cluster).inspect();
+    } catch (Problems.Ended limitExceeded) {
+      // The warnings up to the limit are enough.
+    }
+    return problems.sorted().stream().filter(one -> HIDING_FAULTS.contains(one.code())).toList();
+  }
 
   /**
    * Reports the problems in a cluster file and the files it includes. Warnings are reported only if
@@ -104,6 +153,7 @@ public final class Lint {
   private static List<CheckLint> checkLints(LintedCluster cluster) {
     return List.of(
         new QuorumLint(),
+        new RequestLint(),
         new QueryLint(cluster.cluster().hostLabel()),
         new VariableLint(),
         new ExporterLint(),
@@ -115,6 +165,8 @@ public final class Lint {
   private static List<CheckLint> formulaLints() {
     return List.of(
         new BandLint(),
+        new LimitLint(),
+        new ReleasedFormulaLint(),
         new ExpressionLint(),
         new ConstantConditionLint(),
         new AlertQueryLint(),

@@ -7,6 +7,8 @@ import dev.panopticon.rules.internal.expression.ExpressionNode;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
+import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -17,6 +19,9 @@ import dev.panopticon.rules.problem.Place;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A loaded check with what its lints share.
@@ -63,6 +68,25 @@ record LintedCheck(
   /** Returns the place of a key's value, or of the check if the key is missing. */
   Place place(String key) {
     return map().get(key).map(Node::place).orElse(loaded.id().place());
+  }
+
+  /**
+   * Returns where a key gets its value: at a parameter that the user has set, or else at itself.
+   */
+  Place origin(String key) {
+    Set<String> words = new TreeSet<>();
+    map().get(key).ifPresent(value -> ParameterValues.addWords(value, words));
+    return words.stream()
+        .flatMap(word -> Stream.ofNullable(owner.parameters().places().get(word)))
+        .filter(place -> !Packs.contain(place))
+        .findFirst()
+        .orElseGet(() -> place(key));
+  }
+
+  /** Returns whether its queries and conditions are those of a pack, with the default limits. */
+  boolean isAsShipped() {
+    return Stream.of("query", "queries", "value", "valid", "idle", "healthy", "warning", "fold")
+        .allMatch(key -> Packs.contain(key.startsWith("quer") ? place(key) : origin(key)));
   }
 
   Optional<ExpressionNode> term(String key) {

@@ -8,9 +8,12 @@ import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.lint.Lint.LintedCluster;
 import dev.panopticon.rules.problem.Code;
+import dev.panopticon.rules.problem.Notes;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds unused parameters, and defaults that compute a majority by hand. */
 record ParameterLint(LintedCluster cluster) {
@@ -37,10 +40,34 @@ record ParameterLint(LintedCluster cluster) {
       inspect(parameters, used, cluster.findings(component));
       declared.addAll(parameters.keys());
     }
+    shadowed(inCluster);
     inspect(
         cluster.loaded().root().section("parameters"),
         inCluster.addNames(declared),
         cluster.findings());
+  }
+
+  /** Reports values for the whole cluster that every component replaces with its own. */
+  private void shadowed(ParameterReferences inCluster) {
+    for (Entry entry : cluster.loaded().root().section("parameters")) {
+      String name = entry.name();
+      List<LoadedComponent> users =
+          cluster.components().stream()
+              .filter(one -> one.parameters().declared().containsKey(name))
+              .toList();
+      List<Entry> own =
+          users.stream().flatMap(one -> Stream.ofNullable(one.source().with().get(name))).toList();
+      if (!users.isEmpty() && own.size() == users.size() && !inCluster.contains(name)) {
+        cluster
+            .findings()
+            .add(
+                Code.UNUSED_PARAMETER,
+                entry.key().place(),
+                "this value of '%s' reaches no component, because 'with' takes precedence; set it in only one of the two places"
+                    .formatted(name),
+                Notes.related(own.get(0).key().place(), "'with' sets it here"));
+      }
+    }
   }
 
   private static boolean mayHaveNoInstance(LoadedComponent component) {

@@ -43,6 +43,7 @@ public final class LiveCheck {
   private final OtherJobs otherJobs;
   private final SampleSource source;
   private final RawCounters counters = new RawCounters();
+  private final FailureLabels failures = new FailureLabels();
   private final UnmeasuredChecks unmeasured;
   private final UnpairedSamples unpaired;
 
@@ -159,12 +160,15 @@ public final class LiveCheck {
         continue;
       }
       for (LoadedCheck check : component.checks()) {
-        inspect(
-            check, findings.within(component.source().map()).within(check.map()), isAboutSource);
+        Findings ofCheck = findings.within(component.source().map()).within(check.map());
+        if (!failures.add(component, check, snapshot, ofCheck)) {
+          inspect(check, ofCheck, isAboutSource);
+        }
       }
     }
     missing.report();
     counters.report(source);
+    failures.report(source);
     for (String message :
         new UntrustedSamples(source, snapshot, loaded.cluster().queries()).messages()) {
       findings.add(Code.NOT_JOINABLE, Place.whole(loaded.root().place().source()), message);

@@ -135,7 +135,7 @@ public enum Code {
   NO_JOBS(48, Severity.WARNING),
   /** A component depends on no other component, and no other component depends on it. */
   ORPHAN(49, Severity.WARNING),
-  /** A parameter is never used. */
+  /** A parameter is never used, or its value reaches no component. */
   UNUSED_PARAMETER(50, Severity.WARNING),
   /** A check has no title. */
   NO_TITLE(51, Severity.WARNING),
@@ -208,7 +208,7 @@ public enum Code {
   NEVER_USABLE(84, Severity.WARNING),
   /** The rule files exceed a built-in limit, such as the maximum size of a file. */
   LIMIT(85, Severity.ERROR),
-  /** An expression reads a label that no sample has. */
+  /** An expression or the key {@code failed} needs a label or a value that no sample has. */
   LABEL_UNSEEN(86, Severity.WARNING),
   /** A check defines a named query or value, but does not use it for its rating. */
   UNRATED_NUMBER(87, Severity.WARNING),
@@ -273,7 +273,16 @@ public enum Code {
    * has several queries whose samples PromQL cannot match with each other, or its series are stored
    * by several servers, or its job pushes its samples.
    */
-  NOT_JOINABLE(100, Severity.WARNING);
+  NOT_JOINABLE(100, Severity.WARNING),
+
+  /** A limit seems to be in another unit than its value, such as 90 for a share from 0 to 1. */
+  WRONG_UNIT(101, Severity.WARNING),
+
+  /** The key {@code failed} of a request check misses the status codes of an outage. */
+  UNCOUNTED_FAILURES(102, Severity.WARNING),
+
+  /** An override replaces a request check of a pack with the formula of an earlier release. */
+  RELEASED_FORMULA(103, Severity.WARNING);
 
   private static final Set<Code> OF_SOURCE =
       EnumSet.of(

@@ -9,6 +9,7 @@ import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
+import dev.panopticon.rules.internal.loader.parameter.Quantities;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
@@ -90,7 +91,8 @@ final class MutationFinder {
               || !declared.has("type")
               || declared.text("type").equals("number");
       Node number = ParameterValues.declaredValue(value).orElse(value);
-      if (limits.contains(name) && number instanceof Scalar && parameters.add(name)) {
+      boolean isShare = number instanceof Scalar text && Quantities.share(text.text()).isPresent();
+      if ((isShare || limits.contains(name)) && number instanceof Scalar && parameters.add(name)) {
         limit(List.of(Mutation.PARAMETERS, name), number);
       } else if (isNumber && number instanceof Scalar && parameters.add(name)) {
         expression(List.of(Mutation.PARAMETERS, name), number);

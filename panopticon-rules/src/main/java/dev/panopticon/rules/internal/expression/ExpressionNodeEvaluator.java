@@ -11,6 +11,7 @@ import dev.panopticon.rules.internal.expression.ExpressionNode.Literal;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Name;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Quoted;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Unary;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,9 @@ record ExpressionNodeEvaluator(Map<String, ?> values) {
       return literal.number();
     }
     if (term instanceof Name name) {
+      if (values.get(name.name()) instanceof Duration time) {
+        return time.toMillis() / 1000.0;
+      }
       return values.get(name.name()) instanceof Double number ? number : Double.NaN;
     }
     if (term instanceof Unary unary) {

@@ -5,6 +5,7 @@ import static dev.panopticon.core.text.Text.abbreviate;
 import dev.panopticon.core.check.Condition.Test;
 import dev.panopticon.core.check.Condition.Truth;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.text.Durations;
 import dev.panopticon.rules.internal.expression.Expression.Logical;
 import dev.panopticon.rules.internal.expression.Expression.Numeric;
 import dev.panopticon.rules.internal.expression.Expression.Text;
@@ -19,6 +20,7 @@ import dev.panopticon.rules.internal.expression.ExpressionNode.Unary;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Unsupported;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Suggestion;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -200,6 +202,10 @@ final class TreeCompiler {
       used.put(name, SampleText.number(number));
       return Optional.of(new Numeric.Constant(number));
     }
+    if (parameter instanceof Duration time) {
+      used.put(name, Durations.print(time));
+      return Optional.of(new Numeric.Constant(time.toMillis() / 1000.0));
+    }
     if (parameter instanceof String text) {
       used.put(name, '"' + abbreviate(text, MAX_SHOWN_LENGTH) + '"');
       return Optional.of(new Text.Literal(text));
@@ -228,7 +234,7 @@ final class TreeCompiler {
       return "'now' is the time of the samples; only a check's conditions and its 'value' know it";
     }
     return scope.parameters().containsKey(name)
-        ? "the parameter '%s' is a list or a duration; expressions use only numbers and strings"
+        ? "the parameter '%s' is a list; expressions use only numbers, durations and strings"
             .formatted(name)
         : "unknown name '%s'%s".formatted(name, Suggestion.of(name, scope.names()));
   }

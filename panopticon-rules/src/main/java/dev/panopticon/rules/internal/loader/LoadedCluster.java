@@ -6,6 +6,7 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.traffic.FailureGuard;
 import dev.panopticon.rules.internal.expression.ExpressionCompiler;
 import dev.panopticon.rules.internal.expression.ExpressionNode;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Extent;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -144,6 +146,20 @@ public record LoadedCluster(
     /** Returns whether it is written as a counter and limits. */
     public boolean isRequestCheck() {
       return RequestReader.isRequestCheck(map);
+    }
+
+    /**
+     * Returns the key of today's pack, such as {@code requests}, that a key of this check stands in
+     * for, if an override has brought that back from an earlier release.
+     */
+    public Optional<String> restoredFor(String key) {
+      return Optional.ofNullable(map.entries().get(key))
+          .flatMap(entry -> ReleasedChecks.replaced(check.id(), entry));
+    }
+
+    /** Returns what it counts as failed, if it is a check on failed requests. */
+    public Optional<FailureGuard> guard() {
+      return check.question().value().flatMap(value -> FailureGuard.of(value.formula()));
     }
 
     /** Returns the labels of samples that its expressions read, by where each name stands. */

@@ -73,6 +73,19 @@ final class ReleasedChecks {
     return Optional.of(new Mapping(keys, check.place()));
   }
 
+  /** Returns the key of the pack whose place a part of a released form has taken, if it is one. */
+  static Optional<String> replaced(String id, Entry part) {
+    Place key = part.key().place();
+    // No key that a file really has begins at the same character as its value.
+    if (!key.withLength(1).equals(part.value().place().withLength(1)) || find(id, key).isEmpty()) {
+      return Optional.empty();
+    }
+    String line = key.source().line(key.line());
+    return Level.OF_SOURCES.stream()
+        .filter(word -> line.startsWith(word, key.column() - 1))
+        .findFirst();
+  }
+
   /** Returns a node as if it stood in the pack, whose parameters it uses. */
   private static Node moved(Node node, Place place) {
     if (node instanceof Scalar scalar) {

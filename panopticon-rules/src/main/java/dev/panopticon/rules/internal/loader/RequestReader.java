@@ -5,13 +5,13 @@ import dev.panopticon.core.check.RequestCheck;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Durations;
+import dev.panopticon.rules.internal.loader.parameter.Quantities;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Choices;
 import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Code;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,6 @@ final class RequestReader {
   private static final double STEADY_FROM = 0.2;
 
   private static final Pattern CONDITION = Pattern.compile("[<>=!&|]|\\b(true|false|oneOf)\\b");
-  private static final Pattern PERCENTAGE = Pattern.compile("[0-9]{1,9}(\\.[0-9]{1,20})? ?%");
 
   private final MappingReader fields;
   private final Context context;
@@ -148,21 +147,15 @@ final class RequestReader {
 
   /** Returns a limit as a number, which is NaN if it has the unit of another kind of check. */
   private Optional<Double> number(Scalar scalar) {
-    String text = scalar.text().strip();
-    if (PERCENTAGE.matcher(text).matches()) {
-      BigDecimal percent = new BigDecimal(text.replace("%", "").strip());
-      return Optional.of(
-          kind.equals(REQUESTS) ? percent.movePointLeft(2).doubleValue() : Double.NaN);
-    }
-    Optional<Duration> time =
-        context.parameters(scalar).get(text) instanceof Duration parameter
-            ? Optional.of(parameter)
-            : Durations.parse(text).filter(written -> !text.equals("0"));
-    if (time.isPresent()) {
-      return Optional.of(kind.equals(DURATIONS) ? time.get().toMillis() / 1000.0 : Double.NaN);
-    }
-    return text.matches("[0-9]*\\.[0-9]+s") && kind.equals(DURATIONS)
-        ? Optional.of(Double.parseDouble(text.substring(0, text.length() - 1)))
-        : context.constant(scalar);
+    String written = scalar.text().strip();
+    Object parameter = context.parameters(scalar).get(written);
+    String text =
+        parameter instanceof Duration time
+            ? Durations.print(time)
+            : parameter instanceof String value ? value : written;
+    return Quantities.share(text)
+        .map(share -> kind.equals(REQUESTS) ? share : Double.NaN)
+        .or(() -> Quantities.seconds(text).map(time -> kind.equals(DURATIONS) ? time : Double.NaN))
+        .or(() -> context.constant(scalar));
   }
 }

@@ -37,6 +37,9 @@ public final class DeadSelectors {
   /** Labels whose values all exist from the start. */
   private static final Set<String> FIXED_LABELS = Set.of("le", "quantile");
 
+  /** The label that OpenTelemetry gives only to requests that fail. */
+  private static final String OF_FAILURES = "error[._]type";
+
   /** Metrics that only show which instances exist. */
   private static final String PRESENCE = "up|target_info|push_time_seconds";
 
@@ -234,7 +237,7 @@ public final class DeadSelectors {
           || FIXED_LABELS.contains(label)
           || isScope.test(label)) {
         matchers.add(part.query().text().substring(matcher.start(), matcher.end()));
-      } else if (needsLabel(matcher)) {
+      } else if (needsLabel(matcher) && !label.matches(OF_FAILURES)) {
         matchers.add(Names.label(label) + "!=\"\"");
       }
     }

@@ -109,7 +109,7 @@ class ExpressionProblemsTest {
           true == false  ~>  1:9+5 '==' cannot compare a condition with a condition [EXPRESSION_TYPE]
           value > (labels.state)  ~>  1:10+6 '>' cannot compare a number with a string [EXPRESSION_TYPE]
           labels.state > 1  ~>  1:16+1 '>' cannot compare a string with a number [EXPRESSION_TYPE]
-          names == "a"  ~>  1:1+5 the parameter 'names' is a list or a duration; expressions use only numbers and strings [EXPRESSION_TYPE]
+          names == "a"  ~>  1:1+5 the parameter 'names' is a list; expressions use only numbers, durations and strings [EXPRESSION_TYPE]
           quorum > 1  ~>  1:1+6 'quorum' is a function: write quorum(...) [EXPRESSION_NAME]
           qurum(3) > 1  ~>  1:1+5 unknown function 'qurum'; did you mean 'quorum'? [EXPRESSION_NAME]
           quorum(1, 2) > 1  ~>  1:1+6 quorum takes 1 number, found 2 [EXPRESSION_TYPE]

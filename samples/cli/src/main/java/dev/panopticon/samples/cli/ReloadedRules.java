@@ -29,6 +29,11 @@ final class ReloadedRules implements AutoCloseable {
     return now;
   }
 
+  /** Returns a line for each mistake that can hide a fault, in the rules that are in effect. */
+  List<String> warnings() {
+    return RuleProblems.warnings(watches.stream().flatMap(one -> one.warnings().stream()).toList());
+  }
+
   private List<Cluster> current() {
     return watches.stream().map(RuleWatch::cluster).toList();
   }

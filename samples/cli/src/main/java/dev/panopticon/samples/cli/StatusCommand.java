@@ -87,6 +87,7 @@ final class StatusCommand implements Callable<Integer> {
                 new ComponentSelection(only),
                 isHeld ? FaultStarts.HELD : FaultStarts.SHOWN);
     shell.out().print(format.print(now, this::text));
+    options.warnings().forEach(shell.err()::println);
     now.printAdvice(shell, "status");
     return now.exitCode().number();
   }

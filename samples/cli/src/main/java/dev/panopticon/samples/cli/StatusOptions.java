@@ -9,12 +9,15 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.explain.EffectiveRules;
+import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.options.ExitCode;
+import dev.panopticon.samples.options.RuleProblems;
 import dev.panopticon.samples.options.SampleFeed;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,6 +31,7 @@ import picocli.CommandLine.Mixin;
 final class StatusOptions {
   @Mixin private RuleOptions rules = new RuleOptions();
   @Mixin private SourceOptions source = new SourceOptions();
+  private final List<Problem> warnings = new ArrayList<>();
   private @Nullable List<EffectiveRules> explained;
 
   /**
@@ -61,6 +65,11 @@ final class StatusOptions {
   static ExitCode exitCode(Collection<ClusterStatus> statuses) {
     return ExitCode.of(
         statuses.stream().map(ClusterStatus::rating).reduce(Rating.HEALTHY, Rating::worst));
+  }
+
+  /** Returns a line for each mistake that can hide a fault, in the rules that were evaluated. */
+  List<String> warnings() {
+    return RuleProblems.warnings(warnings);
   }
 
   /** Returns whether a source of samples is given. */
@@ -150,7 +159,7 @@ final class StatusOptions {
   private Evaluation fetch(
       Shell shell, List<NodeMaintenance> maintenance, ComponentSelection only, FaultStarts starts) {
     SampleFeed feed = source.openFeed(shell.clock());
-    List<Cluster> loaded = rules.load();
+    List<Cluster> loaded = rules.load(warnings::add);
     starts.requireHistory(feed.source());
     long beganNanos = System.nanoTime();
     Instant began = shell.clock().instant();
@@ -173,7 +182,7 @@ final class StatusOptions {
   /** Reads the recorded verdicts of all clusters with a single fetch. */
   Evaluation read(Shell shell, VerdictSourceOptions verdicts, ComponentSelection only) {
     Function<List<Cluster>, List<ClusterStatus>> store = open(verdicts);
-    List<Cluster> clusters = rules.load();
+    List<Cluster> clusters = rules.load(warnings::add);
     Instant began = shell.clock().instant();
     List<ClusterStatus> statuses =
         only.ofRecorded(

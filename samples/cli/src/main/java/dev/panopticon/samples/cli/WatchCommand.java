@@ -91,6 +91,7 @@ final class WatchCommand implements Callable<Integer> {
       for (long round = 1; ; round++) {
         long began = System.nanoTime();
         WatchedClusters.Result seen = nextRound.apply(rules.clusters());
+        view.warn(rules.warnings());
         view.show(
             seen,
             rules

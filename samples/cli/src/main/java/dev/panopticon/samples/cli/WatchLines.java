@@ -1,12 +1,14 @@
 package dev.panopticon.samples.cli;
 
 import dev.panopticon.core.sample.VisibleText;
+import java.util.List;
 import java.util.Optional;
 
 /** Prints a line for each change to pipes and files, and everything else to standard error. */
 final class WatchLines implements WatchView {
   private final Shell shell;
   private final WatchReport report;
+  private List<String> lastWarnings = List.of();
   private Optional<String> lastAdvice = Optional.empty();
 
   WatchLines(Shell shell, WatchReport report) {
@@ -22,6 +24,14 @@ final class WatchLines implements WatchView {
       advice.ifPresent(this::tell);
     }
     lastAdvice = advice;
+  }
+
+  @Override
+  public void warn(List<String> warnings) {
+    if (!warnings.equals(lastWarnings)) {
+      warnings.forEach(this::tell);
+    }
+    lastWarnings = warnings;
   }
 
   private void tell(String remark) {

@@ -29,6 +29,7 @@ final class WatchScreen implements WatchView {
   private final Colours colours;
   private final Deque<String> transitions = new ArrayDeque<>();
   private final Thread atExit = new Thread(this::leave, "panopticon-screen");
+  private List<String> warnings = List.of();
   private int rounds;
   private boolean isLeft;
 
@@ -59,6 +60,11 @@ final class WatchScreen implements WatchView {
     draw(lines.containsAll(headlines) ? lines : cut(headlines, room));
   }
 
+  @Override
+  public void warn(List<String> warnings) {
+    this.warnings = warnings;
+  }
+
   /** Returns the headlines, worst first, which are shown if there is no room for more. */
   private List<String> headlines(WatchedClusters.Result seen) {
     return seen.statuses().stream()
@@ -76,6 +82,7 @@ final class WatchScreen implements WatchView {
       lines.addAll(report.status(round.status(), colours).lines().toList());
       round.remarks().forEach(remark -> lines.add("remark: " + VisibleText.of(remark)));
     }
+    lines.addAll(warnings);
     return lines;
   }
 

@@ -1,5 +1,6 @@
 package dev.panopticon.samples.cli;
 
+import java.util.List;
 import java.util.Optional;
 
 /** The output of {@code watch}, for a terminal or a pipe. */
@@ -17,6 +18,9 @@ sealed interface WatchView extends AutoCloseable permits WatchLines, WatchScreen
    * @param advice what to do about unanswered queries or wrong rules; may be empty
    */
   void show(WatchedClusters.Result seen, Optional<String> advice);
+
+  /** Shows the warnings about the rules that are in effect, before a round. */
+  void warn(List<String> warnings);
 
   @Override
   void close();

@@ -9,6 +9,8 @@ import java.util.List;
 
 /** Turns problems of rule files, and of parameters given with {@code --set}, into one error. */
 public final class RuleProblems {
+  private static final int MAX_WARNINGS = 10;
+
   private RuleProblems() {}
 
   /** Returns the error to throw: a usage error if only {@code --set} is wrong. */
@@ -21,6 +23,13 @@ public final class RuleProblems {
       lines.add("RULES must be cluster files, for example rules/swarm-cluster.yaml");
     }
     return new CommandException(ExitCode.BAD_RULES, count(problems) + " in the rule files", lines);
+  }
+
+  /** Returns a line for each of the first warnings about rules that are in effect. */
+  public static List<String> warnings(List<Problem> warnings) {
+    return Text.limit(
+        warnings.stream().flatMap(one -> one.toString().lines().limit(1)).distinct().toList(),
+        MAX_WARNINGS);
   }
 
   /** Returns the number of problems in words, such as {@code 2 problems}. */

@@ -40,7 +40,7 @@ class DurationConverterTest {
         "86400001ms",
         "-1s",
         "1.5s",
-        "1 s",
+        "1  s",
         "0",
         "1d1ms",
         "1w",

@@ -16,6 +16,7 @@ import dev.panopticon.rules.problem.Notes;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problems;
 import dev.panopticon.rules.problem.Replacement;
+import dev.panopticon.rules.problem.Source;
 import dev.panopticon.rules.problem.Suggestion;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -28,6 +29,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /** Reads the declarations of parameters. */
 public final class ParameterReader {
@@ -57,7 +59,8 @@ public final class ParameterReader {
     }
     Node value = entry.value();
     return Optional.of(
-        new Parameter(name, typeOf(value), Optional.of(value), Bounds.NONE, entry.key().place()));
+        new Parameter(
+            name, typeOf(name, value), Optional.of(value), Bounds.NONE, entry.key().place()));
   }
 
   /**
@@ -87,7 +90,8 @@ public final class ParameterReader {
     Parameter.Type type =
         fields
             .oneOf("type", List.of(Parameter.Type.values()))
-            .orElse(byDefault.map(ParameterReader::typeOf).orElse(Parameter.Type.NUMBER));
+            .orElse(
+                byDefault.map(value -> typeOf(entry.name(), value)).orElse(Parameter.Type.NUMBER));
     Bounds bounds = new Bounds(bound("min", fields, type), bound("max", fields, type));
     if (bounds.areEmpty()) {
       problems.add(
@@ -154,7 +158,7 @@ public final class ParameterReader {
   }
 
   /** Infers the type of a parameter that does not declare one from its default. */
-  private static Parameter.Type typeOf(Node value) {
+  private static Parameter.Type typeOf(String name, Node value) {
     if (value instanceof Sequence) {
       return Parameter.Type.LIST;
     }
@@ -165,11 +169,25 @@ public final class ParameterReader {
     if (scalar.plain() && ParameterValues.number(text).isPresent()) {
       return Parameter.Type.NUMBER;
     }
-    // Released files may use "1w" or "1y" as a string, for example as the value of a label.
-    boolean hasWeeksOrYears = text.contains("w") || text.contains("y");
-    return scalar.plain() && !hasWeeksOrYears && Durations.parse(text).isPresent()
-        ? Parameter.Type.DURATION
-        : Parameter.Type.TEXT;
+    // Released files may use "1w", "20%" or "5 s" as a string, such as the value of a label.
+    if (!scalar.plain() || text.contains("w") || text.contains("y")) {
+      return Parameter.Type.TEXT;
+    }
+    if (Durations.parse(text).isPresent()) {
+      return text.contains(" ") && isInserted(name, value)
+          ? Parameter.Type.TEXT
+          : Parameter.Type.DURATION;
+    }
+    boolean isQuantity = Quantities.share(text).or(() -> Quantities.seconds(text)).isPresent();
+    return isQuantity && !isInserted(name, value) ? Parameter.Type.NUMBER : Parameter.Type.TEXT;
+  }
+
+  /** Returns whether the file of a value inserts its parameter anywhere but as a range. */
+  private static boolean isInserted(String name, Node value) {
+    Source file = value.place().source();
+    String reference = "${" + name + "}";
+    return IntStream.rangeClosed(1, file.lineCount())
+        .anyMatch(line -> file.line(line).replace("[" + reference, "").contains(reference));
   }
 
   /** The declaration of a parameter in one file. */

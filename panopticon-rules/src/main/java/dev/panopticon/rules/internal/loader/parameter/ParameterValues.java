@@ -37,6 +37,9 @@ public final class ParameterValues {
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]+(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
   private static final Pattern NAME = Pattern.compile("[a-z_][a-z0-9_]*");
 
+  private static final Pattern OTHER_UNIT =
+      Pattern.compile("(^|_)(percent|pct|ms|millis|milliseconds|minutes|hours|days|bytes)($|_)");
+
   /** Keys whose texts are for people. */
   static final Set<String> PROSE =
       Set.of("title", "description", "runbook", "links", "fault", "unit", "found-by");
@@ -71,11 +74,12 @@ public final class ParameterValues {
 
   private Optional<Double> number(Parameter parameter, Scalar value, Map<String, Object> others) {
     String text = value.text().strip();
-    if (isProse(text, others) || isShareOfWhole(text, parameter)) {
+    Optional<Double> quantity = Quantities.share(text).or(() -> Quantities.seconds(text));
+    if (quantity.isPresent() ? hasOtherUnit(text, parameter) : isProse(text, others)) {
       wrong(parameter, value, "'" + text + "'");
       return Optional.empty();
     }
-    Optional<Double> number = compiler.constant(value, others);
+    Optional<Double> number = quantity.or(() -> compiler.constant(value, others));
     double min = parameter.bounds().min().orElse(Double.NEGATIVE_INFINITY);
     double max = parameter.bounds().max().orElse(Double.POSITIVE_INFINITY);
     if (number.isPresent() && (number.get() < min || number.get() > max)) {
@@ -102,9 +106,14 @@ public final class ParameterValues {
     return isWord || NO_FORMULA.matcher(text).matches();
   }
 
-  /** Where a value must be 1 or more, a percentage is not meant as a share of 1. */
-  private static boolean isShareOfWhole(String text, Parameter parameter) {
-    return text.endsWith("%") && parameter.bounds().min().orElse(0) >= 1;
+  /** Returns whether a declaration shows that its number is not the share or the seconds given. */
+  private static boolean hasOtherUnit(String text, Parameter parameter) {
+    String byDefault = parameter.byDefault().map(ParameterValues::text).orElse("");
+    boolean isShare = parameter.bounds().max().orElse(0) == 1 || byDefault.endsWith("%");
+    boolean isNoShare =
+        parameter.bounds().min().orElse(0) >= 1 || number(byDefault).orElse(0.0) > 1;
+    return (text.endsWith("%") ? isNoShare : isShare)
+        || OTHER_UNIT.matcher(parameter.name()).find();
   }
 
   private Optional<Duration> duration(Parameter parameter, Scalar value) {

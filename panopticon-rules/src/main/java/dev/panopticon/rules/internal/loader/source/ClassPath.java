@@ -46,4 +46,12 @@ final class ClassPath {
         .flatMap(Optional::stream)
         .distinct();
   }
+
+  static boolean has(String name) {
+    try (InputStream bytes = open(name).orElse(null)) {
+      return bytes != null;
+    } catch (IOException notClosed) {
+      return true;
+    }
+  }
 }

@@ -6,6 +6,7 @@ import dev.panopticon.rules.problem.Notes;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problems;
 import dev.panopticon.rules.problem.Replacement;
+import dev.panopticon.rules.problem.Source;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -36,8 +37,11 @@ record ClassPathFiles(FileParser parser, Problems problems) {
       if (bytes != null) {
         return parser.parse(bytes.readNBytes(FileParser.MAX_BYTES + 1), OWN + name, place);
       }
-      problems.add(
-          Code.FILE, place, "there is no %s on the class path%s".formatted(name, advice(file)));
+      String advice =
+          Packs.meantBy(called)
+              .map("; for the shipped pack, write '%s'"::formatted)
+              .orElseGet(() -> advice(file));
+      problems.add(Code.FILE, place, "there is no %s on the class path%s".formatted(name, advice));
     } catch (IOException bad) {
       problems.add(
           Code.FILE, place, "%s cannot be read: %s".formatted(called, FileParser.cause(bad)));
@@ -74,6 +78,13 @@ record ClassPathFiles(FileParser parser, Problems problems) {
     }
     problems.included(name, place);
     return parser.once(name, () -> readPack(name, pack, place));
+  }
+
+  /** Opens a pack that no other file includes. */
+  Optional<Mapping> rootPack(String name) {
+    return parser.once(
+        name,
+        () -> readPack(name, name.substring(CLASSPATH.length()), Place.whole(Source.of(name, ""))));
   }
 
   private Optional<Mapping> readPack(String name, String pack, Place place) {

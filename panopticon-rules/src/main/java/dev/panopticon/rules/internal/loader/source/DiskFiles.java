@@ -78,7 +78,7 @@ final class DiskFiles {
       problems.add(
           Code.FILE, place, called + " is not a rule file: its name must end with .yaml or .yml");
     } catch (NoSuchFileException missing) {
-      Optional<String> near = near(called, file);
+      Optional<String> near = near(called, file).or(() -> Packs.meantBy(called));
       if (called.contains(" - ")) {
         refuseBareItem(place, called.replace("'", "").split(" ", 2)[0]);
         return Optional.empty();

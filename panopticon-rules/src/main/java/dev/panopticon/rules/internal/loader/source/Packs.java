@@ -35,6 +35,19 @@ public final class Packs {
     return place.source().name().matches("classpath:" + NAME);
   }
 
+  static boolean has(String name) {
+    return isName(name) && ClassPath.has(resource(name));
+  }
+
+  /** Returns the location of the pack with the name of a missing include, which is in quotes. */
+  static Optional<String> meantBy(String called) {
+    return Optional.of(called)
+        .filter(name -> name.startsWith("'"))
+        .map(name -> name.replace("'", ""))
+        .filter(Packs::has)
+        .map(ClassPathFiles.CLASSPATH::concat);
+  }
+
   static String resource(String name) {
     return FOLDER + name;
   }

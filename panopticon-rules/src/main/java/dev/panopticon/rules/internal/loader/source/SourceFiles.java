@@ -23,6 +23,7 @@ public final class SourceFiles {
   private enum Origin {
     DISK,
     CLASS_PATH,
+    PACKS,
     TEXT
   }
 
@@ -57,7 +58,9 @@ public final class SourceFiles {
    */
   public static SourceFiles onClassPath(String location, Problems problems) {
     RootedPath file = new RootedPath(resource(location), RootedPath.of(written(location)).root());
-    return new SourceFiles(file, Origin.CLASS_PATH, problems);
+    String name = location.substring(ClassPathFiles.CLASSPATH.length());
+    boolean isPack = Packs.has(name) && !ClassPath.has(name);
+    return new SourceFiles(file, isPack ? Origin.PACKS : Origin.CLASS_PATH, problems);
   }
 
   /** Returns the files of rules that are given as a string. They can only include packs. */
@@ -108,7 +111,11 @@ public final class SourceFiles {
   public Optional<Mapping> open(String location) {
     Path file = resource(location);
     Place place = Place.whole(Source.of(ClassPathFiles.OWN + ClassPathFiles.name(file), ""));
-    return counted(classPath.resource(file, place, location), place);
+    return counted(
+        origin == Origin.PACKS
+            ? classPath.rootPack(location)
+            : classPath.resource(file, place, location),
+        place);
   }
 
   /** Opens the root file. */
@@ -148,6 +155,9 @@ public final class SourceFiles {
         return Optional.empty();
       }
       Path file = folder.path().resolve(name).normalize();
+      if (origin == Origin.PACKS) {
+        return classPath.pack(ClassPathFiles.CLASSPATH + ClassPathFiles.name(file), place);
+      }
       if (origin == Origin.CLASS_PATH) {
         problems.included(ClassPathFiles.OWN + ClassPathFiles.name(file), place);
         return classPath.resource(file, place, "'" + name + "'");

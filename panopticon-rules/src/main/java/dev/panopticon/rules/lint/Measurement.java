@@ -1,0 +1,147 @@
+package dev.panopticon.rules.lint;
+
+import dev.panopticon.core.check.Question;
+import dev.panopticon.core.promql.PromqlExpression;
+import dev.panopticon.rules.internal.promql.Queries;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * What a check measures, as far as its unit and the conventional names of metrics tell it.
+ *
+ * @param metric the name of the metric, or of a quotient's numerator; empty if that says nothing
+ */
+record Measurement(Scale scale, String metric) {
+
+  /** Functions whose result has the unit of their last argument. */
+  private static final Pattern KEEPING =
+      Pattern.compile("(min|max|avg|quantile|last)(_over_time)?|sum|histogram_quantile|abs");
+
+  private static final Pattern RATES = Pattern.compile("i?rate|increase");
+  private static final Pattern WHOLE =
+      Pattern.compile("(?i).*(size_bytes|total_bytes|capacity|max|limit|quota|requests_total).*");
+  private static final Measurement UNKNOWN = new Measurement(Scale.OTHER, "");
+
+  /** The units that limits are often confused in. */
+  enum Scale {
+    /** A part of a whole, which cannot exceed 1. */
+    SHARE,
+    /** A quotient that may exceed 1 a little, such as the load of a core. */
+    RATIO,
+    PERCENT,
+    SECONDS,
+    SECONDS_LEFT,
+    BYTES,
+    OTHER
+  }
+
+  /** Returns what a number of a check is. */
+  static Measurement of(LintedCheck check, String number) {
+    Map<String, String> queries = new HashMap<>();
+    check
+        .check()
+        .question()
+        .inputs()
+        .forEach(one -> queries.put(one.name(), one.alternatives().get(0).text()));
+    // The arithmetic of a formula is also PromQL.
+    String text =
+        check.isQueried(number) ? queries.getOrDefault(number, "") : check.map().text("value");
+    Measurement found =
+        check.map().text("fold").equals("count")
+            ? UNKNOWN
+            : read(text, check.isQueried(number) ? Map.of() : queries);
+    if (!number.equals(Question.VALUE) || found.scale != Scale.OTHER) {
+      return found;
+    }
+    return switch (check.map().text("unit")) {
+      case "ratio" -> found.in(Scale.RATIO);
+      case "percent" -> found.in(Scale.PERCENT);
+      default -> found;
+    };
+  }
+
+  private Measurement in(Scale other) {
+    return new Measurement(other, metric);
+  }
+
+  private static Measurement read(String text, Map<String, String> named) {
+    return Queries.parse(text)
+        .filter(whole -> whole.all().size() < 100)
+        .map(whole -> read(whole, text, named))
+        .orElse(UNKNOWN);
+  }
+
+  private static Measurement read(PromqlExpression whole, String text, Map<String, String> named) {
+    PromqlExpression part = Queries.bare(whole);
+    if (part instanceof PromqlExpression.Selector selector) {
+      String name = selector.name().orElse("");
+      String query = named.get(name);
+      return query == null ? new Measurement(scale(name), name) : read(query, Map.of());
+    }
+    if (part instanceof PromqlExpression.Binary binary) {
+      return combined(binary, text, named);
+    }
+    if (part instanceof PromqlExpression.Call call && !call.operands().isEmpty()) {
+      Measurement inner = read(call.operands().get(call.operands().size() - 1), text, named);
+      if (RATES.matcher(call.name()).matches()) {
+        boolean isOfCore =
+            inner.metric.equals("node_cpu_seconds_total") && call.name().endsWith("rate");
+        return isOfCore ? inner.in(Scale.SHARE) : inner;
+      }
+      boolean addsShares = call.name().equals("sum") && inner.isQuotient();
+      return KEEPING.matcher(call.name()).matches() && !addsShares ? inner : UNKNOWN;
+    }
+    return part instanceof PromqlExpression.Range range
+        ? read(range.operand(), text, named)
+        : UNKNOWN;
+  }
+
+  private boolean isQuotient() {
+    return scale == Scale.SHARE || scale == Scale.RATIO;
+  }
+
+  private static Measurement combined(
+      PromqlExpression.Binary binary, String text, Map<String, String> named) {
+    Measurement left = read(binary.left(), text, named);
+    Measurement right = read(binary.right(), text, named);
+    String first = text.substring(binary.left().start(), binary.left().end());
+    String second = text.substring(binary.right().start(), binary.right().end());
+    return switch (binary.operator()) {
+      case "/" -> left.dividedBy(right);
+      case "*" ->
+          first.equals("100")
+              ? right.in(Scale.PERCENT)
+              : second.equals("100") ? left.in(Scale.PERCENT) : UNKNOWN;
+      case "-" -> {
+        if (second.equals("time()") || second.equals("now")) {
+          yield left.in(Scale.SECONDS_LEFT);
+        }
+        boolean keepsScale = (first.equals("1") && right.isQuotient()) || left.scale == right.scale;
+        yield keepsScale ? UNKNOWN.in(right.scale) : UNKNOWN;
+      }
+      default -> UNKNOWN;
+    };
+  }
+
+  private Measurement dividedBy(Measurement whole) {
+    if (scale == Scale.PERCENT || (metric.endsWith("_sum") && whole.metric.endsWith("_count"))) {
+      return whole.metric.isEmpty() ? UNKNOWN : this;
+    }
+    boolean isPart =
+        metric.equals(whole.metric)
+            ? metric.matches(".*_(total|count)")
+            : WHOLE.matcher(whole.metric).matches();
+    return isPart && scale == whole.scale && !equals(UNKNOWN) ? in(Scale.SHARE) : UNKNOWN;
+  }
+
+  private static Scale scale(String metric) {
+    return switch (metric.replaceFirst("_(bucket|sum|max)$", "").replaceFirst(".*[_:]", "")) {
+      case "ratio" -> Scale.RATIO;
+      case "percent", "percentage" -> Scale.PERCENT;
+      case "seconds" -> Scale.SECONDS;
+      case "bytes" -> Scale.BYTES;
+      default -> Scale.OTHER;
+    };
+  }
+}

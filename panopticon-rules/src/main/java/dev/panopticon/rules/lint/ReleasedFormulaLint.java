@@ -1,0 +1,68 @@
+package dev.panopticon.rules.lint;
+
+import dev.panopticon.rules.internal.yaml.Node;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import dev.panopticon.rules.lint.Lint.CheckLint;
+import dev.panopticon.rules.problem.Code;
+import dev.panopticon.rules.problem.Source;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds overrides that turn a request check of a pack back into its earlier formula. */
+final class ReleasedFormulaLint implements CheckLint {
+
+  private static final Pattern LIMIT =
+      Pattern.compile("value *<=? *([0-9]{1,9}(?:\\.[0-9]{1,20})?)");
+  private static final List<String> KEYS =
+      List.of("healthy", "warning", "query", "queries", "value", "valid", "idle", "absent");
+
+  @Override
+  public void inspect(LintedCheck check) {
+    for (String key : check.map().keys()) {
+      String kind = check.loaded().restoredFor(key).orElse("");
+      if (List.of("requests", "durations", "steady").contains(kind)) {
+        report(check, kind, check.map().keyPlace(key).source());
+        return;
+      }
+    }
+  }
+
+  private static void report(LintedCheck check, String kind, Source pack) {
+    for (String key : Stream.concat(KEYS.stream(), check.map().keys().stream()).toList()) {
+      Optional<Scalar> own =
+          check.map().get(key).stream()
+              .flatMap(Node::scalars)
+              .filter(text -> !text.place().source().equals(pack))
+              .findFirst();
+      if (own.isPresent()) {
+        check.report(
+            Code.RELEASED_FORMULA,
+            own.get().place(),
+            "this override replaces the request check '%s' with the weaker formula of an earlier release; %s"
+                .formatted(check.check().id(), advice(kind, key, own.get().text().strip())));
+        return;
+      }
+    }
+  }
+
+  private static String advice(String kind, String key, String text) {
+    if (!key.equals("healthy") && !key.equals("warning")) {
+      return "remove '%s', and set '%s' or the limits instead".formatted(key, kind);
+    }
+    Matcher limit = LIMIT.matcher(text);
+    Optional<BigDecimal> number =
+        limit.matches() ? Optional.of(new BigDecimal(limit.group(1))) : Optional.empty();
+    String example =
+        switch (kind) {
+          case "requests" ->
+              number.map(share -> share.movePointRight(2).toPlainString()).orElse("1") + "%";
+          case "durations" -> number.map(BigDecimal::toPlainString).orElse("1") + "s";
+          default -> "0.2";
+        };
+    return "write only the limit, as in `%s: %s`".formatted(key, example);
+  }
+}
