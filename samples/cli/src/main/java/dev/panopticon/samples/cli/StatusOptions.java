@@ -117,7 +117,9 @@ final class StatusOptions {
     // If the server rejects the queries, its address is right, and the status has the advice.
     return snapshot.answers().values().stream().allMatch(StatusOptions::isRejected)
         ? Optional.empty()
-        : unanswered(snapshot).flatMap(source::adviceWithoutAnswers);
+        : unanswered(snapshot)
+            .filter(cause -> !cause.startsWith("samples are late"))
+            .flatMap(source::adviceWithoutAnswers);
   }
 
   private static boolean isRejected(Answer answer) {
@@ -165,7 +167,7 @@ final class StatusOptions {
     Instant began = shell.clock().instant();
     List<Cluster> clusters =
         only.of(loaded.stream().map(cluster -> cluster.discover(feed.source())).toList());
-    Snapshot snapshot = feed.source().fetch(queries(clusters));
+    Snapshot snapshot = WatchedClusters.snapshot(feed.source(), clusters);
     Instant now = shell.clock().instant();
     return new Evaluation(
         clusters.stream()
