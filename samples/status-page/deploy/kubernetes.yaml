@@ -1,14 +1,12 @@
 # The status page on Kubernetes; see docs/operate/status-page-setup.md. Change the lines marked EDIT.
 apiVersion: apps/v1
-kind: StatefulSet
+kind: Deployment # unlike a StatefulSet, it replaces a pod whose node is dead
 metadata:
   name: status-page
 spec:
   # A second replica would have its own history, acknowledgements and maintenance.
   replicas: 1
-  # Lets an update replace a pod that never became ready.
-  podManagementPolicy: Parallel
-  serviceName: status-page
+  strategy: { type: Recreate } # only one page can open the database
   selector:
     matchLabels: { app.kubernetes.io/name: status-page }
   template:
@@ -16,6 +14,9 @@ spec:
       labels: { app.kubernetes.io/name: status-page }
     spec:
       automountServiceAccountToken: false
+      tolerations: # instead of five minutes
+        - { key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
+        - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -29,7 +30,7 @@ spec:
             - --host=0.0.0.0
             - --proxy=192.0.2.0/24 # EDIT: the addresses that the proxy's pods can have
             - --metrics-from=192.0.2.0/24 # EDIT: those of Prometheus
-            - --user-header=X-Forwarded-User
+            - --user-header=X-Forwarded-Email
             - --external-url=https://example.org/status # EDIT
             - --alertmanager=http://alertmanager-operated:9093 # EDIT: once for each replica
             - --heartbeat
@@ -60,11 +61,15 @@ spec:
       volumes:
         - { name: rules, configMap: { name: status-page } }
         - { name: tmp, emptyDir: {} }
-  volumeClaimTemplates:
-    - metadata: { name: data }
-      spec:
-        accessModes: [ReadWriteOnce]
-        resources: { requests: { storage: 5Gi } }
+        - { name: data, persistentVolumeClaim: { claimName: data-status-page-0 } }
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: data-status-page-0 # the name that the StatefulSet of earlier releases gave it
+spec:
+  accessModes: [ReadWriteOnce]
+  resources: { requests: { storage: 5Gi } }
 ---
 apiVersion: v1
 kind: Service
@@ -98,3 +103,40 @@ spec:
     matchLabels: { app.kubernetes.io/name: status-page }
   endpoints:
     - { port: http, honorLabels: true }
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: status-page # EDIT: add the labels that your Prometheus selects
+spec:
+  groups:
+    - name: status-page
+      rules:
+        - alert: StatusPageStopped
+          # With an --interval above 30s, replace the 120 seconds with four intervals.
+          expr: >-
+            up{job="status-page"} == 0
+            or absent(up{job="status-page"})
+            or panopticon_status_age_seconds{job="status-page"} > 120
+          for: 2m
+          labels:
+            severity: critical
+          annotations:
+            summary: The status page has stopped, and so have its alerts.
+            runbook: "First: `kubectl -n monitoring logs deployment/status-page --tail 50`."
+        - alert: StatusPageCannotAlert
+          expr: panopticon_alert_delivery_failing{job="status-page"} == 1
+          for: 2m
+          labels:
+            severity: critical
+          annotations:
+            summary: The alerts of the status page reach no Alertmanager.
+            runbook: "First: `kubectl -n monitoring logs deployment/status-page --tail 50`."
+        - alert: StatusPageRefusesRules
+          expr: panopticon_rules_last_reload_successful{job="status-page"} == 0
+          for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: The changed rule files are invalid. The status page keeps the old rules, but could not restart.
+            runbook: "First: `kubectl -n monitoring logs deployment/status-page --tail 50`."

@@ -21,3 +21,11 @@ groups:
         annotations:
           summary: The alerts of the status page reach no Alertmanager.
           runbook: "First: `journalctl -u panopticon-status-page -n 50`."
+      - alert: StatusPageRefusesRules
+        expr: panopticon_rules_last_reload_successful{job="status-page"} == 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: The changed rule files are invalid. The status page keeps the old rules, but could not restart.
+          runbook: "First: `journalctl -u panopticon-status-page -n 50`."

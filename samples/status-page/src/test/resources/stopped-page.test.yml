@@ -28,3 +28,9 @@ tests:
       - { series: 'up{job="status-page"}', values: 1+0x7 }
       - { series: 'panopticon_alert_delivery_failing{job="status-page"}', values: 0 1+0x6 }
     promql_expr_test: *firing
+  - name: rules are refused
+    interval: 1m
+    input_series:
+      - { series: 'up{job="status-page"}', values: 1+0x7 }
+      - { series: 'panopticon_rules_last_reload_successful{job="status-page"}', values: 1 0+0x6 }
+    promql_expr_test: *firing

@@ -4,6 +4,8 @@ import { address } from "./address.js";
 
 const TIMEOUT_MILLIS = 5000; // a browser that has no connection left lets requests wait forever
 
+export const LOGIN_EXPIRED = "Your login has expired. Reload the page to sign in";
+
 let token = null;
 
 /** Returns the JSON at a path below /api/v1/, or throws an error with what the server says of it. */
@@ -31,7 +33,8 @@ export async function send(method, path, body) {
 
 async function ask(url, request) {
   try {
-    return await read(await fetch(url, { ...request, signal: AbortSignal.timeout(TIMEOUT_MILLIS) }));
+    const signal = AbortSignal.timeout(TIMEOUT_MILLIS);
+    return await read(await fetch(url, { ...request, redirect: "manual", signal }));
   } catch (broken) {
     if (broken.name === "TimeoutError")
       throw unanswered(`The server did not answer within ${TIMEOUT_MILLIS / 1000} s`);
@@ -45,7 +48,14 @@ function unanswered(text) {
   return Object.assign(new Error(text), { isOpen: true });
 }
 
+/** A proxy that wants a new login redirects to it, or refuses with a page of its own. */
+function needsLogin({ type, status, headers }) {
+  const isJson = headers.get("Content-Type")?.includes("json");
+  return type === "opaqueredirect" || status === 401 || (status === 403 && !isJson);
+}
+
 async function read(reply) {
+  if (needsLogin(reply)) throw Object.assign(new Error(LOGIN_EXPIRED), { code: 401 });
   const text = await reply.text();
   let json = null;
   try {

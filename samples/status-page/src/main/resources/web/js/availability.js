@@ -23,13 +23,14 @@ export function availability(answer) {
   );
 }
 
-function month({ month: name, share, shareWithoutPlanned, served, failing, planned, unknown, unseen }, index) {
+function month({ month: name, share, shareWithoutPlanned, served, failing, planned, unknown, away, unseen }, index) {
   const without = shareWithoutPlanned === null ? "" : `; ${percent(shareWithoutPlanned)} without it`;
   const facts = [
     `Served for ${length(served)}`,
     failing > 0 &&
       `failing for ${length(failing)}${planned > 0 ? ` (${length(planned)} in maintenance${without})` : ""}`,
-    unknown > 0 && `unknown for ${length(unknown)}`,
+    unknown > away && `unknown for ${length(unknown - away)}`,
+    away > 0 && `no samples for ${length(away)}`,
     unseen > 0 && `no record of ${length(unseen)}`,
   ];
   return h(

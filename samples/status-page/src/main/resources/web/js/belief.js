@@ -1,6 +1,7 @@
 // The status that may be shown as current. Old data is unknown, whatever it said when it was new.
 
 import { IS_LIST } from "./address.js";
+import { LOGIN_EXPIRED } from "./api.js";
 import * as live from "./live.js";
 import { word, worstFirst } from "./rating.js";
 import { between, length, moment } from "./time.js";
@@ -73,7 +74,11 @@ function outdated(status) {
 
 function noNews(title, at, headline) {
   const verdict = `No news of ${title} for ${length(live.age())}`;
-  const why = live.freshness() === "lost" ? "the status page doesn’t answer" : "no new samples arrive";
+  const lost =
+    live.refused() === LOGIN_EXPIRED
+      ? "your login has expired, so reload the page"
+      : "the status page doesn’t answer";
+  const why = live.freshness() === "lost" ? lost : "no new samples arrive";
   return {
     state: "outdated",
     rating: "unknown",

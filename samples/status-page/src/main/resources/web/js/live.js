@@ -105,6 +105,7 @@ function listen() {
     if (mine !== events) return;
     broken();
     if (mine.readyState === EventSource.CLOSED) askInstead();
+    else poll(); // a redirect to a login looks like a broken connection here
   });
 }
 

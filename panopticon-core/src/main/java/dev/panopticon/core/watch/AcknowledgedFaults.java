@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A record of the faults that a person saw when they acknowledged a problem, that is, said that
@@ -53,6 +54,7 @@ public final class AcknowledgedFaults {
    * The state of a component or check.
    *
    * @param failing the number of failing instances, including those whose names are not known
+   * @param instances their names. For a component, the acknowledged ones that cause its faults
    */
   private record Seen(Rating rating, int failing, Set<String> instances) {
     /** Instances of nodes that are in maintenance do not count. */
@@ -86,7 +88,9 @@ public final class AcknowledgedFaults {
   }
 
   /**
-   * Records the faults of the given components at the moment when a person acknowledges them.
+   * Records the faults of the given components at the moment when a person acknowledges them. This
+   * includes checks that fail but still wait for their {@code for} delay, up to the rating that the
+   * person saw.
    *
    * @param round the result of the latest poll
    * @param components the ids of the components that the person acknowledges. Use {@link
@@ -105,7 +109,8 @@ public final class AcknowledgedFaults {
       Subject component = Subject.component(id);
       Rating rating =
           id.equals(RootCause.SOURCE) ? Rating.UNKNOWN : rating(round, component, seenAt);
-      subjects.put(component, new Seen(rating, 0, Set.of()));
+      Set<String> causes = SameOutage.causes(round, id, components);
+      subjects.put(component, new Seen(rating, 0, causes));
       for (CheckStatus check :
           round.status().component(id).map(ComponentStatus::troubled).orElse(List.of())) {
         Subject subject = Subject.check(id, check.check().id());
@@ -118,11 +123,50 @@ public final class AcknowledgedFaults {
           subjects.put(subject, seen);
         }
       }
+      Rating shown =
+          causes.stream()
+              .map(cause -> rating(round, Subject.component(cause), seenAt))
+              .reduce(rating, Rating::worst);
+      round
+          .status()
+          .component(id)
+          .filter(one -> !causes.isEmpty() || !one.troubled().isEmpty())
+          .ifPresent(one -> subjects.putAll(waiting(round, one, shown, seenAt)));
     }
     if (subjects.isEmpty()) {
       throw new IllegalArgumentException("at least 1 component must be acknowledged, was none");
     }
     return new AcknowledgedFaults(seenAt, subjects);
+  }
+
+  /**
+   * Records an outage like {@link #of}, together with the components whose faults the given ones
+   * explain. Those with other {@linkplain dev.panopticon.core.cluster.Cluster#labelsOf labels} are
+   * left out, because their alerts may go to another team. Silence all {@link #components} of the
+   * result.
+   */
+  public static AcknowledgedFaults withEffects(
+      Round round, Collection<String> components, Instant seenAt) {
+    return of(round, SameOutage.withEffects(round, components, seenAt), seenAt);
+  }
+
+  /** Returns the checks that already failed at a time, but whose rating was not yet in effect. */
+  private static Map<Subject, Seen> waiting(
+      Round round, ComponentStatus component, Rating shown, Instant seenAt) {
+    Map<Subject, Fault> faults = FaultHistory.bySubject(round.state().faults());
+    Map<Subject, Seen> waiting = new LinkedHashMap<>();
+    for (CheckStatus check : component.checks()) {
+      Subject subject = Subject.check(component.component().id(), check.check().id());
+      Fault fault = faults.get(subject);
+      Rating rating = Rating.best(check.measured().rating(), shown);
+      if (fault != null
+          && !isLater(fault.since(), seenAt)
+          && Signs.isOwn(check.measured())
+          && rating.isWorseThan(rating(round, subject, seenAt))) {
+        waiting.put(subject, seen(check, round.status(), rating, Optional.of(fault), seenAt));
+      }
+    }
+    return waiting;
   }
 
   /**
@@ -252,10 +296,12 @@ public final class AcknowledgedFaults {
    *   <li>Another check fails.
    *   <li>A check has a worse rating.
    *   <li>Another instance fails.
+   *   <li>A fault outlasts the acknowledged cause that explained it.
    * </ul>
    *
    * <p>A check is ignored while its queries get no answer. A new rating is ignored until the
-   * check's {@code for} delay has passed.
+   * check's {@code for} delay has passed. If the requests of a whole service were critical, the
+   * same measure by instance or route is not new.
    */
   public List<String> exceeded(ClusterStatus status) {
     if (isEmpty(status)) {
@@ -271,12 +317,14 @@ public final class AcknowledgedFaults {
   }
 
   private boolean isExceededBy(ComponentStatus component, ClusterStatus status) {
-    String id = component.component().id();
     for (CheckStatus check : component.troubled()) {
-      Seen seen = subjects.getOrDefault(Subject.check(id, check.check().id()), NOTHING);
+      Seen seen = recorded(component, check);
       Rating measured = check.measured().rating();
       boolean isGap = check.rating() == Rating.UNKNOWN && measured != Rating.UNKNOWN;
-      if (Signs.isOwn(check) && Signs.isOwn(check.measured()) && !isGap) {
+      if (Signs.isOwn(check)
+          && Signs.isOwn(check.measured())
+          && !isGap
+          && !isBreakdown(check, component)) {
         boolean isSettled = !measured.isHealthy() && !measured.isWorseThan(check.rating());
         if (check.rating().isWorseThan(seen.rating())
             || (isSettled && !seen.coversInstancesOf(Seen.of(check, status)))) {
@@ -284,7 +332,52 @@ public final class AcknowledgedFaults {
         }
       }
     }
+    return hasOutlastedItsCause(component, status);
+  }
+
+  private boolean isBreakdown(CheckStatus part, ComponentStatus component) {
+    for (CheckStatus whole : component.checks()) {
+      boolean isOfOutage =
+          !whole.rating().isHealthy()
+              || part.measured().rating().isHealthy()
+              || !component.explainedBy(part).isEmpty();
+      if (isOfOutage
+          && recorded(component, whole).rating() == Rating.CRITICAL
+          && SameOutage.isBreakdown(part.check(), whole.check())) {
+        return true;
+      }
+    }
     return false;
+  }
+
+  private Seen recorded(ComponentStatus component, CheckStatus check) {
+    return subjects.getOrDefault(
+        Subject.check(component.component().id(), check.check().id()), NOTHING);
+  }
+
+  /** Returns the acknowledged components that explained the faults of another one. */
+  private Set<String> causes(String id) {
+    return subjects.getOrDefault(Subject.component(id), NOTHING).instances();
+  }
+
+  private boolean hasOutlastedItsCause(ComponentStatus component, ClusterStatus status) {
+    Set<String> causes = causes(component.component().id());
+    return !causes.isEmpty()
+        && effects(component)
+            .filter(
+                check -> Signs.isOwn(check.measured()) && !check.measured().rating().isHealthy())
+            .anyMatch(check -> component.explainedBy(check).isEmpty())
+        && !isSourceFailing(status);
+  }
+
+  /** Returns the failing checks that were the worst of a component. Milder ones may be its own. */
+  private Stream<CheckStatus> effects(ComponentStatus component) {
+    Rating worst =
+        component.checks().stream()
+            .map(check -> recorded(component, check).rating())
+            .reduce(Rating.HEALTHY, Rating::worst);
+    return component.troubled().stream()
+        .filter(check -> recorded(component, check).rating() == worst);
   }
 
   /**
@@ -326,7 +419,11 @@ public final class AcknowledgedFaults {
     return !isEmpty(status)
         && status
             .component(id)
-            .filter(one -> (hasOwnFaults ? one.own() : one.rating()).isHealthy())
+            .filter(
+                one ->
+                    causes(id).isEmpty()
+                        ? (hasOwnFaults ? one.own() : one.rating()).isHealthy()
+                        : effects(one).findAny().isEmpty())
             .filter(one -> !one.isRecovering())
             .isPresent();
   }

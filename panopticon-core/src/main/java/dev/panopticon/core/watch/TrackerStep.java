@@ -109,7 +109,10 @@ final class TrackerStep {
     return new Round(status, next, transitions, remarks);
   }
 
-  /** Ends the acknowledgements of a check that got worse or spread, and of what contains it. */
+  /**
+   * Ends the acknowledgements of a check that got worse or spread, and of what contains it. A fault
+   * that was only waiting for its hold time is not new.
+   */
   private void endExceededAcknowledgements(ClusterStatus status) {
     Map<Subject, Fault> previous = FaultHistory.bySubject(before.faults());
     for (Fault fault : status.faults()) {
@@ -123,7 +126,11 @@ final class TrackerStep {
           subjects.computeIfPresent(
               subject,
               (same, was) ->
-                  new Tracked(was.standing(), was.before(), was.told(), Optional.empty()));
+                  new Tracked(
+                      was.standing(),
+                      was.before(),
+                      was.told(),
+                      was.acknowledgement().filter(given -> !fault.since().isAfter(given.at()))));
         }
       }
     }

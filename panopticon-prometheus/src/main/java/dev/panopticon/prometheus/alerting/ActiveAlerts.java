@@ -1,5 +1,7 @@
 package dev.panopticon.prometheus.alerting;
 
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
@@ -96,14 +98,36 @@ public final class ActiveAlerts {
       wanted.put(alert.name(), notAfter(alert, now));
     }
     changes += wanted.keySet().equals(firing.keySet()) ? 0 : 1;
-    firing.forEach(
-        (name, alert) -> resolved.put(name, new Resolved(notAfter(alert, now), now, changes)));
+    for (Alert alert : firing.values()) {
+      if (!wanted.containsKey(alert.name())) {
+        Alert ended = alert.with(alert.notes().startingWith(ending(alert, round.status())));
+        resolved.put(alert.name(), new Resolved(notAfter(ended, now), now, changes));
+      }
+    }
     resolved.keySet().removeAll(wanted.keySet());
     // By then, an Alertmanager that was never told has let the alert expire.
     Instant oldest = now.minus(KEEPS_RESOLVED).minus(settings.lifetime());
     resolved.values().removeIf(ended -> ended.at().isBefore(oldest));
     firing.clear();
     firing.putAll(wanted);
+  }
+
+  /** An alert also ends when another one replaces it, which must not read like a recovery. */
+  private static String ending(Alert alert, ClusterStatus status) {
+    String id = alert.name().component();
+    if (id.equals(RootCause.SOURCE)) {
+      return "It is over: samples arrive again. Before:";
+    }
+    return status
+        .component(id)
+        .map(ComponentStatus::rating)
+        .map(
+            rating ->
+                rating.isHealthy()
+                    ? "It is over: %s is healthy again. Before:".formatted(id)
+                    : "This alert has ended, but %s is rated %s. Before:"
+                        .formatted(id, rating.word()))
+        .orElse("This alert has ended, because %s is no longer rated. Before:".formatted(id));
   }
 
   /**

@@ -76,6 +76,14 @@ final class AlertSeverities {
   /** Returns the severity for which a check calls. */
   Rating of(ComponentStatus component, CheckStatus check) {
     Rating told = told(component, check);
+    Optional<Instant> acknowledged = acknowledgements.at(component.component().id());
+    if (acknowledged.isPresent()
+        && component.explainedBy(check).stream()
+            .filter(alerted::containsKey)
+            .map(acknowledgements::at)
+            .anyMatch(acknowledged::equals)) {
+      return Rating.HEALTHY; // an alert that begins under a silence would notify when that ends
+    }
     boolean isReported =
         !withAffected
             && !isGuess(component, check)

@@ -24,12 +24,11 @@ import org.slf4j.LoggerFactory;
  * what is in memory, so it works while the history cannot be written. Thread-safe.
  */
 final class AlertRelay {
-  /** The start of the comments by which the page recognises its own silences. */
-  static final String MARKER = "Acknowledged on the status page";
 
   private static final Logger LOG = LoggerFactory.getLogger(AlertRelay.class);
 
   private final String cluster;
+  private final String marker;
   private final AcknowledgementRepository acknowledgements;
   private final BiConsumer<Round, List<AcknowledgedFaults>> delivery;
   private final SilenceReconciler reconciler;
@@ -41,15 +40,18 @@ final class AlertRelay {
   /**
    * Creates the relay.
    *
+   * @param marker the {@link SilenceMarker} that the reconciler has too
    * @param delivery sends the alerts of a round, given what was acknowledged before it
    */
   AlertRelay(
       String cluster,
+      String marker,
       AcknowledgementRepository acknowledgements,
       BiConsumer<Round, List<AcknowledgedFaults>> delivery,
       SilenceReconciler reconciler,
       Clock clock) {
     this.cluster = cluster;
+    this.marker = marker;
     this.acknowledgements = acknowledgements;
     this.delivery = delivery;
     this.reconciler = reconciler;
@@ -107,7 +109,7 @@ final class AlertRelay {
         one.at(),
         one.until().orElseThrow(),
         one.by(),
-        MARKER + (one.comment().isEmpty() ? "" : ": " + one.comment()),
+        marker + (one.comment().isEmpty() ? "" : ": " + one.comment()),
         faults.severity());
   }
 

@@ -8,6 +8,7 @@ import dev.panopticon.samples.statuspage.archive.AcknowledgementRepository;
 import dev.panopticon.samples.statuspage.archive.Alerting;
 import dev.panopticon.samples.statuspage.live.AlertState;
 import dev.panopticon.samples.statuspage.live.LiveCluster;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,6 +61,7 @@ final class RunningAlerts implements Consumer<Round>, AutoCloseable {
   RunningAlerts(
       Alertmanager alertmanager,
       LiveCluster.Plan plan,
+      Path data,
       AcknowledgementRepository acknowledgements,
       Runnable changed) {
     id = plan.rules().cluster().id();
@@ -68,12 +70,14 @@ final class RunningAlerts implements Consumer<Round>, AutoCloseable {
     Alertmanager logging =
         alertmanager.onProblem(cause -> LOG.warn("{}: alerts were not sent: {}", id, cause));
     delivery = plan.verdicts().isPresent() ? Optional.empty() : Optional.of(logging.start());
+    String marker = SilenceMarker.of(data, id, acknowledgements.mayHaveSilences());
     relay =
         new AlertRelay(
             id,
+            marker,
             acknowledgements,
             (round, faults) -> delivery.ifPresent(alerts -> alerts.accept(round, faults)),
-            alertmanager.silences().reconciler(id, AlertRelay.MARKER),
+            alertmanager.silences().reconciler(id, marker),
             clock);
   }
 

@@ -68,7 +68,11 @@ final class RunningCluster implements AutoCloseable {
             .map(
                 forCluster ->
                     new RunningAlerts(
-                        forCluster.apply(id), plan, archive.acknowledgements(), this::publish));
+                        forCluster.apply(id),
+                        plan,
+                        shared.settings().data(),
+                        archive.acknowledgements(),
+                        this::publish));
     List<Consumer<Round>> listeners =
         List.of(this::alert, this::save, round -> publish(), shared.metrics());
     LiveCluster live =

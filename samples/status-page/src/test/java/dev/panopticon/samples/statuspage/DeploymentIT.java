@@ -225,6 +225,12 @@ class DeploymentIT {
   }
 
   @Test
+  void manifest_hasTheTestedRules() throws IOException {
+    assertThat(read("deploy/kubernetes.yaml").replaceAll("`.*`", ""))
+        .contains(read("deploy/status-page.rules.yml").replaceAll("`.*`", "").indent(2));
+  }
+
+  @Test
   void rule_firesOnlyIfThePageHasStopped() throws Exception {
     process =
         new ProcessBuilder(

@@ -36,6 +36,7 @@ class ReloadTest {
     try (RunningPage page =
         RunningPage.start(rules, lab, folder.resolve("data"), WebServerConfig.ofThisMachine(0))) {
       page.awaitRating("healthy");
+      assertThat(page.get("/metrics").text()).contains("rules_last_reload_successful 1");
       Files.writeString(rules, RULES.formatted("2"));
       page.awaitRating("critical");
       Files.writeString(rules, RULES.formatted("two"));
@@ -44,6 +45,7 @@ class ReloadTest {
       assertThat(remarks(page).get(0))
           .startsWith("the changed rule files are not in effect: ")
           .contains("rules.yaml:9:");
+      assertThat(page.get("/metrics").text()).contains("rules_last_reload_successful 0");
       assertThat(page.get("/api/v1/status").json().path("rating").asString()).isEqualTo("critical");
     }
   }

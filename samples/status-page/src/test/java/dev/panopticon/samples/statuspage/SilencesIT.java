@@ -105,7 +105,7 @@ class SilencesIT {
         JsonNode silence = get(server, "silences").get(0);
         assertThat(silence.path("createdBy").asString()).isEqualTo("ann");
         assertThat(silence.path("comment").asString())
-            .isEqualTo("Acknowledged on the status page: a \"b\"");
+            .matches("Acknowledged on status page \\w{8}: a \"b\"");
         assertThat(Instant.parse(silence.path("endsAt").asString()))
             .isEqualTo(given.path("until").asString());
 

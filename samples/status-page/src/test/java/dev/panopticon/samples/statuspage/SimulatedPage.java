@@ -75,9 +75,10 @@ public final class SimulatedPage {
     relay =
         new AlertRelay(
             CLUSTER,
+            SilenceMarker.WITHOUT_ID,
             archive.acknowledgements(),
             (round, acknowledged) -> alerts.update(round, acknowledged, clock.instant()),
-            Reconcilers.of(alertmanager, CLUSTER, AlertRelay.MARKER),
+            Reconcilers.of(alertmanager, CLUSTER, SilenceMarker.WITHOUT_ID),
             clock);
   }
 
@@ -107,8 +108,8 @@ public final class SimulatedPage {
     return lastRound.orElseThrow().status();
   }
 
-  /** Acknowledges a component that the page shows as unhealthy. */
-  public boolean acknowledge(String component, Instant until) {
+  /** Acknowledges a component that is shown as unhealthy, and returns those that this covers. */
+  public List<String> acknowledge(String component, Instant until) {
     Optional<Round> shown =
         lastRound.filter(
             round ->
@@ -117,17 +118,17 @@ public final class SimulatedPage {
                     .component(component)
                     .filter(one -> !one.rating().isHealthy())
                     .isPresent());
-    List<String> ids = List.of(component);
-    return shown.isPresent()
-        && succeeds(
-            () ->
-                archive
-                    .acknowledgements()
-                    .add(
-                        new Acknowledgement(
-                            0, ids, OPERATOR, "", clock.instant(), Optional.of(until), false),
-                        AcknowledgedFaults.of(shown.get(), ids, shown.get().status().at()),
-                        OPERATOR));
+    if (shown.isEmpty()) {
+      return List.of();
+    }
+    AcknowledgedFaults faults =
+        AcknowledgedFaults.withEffects(shown.get(), List.of(component), shown.get().status().at());
+    Acknowledgement added =
+        new Acknowledgement(
+            0, faults.components(), OPERATOR, "", clock.instant(), Optional.of(until), false);
+    return succeeds(() -> archive.acknowledgements().add(added, faults, OPERATOR))
+        ? faults.components()
+        : List.of();
   }
 
   public boolean takeBackAcknowledgements() {

@@ -193,6 +193,11 @@ public final class AcknowledgementRepository {
     change(entry -> entry.silenced(ids.contains(entry.id()), now));
   }
 
+  /** Returns whether Alertmanager may still have a silence of an earlier run. */
+  public synchronized boolean mayHaveSilences() {
+    return !isLoaded || !entries.isEmpty() || !exceeded.isEmpty();
+  }
+
   /** Returns all acknowledgements, the oldest first. */
   public List<Acknowledgement> all() {
     return inEffect().stream().map(Entry::given).toList();

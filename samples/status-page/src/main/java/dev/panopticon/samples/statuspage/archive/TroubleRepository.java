@@ -40,6 +40,9 @@ public final class TroubleRepository {
   /** The word for a period in which only maintenance made a rating critical. */
   public static final String PLANNED = "planned";
 
+  /** The word for a period in which the source gave no samples to go by. */
+  public static final String AWAY = "away";
+
   /** The name that stands for all voters of a check that was not answered. */
   private static final String EVERYBODY = "(all)";
 
@@ -76,6 +79,8 @@ public final class TroubleRepository {
     Downtime.planned(summary).forEach(one -> now.put(new Key(USERS, one.toString()), PLANNED));
     Downtime.served(summary.status())
         .forEach(one -> now.put(new Key(USERS, one.toString()), SERVED));
+    Downtime.withoutSamples(summary.status())
+        .forEach(one -> now.put(new Key(USERS, one.toString()), AWAY));
     for (Map.Entry<Key, String> old : before.entrySet()) {
       if (!old.getValue().equals(now.get(old.getKey()))) {
         end(old.getKey(), at);
@@ -226,8 +231,8 @@ public final class TroubleRepository {
   }
 
   /**
-   * Returns the periods in which the cluster or a component was {@link #SERVED} or its outage was
-   * {@link #PLANNED}, the oldest first.
+   * Returns the periods in which the cluster or a component was {@link #SERVED}, its source was
+   * {@link #AWAY} or its outage was {@link #PLANNED}, the oldest first.
    */
   public List<Span> service(Subject subject, Instant from, Instant to) {
     return periods(USERS, subject.toString(), new Span(from, to, ""));

@@ -14,11 +14,12 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * The time in which users were served, for each calendar month, as JSON. A warning is served time.
- * Unknown time is observed but not served, and time without a record is neither.
+ * Unknown time is observed but not served. Time without a record or without samples is neither.
  */
 public final class Availability {
 
@@ -62,20 +63,19 @@ public final class Availability {
   private JsonObject json() {
     String critical = Rating.CRITICAL.word();
     String unknown = Rating.UNKNOWN.word();
-    Duration failing = rated(critical).minus(both(critical, TroubleRepository.SERVED));
-    Duration doubtful = rated(unknown).minus(both(unknown, TroubleRepository.SERVED));
+    Duration failing = observed(critical).minus(both(critical, TroubleRepository.SERVED));
+    Duration doubtful = observed(unknown).minus(both(unknown, TroubleRepository.SERVED));
     Duration planned = both(critical, TroubleRepository.PLANNED);
-    Duration observed =
-        Stream.of(Rating.values())
-            .map(one -> rated(one.word()))
-            .reduce(Duration.ZERO, Duration::plus);
+    Duration observed = total(this::observed);
+    Duration away = total(this::rated).minus(observed);
     Duration served = observed.minus(failing).minus(doubtful);
     return JsonObject.of("share", share(served, observed))
         .with("shareWithoutPlanned", share(served, observed.minus(planned)))
         .with("served", served)
         .with("failing", failing)
         .with("planned", planned)
-        .with("unknown", doubtful)
+        .with("unknown", doubtful.plus(away))
+        .with("away", away)
         .with("unseen", rated(RatingRepository.UNSEEN));
   }
 
@@ -83,6 +83,17 @@ public final class Availability {
     return whole.isZero()
         ? Optional.empty()
         : Optional.of((double) part.toNanos() / whole.toNanos());
+  }
+
+  private static Duration total(Function<String, Duration> byRating) {
+    return Stream.of(Rating.values())
+        .map(Rating::word)
+        .map(byRating)
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+
+  private Duration observed(String rating) {
+    return rated(rating).minus(both(rating, TroubleRepository.AWAY));
   }
 
   private Duration rated(String rating) {

@@ -94,7 +94,21 @@ public final class Metrics implements Consumer<Round> {
         .labelNames(labels(CLUSTER))
         .callback(count -> shown.forEach(one -> count.call(one.readers().getAsInt(), labels(one))))
         .register(registry);
+    registerReload();
     registerDelivery();
+  }
+
+  private void registerReload() {
+    GaugeWithCallback.builder()
+        .name("panopticon_rules_last_reload_successful")
+        .help("0 if the changed rule files are invalid, so that older rules are in effect")
+        .labelNames(labels(CLUSTER))
+        .callback(
+            gauge ->
+                shown.forEach(
+                    one ->
+                        gauge.call(one.live().rules().problems().isEmpty() ? 1 : 0, labels(one))))
+        .register(registry);
   }
 
   private void registerDelivery() {

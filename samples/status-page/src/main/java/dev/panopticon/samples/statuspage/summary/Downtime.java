@@ -5,7 +5,9 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.cluster.ServiceState;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Subject;
 import java.util.HashSet;
@@ -62,6 +64,34 @@ public final class Downtime {
       served.add(Subject.cluster());
     }
     return served;
+  }
+
+  /** Returns the cluster and the components of which nothing is known because the source fails. */
+  public static Set<Subject> withoutSamples(ClusterStatus status) {
+    Set<Subject> subjects = new HashSet<>();
+    if (Summary.checks(status)
+        .allMatch(check -> Signs.isOwn(check) && Signs.isOwn(check.measured()))) {
+      return subjects;
+    }
+    // Hold times keep the last ratings for a while, but nothing supports them.
+    boolean isAway = Summary.checks(status).noneMatch(check -> Signs.isOwn(check.measured()));
+    Set<String> affected = new HashSet<>();
+    status.rootCauses().stream()
+        .filter(cause -> cause.id().equals(RootCause.SOURCE))
+        .forEach(cause -> affected.addAll(cause.takesDown()));
+    for (ComponentStatus component : status.components()) {
+      String id = component.component().id();
+      if (isAway || (component.rating() == Rating.UNKNOWN && affected.contains(id))) {
+        subjects.add(Subject.component(id));
+      }
+    }
+    if (isAway || (status.rating() == Rating.UNKNOWN && !subjects.isEmpty())) {
+      subjects.add(Subject.cluster());
+    }
+    if (!isAway) {
+      subjects.removeAll(served(status));
+    }
+    return subjects;
   }
 
   /** Measured requests also speak for the components that they may need. */

@@ -71,11 +71,14 @@ public final class ApiRoutes {
     WebServer.read(routes, LIVENESS, ctx -> probe(ctx, LiveCluster::isAlive));
     WebServer.read(routes, READINESS, ctx -> probe(ctx, ApiRoutes::isReady));
     routes.post(
-        API + "acknowledgements", ctx -> changes(ctx).addAcknowledgement(ctx, guard.user(ctx)));
+        API + "acknowledgements",
+        ctx -> changes(ctx).addAcknowledgement(ctx, guard.user(ctx), guard.hasUserHeader()));
     routes.delete(
         API + "acknowledgements/{id}",
         ctx -> changes(ctx).endAcknowledgement(ctx, guard.user(ctx)));
-    routes.post(API + "maintenance", ctx -> changes(ctx).addMaintenance(ctx, guard.user(ctx)));
+    routes.post(
+        API + "maintenance",
+        ctx -> changes(ctx).addMaintenance(ctx, guard.user(ctx), guard.hasUserHeader()));
     routes.delete(
         API + "maintenance/{id}", ctx -> changes(ctx).endMaintenance(ctx, guard.user(ctx)));
   }

@@ -15,6 +15,7 @@ import dev.panopticon.samples.statuspage.summary.Summary;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,16 +46,16 @@ public final class OperatorApi {
     return path.matches("/api/v1/(acknowledgements|maintenance)(/[^/]*)?");
   }
 
-  void addAcknowledgement(Context ctx, String user) {
-    created(ctx, body -> acknowledge(body, user));
+  void addAcknowledgement(Context ctx, String user, boolean isFromProxy) {
+    created(ctx, body -> acknowledge(body, user, isFromProxy));
   }
 
   void endAcknowledgement(Context ctx, String user) {
     deleted(ctx, archive.acknowledgements().end(id(ctx), live.now(), orSomebody(user)));
   }
 
-  void addMaintenance(Context ctx, String user) {
-    created(ctx, body -> maintain(body, user));
+  void addMaintenance(Context ctx, String user, boolean isFromProxy) {
+    created(ctx, body -> maintain(body, user, isFromProxy));
   }
 
   void endMaintenance(Context ctx, String user) {
@@ -65,7 +66,10 @@ public final class OperatorApi {
     return user.isEmpty() ? "Somebody" : user;
   }
 
-  private static String by(JsonBody body, String user) {
+  private static String by(JsonBody body, String user, boolean isFromProxy) {
+    if (isFromProxy) {
+      return user;
+    }
     return user.isEmpty() ? body.required("by") : body.given("by").orElse(user);
   }
 
@@ -106,7 +110,7 @@ public final class OperatorApi {
     return Long.parseLong(text);
   }
 
-  private JsonObject acknowledge(JsonBody body, String user) {
+  private JsonObject acknowledge(JsonBody body, String user, boolean isFromProxy) {
     body.requireOnly(Set.of("cause", "component", "by", "comment", "hours", "seen"));
     Optional<String> cause = body.given("cause");
     if (cause.isPresent() == body.given("component").isPresent()) {
@@ -116,7 +120,7 @@ public final class OperatorApi {
         cause.map(this::roots).orElseGet(() -> List.of(component(body.required("component"))));
     Instant now = live.now();
     Instant until = now.plus(body.given("hours").map(OperatorApi::hours).orElse(ACKNOWLEDGED_FOR));
-    String by = by(body, user);
+    String by = by(body, user, isFromProxy);
     Summary summary = live.summary();
     if (summary.state() == Summary.State.STARTING
         || components.stream().noneMatch(summary::isTroubled)) {
@@ -128,7 +132,7 @@ public final class OperatorApi {
     AcknowledgedFaults faults = faults(summary, components, body);
     Acknowledgement added =
         new Acknowledgement(
-            0, components, by, body.text("comment"), now, Optional.of(until), false);
+            0, faults.components(), by, body.text("comment"), now, Optional.of(until), false);
     return IncidentDocument.acknowledgement(
         archive.acknowledgements().add(added, faults, actor(by, user)));
   }
@@ -146,7 +150,13 @@ public final class OperatorApi {
       throw new RequestException(
           409, "the fault has become worse in the meantime: look at it again, then acknowledge it");
     }
-    return AcknowledgedFaults.of(summary.round(), components, status.at());
+    AcknowledgedFaults outage =
+        AcknowledgedFaults.withEffects(summary.round(), components, seen.orElse(status.at()));
+    // An effect that has become worse since the person looked must keep its alert.
+    List<String> covered = new ArrayList<>(outage.components());
+    covered.removeAll(
+        outage.exceeded(status).stream().filter(id -> !components.contains(id)).toList());
+    return AcknowledgedFaults.of(summary.round(), covered, status.at());
   }
 
   private List<String> roots(String id) {
@@ -171,7 +181,7 @@ public final class OperatorApi {
         "hours must be above 0 and at most %d, was '%s'".formatted(MAX_DURATION.toHours(), text));
   }
 
-  private JsonObject maintain(JsonBody body, String user) {
+  private JsonObject maintain(JsonBody body, String user, boolean isFromProxy) {
     body.requireOnly(Set.of("component", "node", "from", "to", "by", "comment"));
     Optional<String> component = body.given("component");
     Optional<String> node = body.given("node");
@@ -182,7 +192,8 @@ public final class OperatorApi {
     List<String> nodes = WhatIfDocument.nodesAndVoters(live.detailed().status());
     node.ifPresent(name -> QueryParameters.known(404, "node", name, nodes));
     Window window =
-        new Window(0, component, node, period(body), by(body, user), body.text("comment"));
+        new Window(
+            0, component, node, period(body), by(body, user, isFromProxy), body.text("comment"));
     return IncidentDocument.maintenance(
         archive.maintenance().add(window, actor(window.by(), user)), live.now());
   }

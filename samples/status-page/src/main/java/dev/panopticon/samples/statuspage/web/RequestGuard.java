@@ -199,6 +199,11 @@ final class RequestGuard {
         : "";
   }
 
+  /** Returns whether the proxy names the user, so that a request cannot name another one. */
+  boolean hasUserHeader() {
+    return userHeader.isPresent();
+  }
+
   private static String commonName(String subject) {
     try {
       return new LdapName(subject)

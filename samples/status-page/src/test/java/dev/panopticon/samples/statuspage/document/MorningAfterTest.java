@@ -71,8 +71,9 @@ class MorningAfterTest {
         .containsExactly(
             "2026-05: served 24, failing 0, planned 0, unknown 0, unseen 0",
             "2026-04: served 642, failing 3, planned 2, unknown 3, unseen 72");
-    assertThat(months.at("/1/share").asDouble()).isEqualTo(642 / 648.0);
-    assertThat(months.at("/1/shareWithoutPlanned").asDouble()).isEqualTo(642 / 646.0);
+    assertThat(months.at("/1/share").asDouble()).isEqualTo(642 / 645.0);
+    assertThat(months.at("/1/away").asLong()).isEqualTo(3 * HOUR.toSeconds());
+    assertThat(months.at("/1/shareWithoutPlanned").asDouble()).isEqualTo(642 / 643.0);
     assertThat(hours(availability(Subject.component("backup"), "UTC").get(1)))
         .isEqualTo("2026-04: served 640, failing 5, planned 0, unknown 3, unseen 72");
   }

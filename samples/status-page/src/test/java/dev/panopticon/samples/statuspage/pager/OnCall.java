@@ -42,12 +42,18 @@ final class OnCall {
    * Acknowledges a component, which includes the faults of its dependents. The faults of a node in
    * maintenance are not acknowledged, and are news once it ends.
    */
-  void acknowledge(String component, Shop shop, Set<Fault> hidden, Instant until) {
+  void acknowledge(String component, Shop shop, Shop polled, Set<Fault> hidden, Instant until) {
     Map<Fault, Rating> seen = new HashMap<>();
     shop.faults().stream()
         .filter(fault -> rules.isOrNeeds(fault.component(), component))
         .filter(fault -> !hasAnnounced(fault.place()))
         .forEach(fault -> seen.put(fault, shop.severity(fault)));
+    Rating shown = shop.faults().stream().map(shop::severity).reduce(Rating.HEALTHY, Rating::worst);
+    for (Fault waiting : polled.faultsOf(component)) {
+      if (!hasAnnounced(waiting.place())) {
+        seen.merge(waiting, Rating.best(shown, polled.severity(waiting)), Rating::worst);
+      }
+    }
     acknowledgements.put(component, new Acknowledgement(seen, shop.faults(), hidden, until));
   }
 
@@ -77,14 +83,14 @@ final class OnCall {
    * Ends the acknowledgements of components that are healthy, or have a new or worse fault. A fault
    * whose rule returns is new, because the person could not see it.
    */
-  void see(Shop shop, Set<Fault> hidden) {
+  void see(Shop shop, Shop polled, Set<Fault> hidden) {
     acknowledgements
         .entrySet()
         .removeIf(
             entry -> {
               List<Fault> faults = shop.faultsOf(entry.getKey());
               Set<Fault> unseen = entry.getValue().hidden();
-              return unseen.containsAll(faults)
+              return (unseen.containsAll(faults) && polled.faultsOf(entry.getKey()).isEmpty())
                   || faults.stream().anyMatch(one -> unseen.contains(one) && !hidden.contains(one))
                   || !faults.stream()
                       .allMatch(

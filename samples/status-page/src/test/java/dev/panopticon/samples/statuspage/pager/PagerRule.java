@@ -95,7 +95,7 @@ final class PagerRule {
    *
    * @param isShown whether the rating in effect of a fault's check comes from samples
    */
-  void see(Shop truth, Predicate<Fault> isRated, Predicate<Fault> isShown) {
+  void see(Shop truth, Shop polled, Predicate<Fault> isRated, Predicate<Fault> isShown) {
     Shop shop = truth.only(isShown).with(seen.only(isShown.negate()).faults());
     ages.keySet().retainAll(shop.faults());
     heardResolved.retainAll(shop.faults());
@@ -117,7 +117,7 @@ final class PagerRule {
     hidden.stream().filter(withoutAlertAtStop::contains).forEach(forgotten::add);
     withoutAlertAtStop = Set.of();
     isInGap = false;
-    onCall.see(shop, hidden);
+    onCall.see(shop, polled, hidden);
   }
 
   /** Records a round without answers, in which the rules can change and hold times can run out. */
@@ -128,8 +128,8 @@ final class PagerRule {
   }
 
   /** Records that the person on call has acknowledged what the page last showed. */
-  void acknowledged(String component, Instant until) {
-    onCall.acknowledge(component, seen, hidden, until);
+  void acknowledged(String component, Shop polled, Instant until) {
+    onCall.acknowledge(component, seen, polled, hidden, until);
     acknowledgedInGap.remove(component);
     if (isInGap) {
       acknowledgedInGap.add(component);

@@ -46,6 +46,10 @@ final class Simulation {
   private final List<Notification> notifications = new ArrayList<>();
   private Shop shop = Shop.HEALTHY;
   private final Set<String> slowQueries = new HashSet<>();
+
+  /** The faults that the last poll measured, including those that wait for a hold time. */
+  private Shop polled = Shop.HEALTHY;
+
   private Cluster rules;
   private boolean isPrometheusUp = true;
   private boolean isAlertmanagerReachable = true;
@@ -128,8 +132,8 @@ final class Simulation {
       case "timeout" -> slowQueries.add(words[1]);
       case "answer" -> slowQueries.remove(words[1]);
       case "acknowledge" -> {
-        if (page.acknowledge(words[1], now.plus(VALIDITY))) {
-          rule.acknowledged(words[1], now.plus(VALIDITY));
+        for (String covered : page.acknowledge(words[1], now.plus(VALIDITY))) {
+          rule.acknowledged(covered, polled, now.plus(VALIDITY));
         }
       }
       case "take-back" -> {
@@ -210,12 +214,13 @@ final class Simulation {
     if (checks.values().stream().anyMatch(Simulation::isWaiting)) {
       calmSteps = 0;
     }
+    polled = truth.only(this::isAnswered);
     Shop shown = Shop.HEALTHY;
     for (Shop earlier : measured.values()) {
       shown = shown.with(earlier.only(fault -> earlier.equals(shownOf(fault))).faults());
     }
     if (isPrometheusUp) {
-      rule.see(shown, this::isRated, fault -> shownOf(fault) != null);
+      rule.see(shown, polled, this::isRated, fault -> shownOf(fault) != null);
     } else {
       rule.seeGap(shown, this::isRated);
     }
@@ -243,6 +248,11 @@ final class Simulation {
 
   private boolean isRated(Fault fault) {
     return checks.containsKey(List.of(fault.component(), fault.check()));
+  }
+
+  private boolean isAnswered(Fault fault) {
+    CheckStatus check = checks.get(List.of(fault.component(), fault.check()));
+    return check != null && check.measured().isAnswered();
   }
 
   private boolean isCurrent(Fault fault) {
