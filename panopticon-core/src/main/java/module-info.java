@@ -3,19 +3,14 @@
 module dev.panopticon.core {
   requires static org.jspecify;
 
-  exports dev.panopticon.core.cause to
-      dev.panopticon.prometheus,
-      dev.panopticon.rules,
-      dev.panopticon.spring.boot;
   exports dev.panopticon.core.check;
   exports dev.panopticon.core.cluster;
   exports dev.panopticon.core.evidence to
       dev.panopticon.prometheus,
       dev.panopticon.rules;
-  exports dev.panopticon.core.fingerprint to
-      dev.panopticon.prometheus,
-      dev.panopticon.rules;
   exports dev.panopticon.core.insight;
+  exports dev.panopticon.core.machine to
+      dev.panopticon.rules;
   exports dev.panopticon.core.node to
       dev.panopticon.prometheus,
       dev.panopticon.rules;
@@ -26,6 +21,10 @@ module dev.panopticon.core {
       dev.panopticon.rules;
   exports dev.panopticon.core.rating;
   exports dev.panopticon.core.sample;
+  exports dev.panopticon.core.series to
+      dev.panopticon.prometheus,
+      dev.panopticon.rules,
+      dev.panopticon.spring.boot;
   exports dev.panopticon.core.text to
       dev.panopticon.prometheus,
       dev.panopticon.rules;

@@ -23,6 +23,30 @@ class CoreArchitectureTest {
       ".*\\.watch\\.(ProblemHandler|WatchClock|WatchLoop|Watch|WorkerThread"
           + "|PooledWorker|SharedThreads)(\\$.*)?";
 
+  /** Each line has a package, followed by those that it may use. */
+  private static final List<List<String>> MAP =
+      """
+      lazy
+      text
+      promql text
+      sample text promql
+      rating text promql
+      machine text sample
+      pairing text promql sample
+      traffic text promql sample rating
+      check lazy text promql sample rating machine pairing traffic
+      evidence text promql sample rating traffic check
+      node text sample rating machine check evidence
+      cluster lazy text promql sample rating machine traffic check evidence node
+      series sample rating check cluster
+      insight text promql sample rating machine check evidence node cluster
+      incident rating cluster
+      watch text promql sample rating machine check evidence node cluster insight incident
+      """
+          .lines()
+          .map(line -> List.of(line.split(" ", -1)))
+          .toList();
+
   static List<ArchRule> houseRules() {
     return HouseRules.all();
   }
@@ -35,122 +59,23 @@ class CoreArchitectureTest {
 
   @Test
   void core_isPure() {
-    HouseRules.packagesArePure(
-            ROOT + "lazy",
-            ROOT + "text",
-            ROOT + "promql",
-            ROOT + "sample",
-            ROOT + "rating",
-            ROOT + "pairing",
-            ROOT + "traffic",
-            ROOT + "check",
-            ROOT + "fingerprint",
-            ROOT + "node",
-            ROOT + "evidence",
-            ROOT + "sentence",
-            ROOT + "cluster",
-            ROOT + "insight",
-            ROOT + "cause",
-            ROOT + "incident",
-            ROOT + "watch")
+    HouseRules.packagesArePure(MAP.stream().map(line -> ROOT + line.get(0)).toArray(String[]::new))
         .check(MAIN.that(not(nameMatching(WATCHING).or(nameMatching(".*\\.GateClock(\\$.*)?")))));
   }
 
   @Test
   void packages_followTheMap() {
-    layeredArchitecture()
-        .consideringOnlyDependenciesInLayers()
-        .layer("lazy")
-        .definedBy(ROOT + "lazy")
-        .layer("text")
-        .definedBy(ROOT + "text")
-        .layer("promql")
-        .definedBy(ROOT + "promql")
-        .layer("sample")
-        .definedBy(ROOT + "sample")
-        .layer("rating")
-        .definedBy(ROOT + "rating")
-        .layer("pairing")
-        .definedBy(ROOT + "pairing")
-        .layer("traffic")
-        .definedBy(ROOT + "traffic")
-        .layer("check")
-        .definedBy(ROOT + "check")
-        .layer("fingerprint")
-        .definedBy(ROOT + "fingerprint")
-        .layer("cluster")
-        .definedBy(ROOT + "cluster")
-        .layer("insight")
-        .definedBy(ROOT + "insight")
-        .layer("node")
-        .definedBy(ROOT + "node")
-        .layer("evidence")
-        .definedBy(ROOT + "evidence")
-        .layer("sentence")
-        .definedBy(ROOT + "sentence")
-        .layer("cause")
-        .definedBy(ROOT + "cause")
-        .layer("incident")
-        .definedBy(ROOT + "incident")
-        .layer("watch")
-        .definedBy(ROOT + "watch")
-        .whereLayer("text")
-        .mayNotAccessAnyLayer()
-        .whereLayer("promql")
-        .mayOnlyAccessLayers("text")
-        .whereLayer("sample")
-        .mayOnlyAccessLayers("text", "promql")
-        .whereLayer("rating")
-        .mayOnlyAccessLayers("text", "promql")
-        .whereLayer("pairing")
-        .mayOnlyAccessLayers("text", "promql", "sample")
-        .whereLayer("traffic")
-        .mayOnlyAccessLayers("text", "promql", "sample", "rating")
-        .whereLayer("check")
-        .mayOnlyAccessLayers("lazy", "text", "promql", "sample", "rating", "pairing", "traffic")
-        .whereLayer("fingerprint")
-        .mayOnlyAccessLayers("check", "rating", "sample")
-        .whereLayer("node")
-        .mayOnlyAccessLayers("text", "check", "rating", "sample")
-        .whereLayer("cause")
-        .mayOnlyAccessLayers(
-            "text", "cluster", "insight", "node", "check", "rating", "evidence", "sample")
-        .whereLayer("evidence")
-        .mayOnlyAccessLayers("check", "node", "promql", "rating", "sample", "text")
-        .whereLayer("sentence")
-        .mayOnlyAccessLayers("text", "sample", "check", "evidence", "rating")
-        .whereLayer("cluster")
-        .mayOnlyAccessLayers(
-            "evidence",
-            "sentence",
-            "lazy",
-            "node",
-            "text",
-            "promql",
-            "check",
-            "rating",
-            "sample",
-            "traffic")
-        .whereLayer("insight")
-        .mayOnlyAccessLayers(
-            "evidence", "node", "text", "promql", "cluster", "check", "rating", "sample")
-        .whereLayer("incident")
-        .mayOnlyAccessLayers("cause", "cluster", "rating")
-        .whereLayer("watch")
-        .mayOnlyAccessLayers(
-            "incident",
-            "evidence",
-            "cause",
-            "insight",
-            "node",
-            "text",
-            "promql",
-            "cluster",
-            "check",
-            "rating",
-            "sample")
-        .ensureAllClassesAreContainedInArchitecture()
-        .check(MAIN);
+    var layers = layeredArchitecture().consideringOnlyDependenciesInLayers();
+    for (List<String> line : MAP) {
+      String name = line.get(0);
+      layers =
+          layers
+              .layer(name)
+              .definedBy(ROOT + name)
+              .whereLayer(name)
+              .mayOnlyAccessLayers(line.toArray(String[]::new));
+    }
+    layers.ensureAllClassesAreContainedInArchitecture().check(MAIN);
   }
 
   @Test

@@ -37,13 +37,10 @@ class ExportsTest {
         .extracting(ModuleDescriptor.Exports::source, ModuleDescriptor.Exports::targets)
         .containsExactlyInAnyOrder(
             tuple(
-                "dev.panopticon.core.fingerprint",
-                Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
-            tuple(
                 "dev.panopticon.core.promql",
                 Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
             tuple(
-                "dev.panopticon.core.cause",
+                "dev.panopticon.core.series",
                 Set.of(
                     "dev.panopticon.prometheus",
                     "dev.panopticon.rules",
@@ -54,6 +51,7 @@ class ExportsTest {
             tuple(
                 "dev.panopticon.core.evidence",
                 Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
+            tuple("dev.panopticon.core.machine", Set.of("dev.panopticon.rules")),
             tuple("dev.panopticon.core.pairing", Set.of("dev.panopticon.rules")),
             tuple("dev.panopticon.core.traffic", Set.of("dev.panopticon.rules")),
             tuple(

@@ -1,6 +1,5 @@
 package dev.panopticon.spring;
 
-import dev.panopticon.core.cause.Cause;
 import dev.panopticon.core.check.About;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
@@ -127,7 +126,7 @@ final class ClusterHealth {
   /** Returns what users get, and for each cause its fault, first step and effects. */
   private static List<String> summary(ClusterStatus status) {
     Stream<String> causes =
-        Cause.in(status).stream()
+        status.causes().stream()
             .flatMap(
                 cause ->
                     Stream.of(

@@ -1,6 +1,7 @@
 package dev.panopticon.core.check;
 
 import dev.panopticon.core.lazy.Memoized;
+import dev.panopticon.core.machine.NodeSamples;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
@@ -12,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * One or more PromQL queries and the thresholds that rate their results. Immutable and thread-safe.
@@ -341,8 +344,30 @@ public final class Check {
       Snapshot snapshot,
       String hostLabel,
       Collection<NodeMaintenance> maintenance) {
-    List<CheckStatus> rated = rateAll(checks, snapshot, hostLabel);
-    return new MaintenanceEvaluator(maintenance, snapshot, hostLabel).excuse(rated);
+    if (maintenance.isEmpty()) {
+      return rateAll(checks, snapshot, hostLabel);
+    }
+    List<Query> queries = checks.stream().flatMap(check -> check.queries().stream()).toList();
+    UnaryOperator<String> nodeName =
+        new NodeSamples(snapshot, queries, hostLabel, Set.of())
+            .naming(maintenance.stream().map(NodeMaintenance::node).toList());
+    return rateAll(checks, snapshot, hostLabel, maintenance, nodeName);
+  }
+
+  /**
+   * Rates checks like {@link #rateAll(Collection, Snapshot, String, Collection)}, for a caller who
+   * knows more about the names of nodes than the samples of these checks show.
+   *
+   * @param nodeName returns the same name for all names of a node, in samples and in windows
+   */
+  public static List<CheckStatus> rateAll(
+      Collection<Check> checks,
+      Snapshot snapshot,
+      String hostLabel,
+      Collection<NodeMaintenance> maintenance,
+      UnaryOperator<String> nodeName) {
+    return new MaintenanceEvaluator(maintenance, snapshot, hostLabel, nodeName)
+        .excuse(rateAll(checks, snapshot, hostLabel));
   }
 
   /** Returns why this check is always unknown, or an empty string if samples decide. */

@@ -69,7 +69,8 @@ final class CheckEvaluator {
     Optional<String> doubt =
         new PartialAnswers(check, hosts, snapshot).doubt(samplesByVoter, reporting, votes);
     if (doubt.isPresent()) {
-      return CheckStatus.unanswered(check, List.of(doubt.get()), List.copyOf(remarks));
+      return CheckStatus.unanswered(check, List.of(doubt.get()), List.copyOf(remarks))
+          .with(new Revision.Partial(doubt.get()));
     }
     List<VoterStatus> all = List.copyOf(voters.listed());
     return rated(votes, () -> all);

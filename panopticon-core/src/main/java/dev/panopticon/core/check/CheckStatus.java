@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The result of evaluating one check: its rating, the vote of each instance, and the reasons.
@@ -29,8 +30,8 @@ public final class CheckStatus {
   private final Supplier<List<VoterStatus>> voters;
   private final Notes notes;
 
-  /** The reason why a critical rating was lowered to unknown; empty if it was not. */
-  private final String blindness;
+  /** What the stages after the vote did, in their order. */
+  private final List<Revision> revisions;
 
   /**
    * Whether the rating of a check is based on usable samples, on the absence of usable samples, or
@@ -46,39 +47,14 @@ public final class CheckStatus {
   }
 
   /**
-   * The causes of failed queries, the remarks, and the effects of hold times and maintenance.
+   * The causes of failed queries, and the remarks.
    *
    * @param isRejected whether the failed queries are wrong
    */
-  record Notes(
-      List<String> failures,
-      List<String> remarks,
-      Optional<Hold> hold,
-      Optional<Excuse> excuse,
-      boolean isRejected) {
+  private record Notes(List<String> failures, List<String> remarks, boolean isRejected) {
     Notes(List<String> failures, List<String> remarks) {
-      this(List.copyOf(failures), List.copyOf(remarks), Optional.empty(), Optional.empty(), false);
+      this(List.copyOf(failures), List.copyOf(remarks), false);
     }
-  }
-
-  /** A measured status that is not in effect yet. */
-  record Hold(CheckStatus measured, Evidence evidence, String why) {}
-
-  /**
-   * The effect of maintenance.
-   *
-   * @param combination rates the votes, some of which are excused
-   * @param maintenance a line for each node that is excused
-   */
-  record Excuse(Combination combination, List<String> maintenance) {}
-
-  private CheckStatus(
-      Check check,
-      Rating rating,
-      Optional<Votes> votes,
-      Supplier<List<VoterStatus>> voters,
-      Notes notes) {
-    this(check, rating, votes, voters, notes, "");
   }
 
   private CheckStatus(
@@ -87,8 +63,8 @@ public final class CheckStatus {
       Optional<Votes> votes,
       Supplier<List<VoterStatus>> voters,
       Notes notes,
-      String blindness) {
-    this.blindness = blindness;
+      List<Revision> revisions) {
+    this.revisions = revisions;
     this.check = check;
     this.rating = rating;
     this.votes = votes;
@@ -103,7 +79,7 @@ public final class CheckStatus {
       Supplier<List<VoterStatus>> voters,
       List<String> remarks) {
     return new CheckStatus(
-        check, rating, Optional.of(votes), voters, new Notes(List.of(), remarks));
+        check, rating, Optional.of(votes), voters, new Notes(List.of(), remarks), List.of());
   }
 
   static CheckStatus unanswered(Check check, List<String> failures, List<String> remarks) {
@@ -113,7 +89,8 @@ public final class CheckStatus {
         Rating.best(rating, Rating.UNKNOWN),
         Optional.empty(),
         List::of,
-        new Notes(failures, remarks));
+        new Notes(failures, remarks),
+        List.of());
   }
 
   /**
@@ -161,7 +138,8 @@ public final class CheckStatus {
                     .thenComparing(status -> -status.votes().map(Votes::healthy).orElse(0))));
     CheckStatus status = worst.getValue();
     ReplicaVoters voters = new ReplicaVoters(byReplica, worst.getKey(), status);
-    return new CheckStatus(status.check, status.rating, status.votes, voters, status.notes);
+    return new CheckStatus(
+        status.check, status.rating, status.votes, voters, status.notes, status.revisions);
   }
 
   /**
@@ -180,18 +158,8 @@ public final class CheckStatus {
    */
   public CheckStatus held(Rating inEffect, Evidence evidence, String why) {
     List<String> failures = evidence == Evidence.UNANSWERED ? List.of(why) : List.of();
-    Hold hold = new Hold(this, evidence, why);
-    return new CheckStatus(
-        check,
-        inEffect,
-        votes,
-        voters,
-        new Notes(
-            failures,
-            and(why),
-            Optional.of(hold),
-            notes.excuse(),
-            notes.isRejected() && !failures.isEmpty()));
+    return with(new Notes(failures, and(why), notes.isRejected() && !failures.isEmpty()))
+        .revised(inEffect, new Revision.Held(this, evidence, why));
   }
 
   /**
@@ -203,7 +171,7 @@ public final class CheckStatus {
    * is returned.
    */
   public CheckStatus measured() {
-    return notes.hold().map(Hold::measured).orElse(this);
+    return hold().map(Revision.Held::measured).orElse(this);
   }
 
   /**
@@ -224,7 +192,14 @@ public final class CheckStatus {
     Votes counted = CheckEvaluator.count(kept, votes.get().expected());
     Rating combined = combination().rate(counted, check.silence());
     Rating capped = Rating.best(combined, check.atMost().orElse(Rating.CRITICAL));
-    CheckStatus next = new CheckStatus(check, capped, Optional.of(counted), () -> kept, notes);
+    // What other checks said about the old votes does not hold for the new ones.
+    List<Revision> valid =
+        revisions.stream()
+            .filter(one -> !(one instanceof Revision.CountedOnce || one instanceof Revision.Blind))
+            .toList();
+    CheckStatus next =
+        new CheckStatus(check, capped, Optional.of(counted), () -> kept, notes, valid)
+            .with(new Revision.Kept());
     return isDownCountedOnce() ? next.withoutSilentVoters() : next;
   }
 
@@ -235,11 +210,7 @@ public final class CheckStatus {
    * @hidden
    */
   public boolean isDownCountedOnce() {
-    return measured().rating == Rating.WARNING
-        && check.atMost().orElse(Rating.CRITICAL).isWorseThan(Rating.WARNING)
-        && votes
-            .filter(all -> combination().rate(all, check.silence()) == Rating.UNKNOWN)
-            .isPresent();
+    return last(Revision.CountedOnce.class).isPresent();
   }
 
   /**
@@ -254,7 +225,7 @@ public final class CheckStatus {
             .map(all -> new Votes(all.healthy(), all.warning(), all.unknown(), all.critical(), 0))
             .filter(rest -> !combination().rate(rest, check.silence()).isWorseThan(Rating.WARNING))
             .isPresent();
-    return areOthersEnough ? new CheckStatus(check, Rating.WARNING, votes, voters, notes) : this;
+    return areOthersEnough ? revised(Rating.WARNING, new Revision.CountedOnce()) : this;
   }
 
   /**
@@ -275,13 +246,7 @@ public final class CheckStatus {
    * Returns a copy with the given note added to its {@link #remarks()}. The rating is unchanged.
    */
   public CheckStatus withRemark(String remark) {
-    return new CheckStatus(
-        check,
-        rating,
-        votes,
-        voters,
-        new Notes(notes.failures(), and(remark), notes.hold(), notes.excuse(), notes.isRejected()),
-        blindness);
+    return with(new Notes(notes.failures(), and(remark), notes.isRejected()));
   }
 
   /**
@@ -290,7 +255,7 @@ public final class CheckStatus {
    * @hidden
    */
   public CheckStatus asBlind(String reason) {
-    return new CheckStatus(check, Rating.UNKNOWN, votes, voters, notes, reason);
+    return revised(Rating.UNKNOWN, new Revision.Blind(reason));
   }
 
   /**
@@ -301,33 +266,56 @@ public final class CheckStatus {
    * still serves requests. The database probably works, but cannot be observed.
    */
   public boolean isBlind() {
-    return !blindness.isEmpty();
+    return !revisions.isEmpty() && revisions.get(revisions.size() - 1) instanceof Revision.Blind;
   }
 
   /** Returns a copy that is marked as having invalid queries. */
   CheckStatus rejected() {
-    return new CheckStatus(
-        check,
-        rating,
-        votes,
-        voters,
-        new Notes(notes.failures(), notes.remarks(), notes.hold(), notes.excuse(), true));
+    return with(new Notes(notes.failures(), notes.remarks(), true));
   }
 
   /** Returns a copy with the rating and votes that apply during maintenance. */
-  CheckStatus excused(Rating better, Votes counted, List<VoterStatus> heard, Excuse excuse) {
+  CheckStatus excused(
+      Rating better, Votes counted, List<VoterStatus> heard, Revision.Excused excuse) {
     List<VoterStatus> all = List.copyOf(heard);
-    return new CheckStatus(
-        check,
-        better,
-        Optional.of(counted),
-        () -> all,
-        new Notes(
-            notes.failures(),
-            notes.remarks(),
-            notes.hold(),
-            Optional.of(excuse),
-            notes.isRejected()));
+    return new CheckStatus(check, better, Optional.of(counted), () -> all, notes, revisions)
+        .with(excuse);
+  }
+
+  CheckStatus with(Revision revision) {
+    return revised(rating, revision);
+  }
+
+  private CheckStatus with(Notes other) {
+    return new CheckStatus(check, rating, votes, voters, other, revisions);
+  }
+
+  private CheckStatus revised(Rating next, Revision revision) {
+    List<Revision> all = Stream.concat(revisions.stream(), Stream.of(revision)).toList();
+    return new CheckStatus(check, next, votes, voters, notes, all);
+  }
+
+  private <T extends Revision> Optional<T> last(Class<T> stage) {
+    for (int i = revisions.size() - 1; i >= 0; i--) {
+      if (stage.isInstance(revisions.get(i))) {
+        return Optional.of(stage.cast(revisions.get(i)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Revision.Held> hold() {
+    return last(Revision.Held.class);
+  }
+
+  /**
+   * Returns why this status is not simply the result of the votes, with one line for each stage
+   * that revised it. The stages are, in this order: partial answers, maintenance, instances that
+   * another check reports as down, failed exporters, votes kept from the previous round, and hold
+   * times. The wording may change in any release.
+   */
+  public List<String> revisions() {
+    return revisions.stream().map(Revision::reason).toList();
   }
 
   /**
@@ -335,12 +323,14 @@ public final class CheckStatus {
    * node3 is in maintenance until 16:00 UTC (anna: kernel update)}.
    */
   public List<String> maintenance() {
-    return notes.excuse().map(Excuse::maintenance).orElse(List.of());
+    return last(Revision.Excused.class).map(Revision.Excused::maintenance).orElse(List.of());
   }
 
   /** Returns the check's combination, adjusted for votes that maintenance excuses. */
   Combination combination() {
-    return notes.excuse().map(Excuse::combination).orElseGet(check::combination);
+    return last(Revision.Excused.class)
+        .map(Revision.Excused::combination)
+        .orElseGet(check::combination);
   }
 
   private List<String> and(String remark) {
@@ -370,8 +360,8 @@ public final class CheckStatus {
    * a failed query.
    */
   public Evidence evidence() {
-    if (notes.hold().isPresent()) {
-      return notes.hold().get().evidence();
+    if (hold().isPresent()) {
+      return hold().get().evidence();
     }
     return votes
         .map(counted -> counted.usable() > 0 ? Evidence.PROVED : Evidence.UNPROVED)
@@ -536,10 +526,10 @@ public final class CheckStatus {
    * {@code 2 of 3 healthy, 3 needed, one more loss is critical}.
    */
   public String summary() {
-    return notes
-        .hold()
-        .map(hold -> hold.why() + ": " + hold.measured().summary())
-        .orElseGet(() -> isBlind() ? blindness : new CheckExplanation(this).summary());
+    return hold()
+        .map(hold -> hold.reason() + ": " + hold.measured().summary())
+        .or(() -> last(Revision.Blind.class).map(Revision::reason))
+        .orElseGet(() -> new CheckExplanation(this).summary());
   }
 
   /**
@@ -557,10 +547,10 @@ public final class CheckStatus {
    * instance would worsen the rating.
    */
   public String reason() {
-    return notes
-        .hold()
-        .map(hold -> hold.why() + ": " + hold.measured().reason())
-        .orElseGet(() -> isBlind() ? blindness : new CheckExplanation(this).text());
+    return hold()
+        .map(hold -> hold.reason() + ": " + hold.measured().reason())
+        .or(() -> last(Revision.Blind.class).map(Revision::reason))
+        .orElseGet(() -> new CheckExplanation(this).text());
   }
 
   @Override

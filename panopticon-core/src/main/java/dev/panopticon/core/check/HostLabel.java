@@ -1,5 +1,6 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.machine.Addresses;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.SampleList;
 import java.util.List;
@@ -46,43 +47,11 @@ final class HostLabel {
   }
 
   private String host(String address) {
-    return hosts.computeIfAbsent(address, HostLabel::withoutPort);
+    return hosts.computeIfAbsent(address, Addresses::withoutPort);
   }
 
   /** Returns which label a name reads, for messages. */
   String source(String name) {
     return name.equals(HOST) ? hostLabel : name;
-  }
-
-  static String withoutPort(String address) {
-    return address.substring(0, lengthWithoutPort(address));
-  }
-
-  static int lengthWithoutPort(String address) {
-    int colon = address.lastIndexOf(':');
-    if (colon < 0 || colon == address.length() - 1) {
-      return address.length();
-    }
-    for (int i = colon + 1; i < address.length(); i++) {
-      if (address.charAt(i) < '0' || address.charAt(i) > '9') {
-        return address.length();
-      }
-    }
-    return isUrl(address, colon) || isBareIpv6(address, colon) ? address.length() : colon;
-  }
-
-  /** A URL is the address of a service, not a host, and keeps its port. */
-  private static boolean isUrl(String address, int end) {
-    return address.lastIndexOf(':', end - 1) >= 0 && address.contains("://");
-  }
-
-  /** An IPv6 address without brackets is left alone, because its last group may not be a port. */
-  private static boolean isBareIpv6(String address, int end) {
-    boolean isIpv6 = address.lastIndexOf(':', end - 1) >= 0;
-    for (int i = 0; i < end && isIpv6; i++) {
-      char c = address.charAt(i);
-      isIpv6 = c == ':' || c == '.' || Character.digit(c, 16) >= 0;
-    }
-    return isIpv6;
   }
 }

@@ -7,6 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** The nodes that the checks of a component know: their voters, and the hosts of their samples. */
 final class KnownNodes {
@@ -14,10 +16,17 @@ final class KnownNodes {
   private final Set<String> hosts = new HashSet<>();
   private final Set<String> all = new HashSet<>();
 
-  KnownNodes(List<CheckStatus> rated, Snapshot snapshot, String hostLabel) {
+  private final UnaryOperator<String> nodeName;
+
+  KnownNodes(
+      List<CheckStatus> rated,
+      Snapshot snapshot,
+      String hostLabel,
+      UnaryOperator<String> nodeName) {
+    this.nodeName = nodeName;
     for (CheckStatus status : rated) {
-      voters.add(NodeMaintenance.nodes(status));
-      hosts.addAll(hosts(status.check(), snapshot, hostLabel));
+      voters.add(named(NodeMaintenance.nodes(status)));
+      hosts.addAll(named(hosts(status.check(), snapshot, hostLabel)));
     }
     voters.forEach(all::addAll);
     all.addAll(hosts);
@@ -39,6 +48,11 @@ final class KnownNodes {
     return hosts;
   }
 
+  /** Returns the nodes that these hosts belong to. */
+  Set<String> named(Set<String> names) {
+    return names.stream().map(nodeName).collect(Collectors.toSet());
+  }
+
   boolean contains(String node) {
     return all.contains(node);
   }
@@ -48,7 +62,7 @@ final class KnownNodes {
    * same kind of voters knows, or else those that any sample comes from.
    */
   Set<String> missing(CheckStatus status) {
-    Set<String> heard = NodeMaintenance.nodes(status);
+    Set<String> heard = named(NodeMaintenance.nodes(status));
     Set<String> missing = new TreeSet<>();
     if (!heard.isEmpty() && status.check().voters().by().size() == 1) {
       voters.stream().filter(names -> names.containsAll(heard)).forEach(missing::addAll);

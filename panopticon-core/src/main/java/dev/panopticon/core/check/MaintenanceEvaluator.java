@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -28,12 +29,17 @@ final class MaintenanceEvaluator {
 
   private final Snapshot snapshot;
   private final String hostLabel;
+  private final UnaryOperator<String> nodeName;
 
   MaintenanceEvaluator(
-      Collection<NodeMaintenance> maintenance, Snapshot snapshot, String hostLabel) {
+      Collection<NodeMaintenance> maintenance,
+      Snapshot snapshot,
+      String hostLabel,
+      UnaryOperator<String> nodeName) {
+    this.nodeName = nodeName;
     maintenance.stream()
         .filter(one -> one.isActive(snapshot.at()))
-        .forEach(one -> active.merge(one.node(), one, MaintenanceEvaluator::last));
+        .forEach(one -> active.merge(nodeName.apply(one.node()), one, MaintenanceEvaluator::last));
     this.snapshot = snapshot;
     this.hostLabel = hostLabel;
   }
@@ -47,9 +53,9 @@ final class MaintenanceEvaluator {
     if (active.isEmpty() || rated.stream().allMatch(status -> status.rating().isHealthy())) {
       return rated;
     }
-    KnownNodes nodes = new KnownNodes(rated, snapshot, hostLabel);
+    KnownNodes nodes = new KnownNodes(rated, snapshot, hostLabel, nodeName);
     List<NodeMaintenance> known =
-        active.values().stream().filter(one -> nodes.contains(one.node())).toList();
+        active.values().stream().filter(one -> nodes.contains(nodeName.apply(one.node()))).toList();
     return rated.stream().map(status -> excuse(status, known, nodes)).toList();
   }
 
@@ -78,7 +84,7 @@ final class MaintenanceEvaluator {
     List<VoterStatus> voters = counting(status, own, known, reasons);
     List<VoterStatus> excused = new ArrayList<>();
     for (VoterStatus voter : voters) {
-      Set<String> names = NodeMaintenance.nodes(check, voter);
+      Set<String> names = nodes.named(NodeMaintenance.nodes(check, voter));
       if (voter.vote() != Vote.HEALTHY && names.stream().anyMatch(active::containsKey)) {
         excused.add(voter);
         names.stream().filter(active::containsKey).map(active::get).forEach(reasons::add);
@@ -100,7 +106,7 @@ final class MaintenanceEvaluator {
         Rating.best(rating, check.atMost().orElse(Rating.CRITICAL)),
         votes,
         voters,
-        new CheckStatus.Excuse(
+        new Revision.Excused(
             combination,
             known.stream().filter(reasons::contains).map(one -> one.text(snapshot.at())).toList()));
   }
@@ -109,12 +115,12 @@ final class MaintenanceEvaluator {
    * Returns the nodes that are silent voters without a name. Any other node that may be one of them
    * comes first: a guess must not excuse a node that has failed.
    */
-  private static List<NodeMaintenance> unnamed(
+  private List<NodeMaintenance> unnamed(
       CheckStatus status, List<NodeMaintenance> known, KnownNodes nodes) {
     int unnamedCount = status.votes().map(Votes::expected).orElse(0) - status.voters().size();
     Set<String> missing = unnamedCount == 0 ? Set.of() : nodes.missing(status);
     List<NodeMaintenance> silent =
-        known.stream().filter(one -> missing.contains(one.node())).toList();
+        known.stream().filter(one -> missing.contains(nodeName.apply(one.node()))).toList();
     int others = missing.size() - silent.size();
     return silent.stream().limit(Math.max(0, unnamedCount - others)).toList();
   }
@@ -133,7 +139,8 @@ final class MaintenanceEvaluator {
       return status.voters();
     }
     Set<String> heard = heard(status, own);
-    List<NodeMaintenance> away = known.stream().filter(one -> !heard.contains(one.node())).toList();
+    List<NodeMaintenance> away =
+        known.stream().filter(one -> !heard.contains(nodeName.apply(one.node()))).toList();
     if (away.isEmpty()) {
       return status.voters();
     }
@@ -171,6 +178,6 @@ final class MaintenanceEvaluator {
     status.voters().stream()
         .filter(voter -> voter.vote() != Vote.SILENT)
         .forEach(voter -> heard.addAll(NodeMaintenance.nodes(status.check(), voter)));
-    return heard;
+    return heard.stream().map(nodeName).collect(Collectors.toSet());
   }
 }

@@ -1,5 +1,6 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.machine.Addresses;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import java.util.Arrays;
@@ -97,7 +98,7 @@ final class VoteTable {
   }
 
   private int place(String text) {
-    int length = areHosts ? HostLabel.lengthWithoutPort(text) : text.length();
+    int length = areHosts ? Addresses.lengthWithoutPort(text) : text.length();
     int hash = hash(text, length);
     int slot = length == 0 ? NO_VOTER : slot(hash, text, length);
     if (slot < 0 || table[slot] != 0) {

@@ -1,5 +1,6 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.machine.Addresses;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
 import java.util.LinkedHashSet;
@@ -117,7 +118,7 @@ public record Voters(
    * is returned unchanged.
    */
   public static String host(String address) {
-    return HostLabel.withoutPort(address);
+    return Addresses.withoutPort(address);
   }
 
   /**

@@ -1,8 +1,8 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
-import dev.panopticon.core.evidence.Machines;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.node.Machines;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;

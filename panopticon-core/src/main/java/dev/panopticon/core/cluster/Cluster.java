@@ -1,13 +1,9 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.About;
-import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.check.NodeMaintenance;
-import dev.panopticon.core.evidence.DownInstances;
-import dev.panopticon.core.lazy.Memoized;
-import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -25,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * A complete set of rules: components with their checks and dependencies. Immutable and
@@ -467,53 +462,7 @@ public final class Cluster {
       Change.Scenario scenario,
       boolean isHypothetical,
       BiFunction<Component, CheckStatus, CheckStatus> inEffect) {
-    Map<String, List<CheckStatus>> checks = new LinkedHashMap<>();
-    for (Component component : components.values()) {
-      boolean isGiven = scenario.given().containsKey(component.id());
-      checks.put(component.id(), isGiven ? List.of() : rate(component, scenario));
-    }
-    List<List<CheckStatus>> measured = List.copyOf(checks.values());
-    Supplier<Nodes> nodes =
-        new Memoized<>(() -> new Nodes(scenario.snapshot(), hostLabel(), measured));
-    if (!isHypothetical) {
-      checks.replaceAll((id, own) -> DownInstances.countedOnce(own, nodes));
-      checks.putAll(Blindness.find(this, checks, nodes));
-    }
-    for (Component component : components.values()) {
-      checks.computeIfPresent(
-          component.id(),
-          (same, rated) -> rated.stream().map(check -> inEffect.apply(component, check)).toList());
-    }
-    return new ClusterEvaluator(scenario, checks, Map.of(), Map.of(), isHypothetical, nodes)
-        .combine();
-  }
-
-  private List<CheckStatus> rate(Component component, Change.Scenario scenario) {
-    try {
-      return rate(component.checks(), scenario);
-    } catch (RuntimeException thrown) {
-      component.checks().forEach(check -> rethrowWithCheckName(component, check, scenario));
-      throw thrown;
-    }
-  }
-
-  private List<CheckStatus> rate(List<Check> checks, Change.Scenario scenario) {
-    return Check.rateAll(checks, scenario.snapshot(), hostLabel(), scenario.maintenance());
-  }
-
-  /**
-   * Rates a check alone, to name it if a condition in it throws: checks do not know their
-   * component.
-   */
-  private void rethrowWithCheckName(Component component, Check check, Change.Scenario scenario) {
-    try {
-      List<CheckStatus> unused = rate(List.of(check), scenario);
-    } catch (RuntimeException thrown) {
-      throw new IllegalStateException(
-          "the check '%s/%s' cannot be rated, a condition throws %s"
-              .formatted(component.id(), check.id(), thrown),
-          thrown);
-    }
+    return new CheckStages(scenario).run(isHypothetical, inEffect).combine();
   }
 
   /**

@@ -27,7 +27,15 @@ final class ClusterExplanation {
 
   String text() {
     line("%s: %s".formatted(status.rating().word(), status.cluster().id()));
-    status.rootCauses().forEach(this::rootCause);
+    for (Cause cause : status.causes()) {
+      if (cause.isNodes()) {
+        line("lost nodes: " + cause.sentence());
+      }
+      cause.roots().forEach(this::rootCause);
+      if (!cause.change().isEmpty()) {
+        line("  changed: " + cause.change());
+      }
+    }
     for (ComponentStatus component : status.components()) {
       if (component.role() == Role.MASKED) {
         line("masked: %s%s".formatted(component, causesOfSymptoms(component)));

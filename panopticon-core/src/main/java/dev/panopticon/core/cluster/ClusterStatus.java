@@ -1,6 +1,7 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.lazy.Memoized;
 import dev.panopticon.core.node.Nodes;
@@ -8,8 +9,6 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Replicas;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +28,7 @@ public final class ClusterStatus {
   private final ClusterEvaluator evaluator;
 
   private final Supplier<List<RootCause>> rootCauses;
+  private final Supplier<List<Cause>> causes = new Memoized<>(() -> Cause.in(this));
 
   /** Creates a status. Root causes are only computed when they are read. */
   ClusterStatus(ClusterEvaluator evaluator, Rating rating, List<ComponentStatus> components) {
@@ -113,9 +113,9 @@ public final class ClusterStatus {
   }
 
   /**
-   * Returns one line for a log or a chat, with the rating, the effect on users and the worst root
-   * cause. An example is {@code shop is critical; 24 % of the requests to web fail. PostgreSQL has
-   * no primary.} The wording may change in any release. {@link StatusSummary} has the single
+   * Returns one line for a log or a chat, with the rating, the effect on users and the worst cause.
+   * An example is {@code shop is critical; 24 % of the requests to web fail. PostgreSQL has no
+   * primary.} The wording may change in any release. {@link StatusSummary} has the single
    * sentences, and {@link #explain()} all details.
    */
   public String summary() {
@@ -123,12 +123,9 @@ public final class ClusterStatus {
     String users = sentences.users();
     StringJoiner line =
         new StringJoiner(" ").add(this + (users.isEmpty() ? "." : "; " + users + "."));
-    List<RootCause> causes = rootCauses();
-    if (!causes.isEmpty()) {
-      line.add(sentences.fault(Collections.max(causes, Comparator.comparing(RootCause::rating))));
-    }
-    if (causes.size() > 1) {
-      line.add("There are " + causes.size() + " root causes in all.");
+    causes().stream().findFirst().ifPresent(worst -> line.add(worst.sentence()));
+    if (causes().size() > 1) {
+      line.add("There are " + causes().size() + " root causes in all.");
     }
     return line.toString();
   }
@@ -220,6 +217,19 @@ public final class ClusterStatus {
     return evaluator.nodes();
   }
 
+  /**
+   * Returns the name that causes use for the node of an address in the samples. For example, {@code
+   * node3.example.org:9100} gives {@code node3} if another job scrapes the machine under that name.
+   */
+  public String nodeName(String address) {
+    return nodes().name(address);
+  }
+
+  /** Returns the name of a voter's node; empty if the voter is something else, such as a queue. */
+  public String nodeOf(VoterStatus voter) {
+    return nodes().of(voter);
+  }
+
   /** Returns the time of the snapshot that was evaluated. */
   public Instant at() {
     return scenario.snapshot().at();
@@ -236,8 +246,21 @@ public final class ClusterStatus {
   }
 
   /**
-   * Returns the root causes, the most important first. The list is never empty if the cluster is
-   * not healthy.
+   * Returns why the cluster is not healthy, the worst cause first. This is the list that the
+   * command, JSON, alerts and the status page show. It is never empty if the cluster is not
+   * healthy.
+   *
+   * <p>Causes with the same rating are in the order of {@link #rootCauses()}. The lost nodes are
+   * one cause, which takes the place of the components whose faults it explains.
+   */
+  public List<Cause> causes() {
+    return causes.get();
+  }
+
+  /**
+   * Returns the components at which faults begin, the most important first. Unlike {@link
+   * #causes()}, it lists each component that a lost node has hit. The list is never empty if the
+   * cluster is not healthy.
    *
    * <p>If the source of samples (such as Prometheus) failed, it comes first. Components whose only
    * problem is an invalid query come last. Otherwise, the first of these rules that makes a
@@ -268,7 +291,7 @@ public final class ClusterStatus {
    */
   public List<String> remarks() {
     List<String> remarks = new ArrayList<>(scenario.remarks());
-    remarks.addAll(MaintenanceRemarks.of(scenario.maintenance(), at(), components()));
+    remarks.addAll(MaintenanceRemarks.of(this));
     remarks.addAll(scenario.snapshot().remarks());
     Replicas replicas = scenario.snapshot().replicas();
     if (replicas.areSeveral()) {

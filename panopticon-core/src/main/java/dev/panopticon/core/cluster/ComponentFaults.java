@@ -1,10 +1,10 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.evidence.CheckClauses;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.sentence.CheckClauses;
 import dev.panopticon.core.text.Text;
 import java.util.ArrayList;
 import java.util.Comparator;

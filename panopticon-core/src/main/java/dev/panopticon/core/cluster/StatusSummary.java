@@ -2,9 +2,9 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.evidence.CheckClauses;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.sentence.CheckClauses;
 import dev.panopticon.core.text.Text;
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -1,6 +1,5 @@
 /**
- * Reads from the votes of checks what they prove, and on which machines, and describes what changed
- * before a fault. Not API.
+ * What the votes of a check prove and what changed before a fault, and both in English. Not API.
  *
  * <p>Start with {@link dev.panopticon.core.evidence.Signs}.
  */

@@ -1,6 +1,6 @@
 package dev.panopticon.core.incident;
 
-import dev.panopticon.core.cause.Cause;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.rating.Rating;

@@ -59,6 +59,16 @@ public record LostNode(
    * </ul>
    */
   public static List<LostNode> in(ClusterStatus status) {
-    return LostNodeFinder.find(status);
+    return status.causes().stream()
+        .flatMap(cause -> cause.byNode().stream())
+        .map(
+            one ->
+                new LostNode(
+                    one.nodes().get(0),
+                    one.rating(),
+                    one.components(),
+                    one.affected(),
+                    one.explains()))
+        .toList();
   }
 }

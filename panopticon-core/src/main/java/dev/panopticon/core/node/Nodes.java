@@ -2,13 +2,11 @@ package dev.panopticon.core.node;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.machine.NodeSamples;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;
-import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.sample.SampleList;
-import dev.panopticon.core.sample.Snapshot;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -17,6 +15,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The identity and the liveness of each node (machine) in one snapshot. Hold times do not apply.
@@ -46,27 +47,15 @@ public final class Nodes {
   private final boolean hasUnnamedLoss;
 
   /**
-   * Reads a snapshot.
+   * Finds the lost nodes.
    *
    * @param components the checks of each component, as they were measured in the snapshot
    */
-  public Nodes(Snapshot snapshot, String hostLabel, Collection<List<CheckStatus>> components) {
+  public Nodes(NodeSamples samples, String hostLabel, Collection<List<CheckStatus>> components) {
     this.hostLabel = hostLabel;
     this.nodeLabels = List.of("host", hostLabel, "instance", NodeSamples.NODE);
     List<CheckStatus> checks = components.stream().flatMap(List::stream).toList();
-    Set<Query> queries = new LinkedHashSet<>();
-    Set<String> declared = new HashSet<>();
-    for (CheckStatus check : checks) {
-      queries.addAll(check.check().queries());
-      declared.addAll(check.check().voters().names());
-    }
-    List<SampleList> answers = new ArrayList<>();
-    for (Query query : queries) {
-      if (snapshot.answer(query) instanceof Answer.Samples answer) {
-        answers.add(SampleList.copyOf(answer.samples()));
-      }
-    }
-    this.samples = new NodeSamples(answers, hostLabel, declared);
+    this.samples = samples;
     this.hasUnnamedLoss =
         components.stream()
                 .filter(own -> own.stream().anyMatch(one -> one.check().isUp() && unnamed(one) > 0))
@@ -141,6 +130,19 @@ public final class Nodes {
   /** Returns the one name of a node, for any of its names and addresses. */
   public String name(String address) {
     return samples.name(address);
+  }
+
+  /** Returns a test of whether an address belongs to one of the nodes that a user has named. */
+  public Predicate<String> among(Collection<String> chosen) {
+    UnaryOperator<String> naming = naming(chosen);
+    Set<String> names = chosen.stream().map(naming).collect(Collectors.toSet());
+    return address ->
+        chosen.contains(address) || names.contains(naming.apply(Voters.host(address)));
+  }
+
+  /** Returns a function that gives a host the same name as the chosen node that it belongs to. */
+  public UnaryOperator<String> naming(Collection<String> chosen) {
+    return samples.naming(chosen);
   }
 
   /** Returns the node of a voter; empty if the voter is something else, such as a queue. */

@@ -1,6 +1,6 @@
 /**
- * The machines that samples come from: which names belong to one machine, and whether it is alive.
- * Not API: applications use {@code LostNode}.
+ * What the votes of checks say about machines: which are lost, and where a fault is. Not API:
+ * applications use {@code Cause}.
  *
  * <p>Start with {@link dev.panopticon.core.node.Nodes}.
  */

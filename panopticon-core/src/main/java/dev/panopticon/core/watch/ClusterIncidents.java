@@ -1,6 +1,5 @@
 package dev.panopticon.core.watch;
 
-import dev.panopticon.core.cause.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.incident.OpenIncident;
 import dev.panopticon.core.incident.OpenIncident.Previous;
@@ -37,7 +36,7 @@ final class ClusterIncidents {
   void add(ClusterStatus status, Instant at, Duration unseen) {
     List<Begun> over = new ArrayList<>(open.stream().map(Previous::record).toList());
     List<Previous<Begun>> next = new ArrayList<>();
-    for (OpenIncident<Begun> incident : OpenIncident.next(open, status, Cause.in(status), at)) {
+    for (OpenIncident<Begun> incident : OpenIncident.next(open, status, status.causes(), at)) {
       List<Begun> parts = incident.continues();
       over.removeAll(parts);
       Begun first =

@@ -32,6 +32,20 @@ final class Listeners {
     add(worker -> new ListenerQueue.TransitionQueue(checked(listener), problems, worker));
   }
 
+  void onCause(Consumer<? super CauseEvent> listener) {
+    CauseTracker causes = CauseTracker.create();
+    onRound(
+        round -> {
+          for (CauseEvent event : causes.track(round)) {
+            try {
+              listener.accept(event);
+            } catch (RuntimeException thrown) {
+              problems.report(thrown); // the other events of the round are still delivered
+            }
+          }
+        });
+  }
+
   void onRound(Consumer<? super Round> listener) {
     add(worker -> new ListenerQueue.RoundQueue(checked(listener), problems, worker));
   }

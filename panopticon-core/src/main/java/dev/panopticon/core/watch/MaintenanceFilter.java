@@ -25,7 +25,7 @@ final class MaintenanceFilter {
   private final List<Maintenance> active;
   private final Map<Subject, CheckMemory> checks;
   private final Set<String> components = new HashSet<>();
-  private final Set<String> nodes = new HashSet<>();
+  private final Predicate<String> isInWindow;
 
   /** The unhealthy subjects that no maintenance explains. */
   private final Set<Subject> unexplained = new HashSet<>();
@@ -37,10 +37,12 @@ final class MaintenanceFilter {
     this.status = status;
     this.active = active;
     this.checks = checks;
+    Set<String> nodes = new HashSet<>();
     for (Maintenance window : active) {
       components.addAll(window.components());
       nodes.addAll(window.nodes());
     }
+    this.isInWindow = nodes.isEmpty() ? address -> false : status.nodes().among(nodes);
   }
 
   /**
@@ -168,8 +170,8 @@ final class MaintenanceFilter {
   private boolean isUnderMaintenance(CheckStatus check, String voter) {
     return switch (check.check().voters().by().size()) {
       case 0 -> false;
-      case 1 -> nodes.contains(voter);
-      default -> Voters.identity(voter).stream().anyMatch(nodes::contains);
+      case 1 -> isInWindow.test(voter);
+      default -> Voters.identity(voter).stream().anyMatch(isInWindow);
     };
   }
 }

@@ -125,6 +125,20 @@ public final class Panopticon {
   }
 
   /**
+   * Adds a listener that is told when a {@linkplain ClusterStatus#causes() cause} begins, changes
+   * and ends. A cause does not end while its queries fail, and maintenance mutes it. The causes of
+   * the first poll count as new, even if the watch resumes from a saved state.
+   *
+   * <p>The listener runs in the background like one of {@link #onRound}. If it is so slow that
+   * rounds are merged, it misses the causes that both begin and end within those rounds.
+   */
+  public Panopticon onCause(Consumer<? super CauseEvent> listener) {
+    Objects.requireNonNull(listener, "listener");
+    listeners.add(watch -> watch.onCause(listener));
+    return this;
+  }
+
+  /**
    * Adds a listener that is called for each change of a rating. It is not called for {@linkplain
    * Transition transitions} that are muted because of planned maintenance.
    *

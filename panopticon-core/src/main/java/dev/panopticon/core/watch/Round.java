@@ -1,6 +1,7 @@
 package dev.panopticon.core.watch;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
@@ -77,6 +78,23 @@ public record Round(
     return unanswered.stream()
         .min(Comparator.comparing(Since::at))
         .or(() -> since(Subject.cluster()));
+  }
+
+  /**
+   * Returns whether maintenance keeps the ratings of all components of a cause from being reported.
+   */
+  public boolean isMuted(Cause cause) {
+    return !cause.isSource() && cause.components().stream().allMatch(this::isComponentMuted);
+  }
+
+  /** Returns whether a component is worse than was reported, which only maintenance allows. */
+  boolean isComponentMuted(String id) {
+    ComponentStatus component = status.component(id).orElse(null);
+    if (component == null) {
+      return false;
+    }
+    TrackerState.Tracked tracked = state.subjects().get(Subject.component(id));
+    return tracked != null && component.rating().isWorseThan(tracked.told());
   }
 
   Round with(String remark) {

@@ -3,9 +3,11 @@ package dev.panopticon.core.watch;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -19,6 +21,7 @@ import java.util.function.UnaryOperator;
  */
 public final class StatusTracker {
   private final Object lock = new Object();
+  private final ChangeFinder changes = new ChangeFinder();
   private volatile TrackerState state;
 
   private StatusTracker(TrackerState state) {
@@ -77,6 +80,20 @@ public final class StatusTracker {
    */
   public Optional<Round> track(ClusterStatus status) {
     return advance(before -> before.step(status));
+  }
+
+  /**
+   * Returns a round of this tracker in which the causes say what changed before they began, such as
+   * a new version. No rating changes. This blocks while it reads the {@linkplain
+   * SampleSource#history history} of the source, once for each new cause. A watch does this itself.
+   *
+   * @param isLate returns true if further lookups must wait for the next round
+   */
+  public Round lookUpChanges(Round round, SampleSource source, BooleanSupplier isLate) {
+    synchronized (changes) {
+      ClusterStatus status = changes.addTo(round.status(), source::history, isLate);
+      return new Round(status, round.state(), round.transitions(), round.remarks());
+    }
   }
 
   private Optional<Round> advance(Function<TrackerState, Optional<Round>> step) {

@@ -108,6 +108,14 @@ public sealed class Watch implements AutoCloseable permits FakeWatch {
   }
 
   /**
+   * Adds a listener to the running watch, like {@link Panopticon#onCause}. The listener is first
+   * told that each current cause has begun. A closed watch ignores the listener.
+   */
+  public void onCause(Consumer<? super CauseEvent> listener) {
+    listeners.onCause(Objects.requireNonNull(listener, "listener"));
+  }
+
+  /**
    * Stops the watch. A poll in progress is interrupted and discarded. Events (poll results and
    * changes of rating) that are already queued are still delivered to the listeners.
    *

@@ -1,9 +1,7 @@
 package dev.panopticon.core.watch;
 
-import dev.panopticon.core.cause.ChangeFinder;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
@@ -32,7 +30,7 @@ final class WatchedCluster {
   private final Settings settings;
   private final StatusTracker tracker;
   private final WatchResults results;
-  private final ChangeFinder changes = new ChangeFinder();
+
   private volatile boolean isStopped;
 
   private Cluster rules;
@@ -127,8 +125,7 @@ final class WatchedCluster {
     if (!(settings.source() instanceof WatchSource.Samples samples)) {
       return round;
     }
-    ClusterStatus status = changes.addTo(round.status(), samples.source()::history, isLate);
-    return new Round(status, round.state(), round.transitions(), round.remarks());
+    return tracker.lookUpChanges(round, samples.source(), isLate);
   }
 
   /** Keeps the previous rules if the supplier fails. */

@@ -2,6 +2,7 @@ package dev.panopticon.core.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.machine.Addresses;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ class VoteTableTest {
         Vote vote = Vote.values()[random.nextInt(Vote.values().length)];
         int unused = table.add(text, vote);
         expected.merge(
-            HostLabel.withoutPort(text),
+            Addresses.withoutPort(text),
             vote,
             (one, other) -> Vote.worst(one, other, Rating.CRITICAL));
       }

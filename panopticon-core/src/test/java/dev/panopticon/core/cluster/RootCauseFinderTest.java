@@ -108,11 +108,11 @@ class RootCauseFinderTest {
         .isEqualTo(
             """
             unknown: test
+            root cause: db is unknown
+              unknown: db/c: the server rejects its query: parse error; correct the rule file
             root cause: app is warning
               warning: app/c: 0 of 1 healthy, 1 needed
                 cluster: 2, needs value >= 3
-            root cause: db is unknown
-              unknown: db/c: the server rejects its query: parse error; correct the rule file
             """);
     assertThat(evaluate(cluster, "db: rejected, app: rejected").rootCauses())
         .extracting(RootCause::id)

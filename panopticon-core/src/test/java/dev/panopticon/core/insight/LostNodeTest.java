@@ -5,7 +5,6 @@ import static dev.panopticon.core.insight.WhatIfGiven.component;
 import static dev.panopticon.core.insight.WhatIfGiven.evaluate;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.core.cause.Cause;
 import dev.panopticon.core.check.Bands;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Condition;
@@ -127,7 +126,7 @@ class LostNodeTest {
   void causes_mergeLostNodesWithTheRootCausesThatTheyExplain(
       String situation, String values, String causes) {
     assertThat(
-            Cause.in(evaluate(CLUSTER, samples(values))).stream()
+            evaluate(CLUSTER, samples(values)).causes().stream()
                 .map(cause -> cause.id() + " " + cause.rating().word() + " " + cause.explains())
                 .collect(Collectors.joining("; ")))
         .isEqualTo(causes);

@@ -1,6 +1,5 @@
 package dev.panopticon.prometheus.alerting;
 
-import dev.panopticon.core.cause.Cause;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
@@ -40,7 +39,7 @@ final class NodeFaults {
     status = round.status();
     // After a gap, a hold time can keep a check unanswered, which would hide all lost nodes.
     ClusterStatus answered = source.cause().isPresent() ? status.measured() : status;
-    lost = Cause.in(answered).stream().flatMap(cause -> cause.lost().stream()).toList();
+    lost = LostNode.in(answered);
     isRecent = time -> Duration.between(time, now).abs().compareTo(grace) < 0;
     round.state().maintenance().stream()
         .filter(window -> window.isActive(status.at()))
@@ -109,6 +108,6 @@ final class NodeFaults {
   }
 
   private String name(String node) {
-    return status.nodes().name(node);
+    return status.nodeName(status.nodes().naming(List.of(node)).apply(node));
   }
 }

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.draft;
 
-import dev.panopticon.core.node.MachineNames;
+import dev.panopticon.core.machine.MachineNames;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;

@@ -1,8 +1,8 @@
 package dev.panopticon.rules.json;
 
-import dev.panopticon.core.cause.Cause;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
@@ -80,7 +80,7 @@ public final class StatusJson {
     json.writeStringProperty("at", status.at().toString());
     texts("rootCauses", status.rootCauses().stream().map(RootCause::id).toList());
     if (!status.rootCauses().isEmpty()) {
-      JsonText.list(json, "causes", Cause.in(status), this::cause);
+      JsonText.list(json, "causes", status.causes(), this::cause);
     }
     texts("remarks", status.remarks());
     json.writeArrayPropertyStart("components");

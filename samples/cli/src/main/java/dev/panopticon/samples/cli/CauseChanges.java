@@ -1,38 +1,30 @@
 package dev.panopticon.samples.cli;
 
-import dev.panopticon.core.cause.Cause;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
-import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.cluster.StatusSummary;
-import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.VisibleText;
 import dev.panopticon.core.text.Text;
+import dev.panopticon.core.watch.CauseEvent;
+import dev.panopticon.core.watch.CauseTracker;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.core.watch.TrackerState.Tracked;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Follows the root causes of one cluster from round to round, and prints a line for each change.
- * Like an alert, a cause does not end while its queries fail, and maintenance mutes it. Not
- * thread-safe.
- */
+/** Prints a line for each cause of one cluster that begins, changes or ends. Not thread-safe. */
 final class CauseChanges {
-  private Map<String, State> causes = Map.of();
+  private final CauseTracker causes = CauseTracker.create();
   private @Nullable Rating rating;
-
-  private record State(Rating rating, boolean isRecovering, List<String> nodes) {}
 
   /**
    * Returns a line for each root cause that is new, has changed or has ended. If there is none, the
@@ -41,55 +33,26 @@ final class CauseChanges {
   List<String> next(Round round) {
     ClusterStatus status = round.status();
 
-    Map<String, State> now = new LinkedHashMap<>(causes);
-    now.keySet().removeIf(id -> !isUnanswered(status, id) && !isMuted(round, id));
     List<String> changes = new ArrayList<>();
-    List<String> muted = new ArrayList<>();
-    for (Cause cause : Cause.in(status)) {
-      boolean isRecovering =
-          status.component(cause.id()).filter(ComponentStatus::isRecovering).isPresent();
-      State state = new State(cause.rating(), isRecovering, cause.nodes());
-      if (!cause.isSource() && cause.components().stream().allMatch(id -> isMuted(round, id))) {
-        muted.addAll(cause.components());
-      } else {
-        now.put(cause.id(), state);
-        if (!state.equals(causes.get(cause.id()))) {
-          changes.add(". " + began(cause, isRecovering));
-        }
-      }
+    for (CauseEvent event : causes.track(round)) {
+      boolean hasEnded = event.kind() == CauseEvent.Kind.ENDED;
+      changes.add(". " + (hasEnded ? ended(status, event.cause()) : began(event.cause())));
     }
-    causes.forEach(
-        (id, last) -> {
-          if (!now.containsKey(id)) {
-            changes.add(". " + ended(status, id, last));
-          }
-        });
+    List<String> muted =
+        status.causes().stream()
+            .filter(round::isMuted)
+            .flatMap(cause -> cause.components().stream())
+            .toList();
     Rating reported = reported(round, Subject.cluster()).orElse(status.rating());
     if (changes.isEmpty() && reported != rating) {
       changes.add(muted.isEmpty() ? "" : ". Maintenance mutes " + String.join(", ", muted) + ".");
     }
-    causes = now;
     rating = reported;
     return changes.stream().map(change -> beginning(status) + change).toList();
   }
 
-  private static boolean isUnanswered(ClusterStatus status, String id) {
-    return id.equals(Cause.NODES)
-        ? status.rootCauses().stream().anyMatch(cause -> cause.id().equals(RootCause.SOURCE))
-        : !checks(status, id).allMatch(Signs::isOwn);
-  }
-
   private static Stream<CheckStatus> checks(ClusterStatus status, String id) {
     return status.component(id).stream().flatMap(component -> component.checks().stream());
-  }
-
-  /** Returns whether a component is worse than was reported, which only maintenance allows. */
-  private static boolean isMuted(Round round, String id) {
-    return round
-        .status()
-        .component(id)
-        .flatMap(one -> reported(round, Subject.component(id)).map(one.rating()::isWorseThan))
-        .orElse(false);
   }
 
   private static Optional<Rating> reported(Round round, Subject subject) {
@@ -105,8 +68,8 @@ final class CauseChanges {
             StatusText.users(status, StatusSummary.of(status)));
   }
 
-  private static String began(Cause cause, boolean isRecovering) {
-    if (isRecovering || cause.isSource()) {
+  private static String began(Cause cause) {
+    if (cause.isRecovering() || cause.isSource()) {
       return cause.sentence();
     }
     String what =
@@ -115,11 +78,12 @@ final class CauseChanges {
     return (what + happened + " " + cause.firstStep()).stripTrailing();
   }
 
-  private static String ended(ClusterStatus status, String id, State last) {
-    if (id.equals(RootCause.SOURCE)) {
+  private static String ended(ClusterStatus status, Cause last) {
+    String id = last.id();
+    if (last.isSource()) {
       return "The source of samples answers again.";
     }
-    if (id.equals(Cause.NODES)) {
+    if (last.isNodes()) {
       return VisibleText.of(
           Text.and(last.nodes())
               + " no longer"

@@ -1,6 +1,6 @@
 package dev.panopticon.samples.cli;
 
-import dev.panopticon.core.cause.Cause;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.rating.Rating;
@@ -26,7 +26,7 @@ final class CauseText {
    * @param hint returns further advice for a cause
    */
   static List<String> of(ClusterStatus status, Function<RootCause, Optional<String>> hint) {
-    List<Cause> causes = Cause.in(status);
+    List<Cause> causes = status.causes();
     // With several outages, every fault and first step comes before any other detail.
     boolean areSeveral = causes.stream().filter(CauseText::isCriticalComponent).count() > 1;
     List<Paragraph> paragraphs = new ArrayList<>();

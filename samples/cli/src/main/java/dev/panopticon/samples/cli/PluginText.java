@@ -1,6 +1,6 @@
 package dev.panopticon.samples.cli;
 
-import dev.panopticon.core.cause.Cause;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.rating.Rating;
@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 final class PluginText {
   /** Some agents truncate longer lines, and with them the performance data at the end. */
   private static final int MAX_CODE_POINTS = 400;
+
+  private static final int MAX_NODES = 8;
 
   private PluginText() {}
 
@@ -58,7 +60,7 @@ final class PluginText {
 
   private static String summary(ClusterStatus status) {
     String causes =
-        Cause.in(status).stream().map(PluginText::cause).collect(Collectors.joining(", "));
+        status.causes().stream().map(PluginText::cause).collect(Collectors.joining(", "));
     return "%s: %s".formatted(status.cluster().id(), causes.isEmpty() ? healthy(status) : causes);
   }
 
@@ -72,7 +74,10 @@ final class PluginText {
   }
 
   private static String cause(Cause cause) {
-    Stream<String> nodes = cause.isNodes() ? Stream.of(cause.gone()) : Stream.empty();
+    String gone =
+        Text.list(cause.nodes(), MAX_NODES)
+            + Text.plural(cause.nodes().size(), " is gone", " are gone");
+    Stream<String> nodes = cause.isNodes() ? Stream.of(gone) : Stream.empty();
     return Stream.concat(nodes, cause.roots().stream().map(PluginText::root))
         .collect(Collectors.joining(", "));
   }

@@ -1,6 +1,5 @@
 package dev.panopticon.samples.cli;
 
-import dev.panopticon.core.cause.ChangeFinder;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
@@ -13,7 +12,6 @@ import dev.panopticon.core.watch.StatusTracker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +25,6 @@ final class WatchedClusters {
   private static final Duration LOOKUP_TIME = Duration.ofSeconds(1);
 
   private final List<StatusTracker> trackers = new ArrayList<>();
-  private final Map<Integer, ChangeFinder> changes = new HashMap<>();
   private final Duration interval;
   private final Supplier<List<NodeMaintenance>> maintenance;
   private List<Cluster> discovered = List.of();
@@ -61,11 +58,8 @@ final class WatchedClusters {
     List<Round> rounds = new ArrayList<>();
     long endNanos = System.nanoTime() + LOOKUP_TIME.toNanos();
     for (int i = 0; i < clusters.size(); i++) {
-      ChangeFinder finder = changes.computeIfAbsent(i, place -> new ChangeFinder());
       for (Round round : tracker(i).track(clusters.get(i), snapshot, windows).stream().toList()) {
-        ClusterStatus status =
-            finder.addTo(round.status(), source::history, () -> System.nanoTime() - endNanos > 0);
-        rounds.add(new Round(status, round.state(), round.transitions(), round.remarks()));
+        rounds.add(tracker(i).lookUpChanges(round, source, () -> System.nanoTime() - endNanos > 0));
       }
     }
     return new Result(snapshot, rounds);

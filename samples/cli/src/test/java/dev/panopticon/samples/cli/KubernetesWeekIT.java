@@ -4,7 +4,7 @@ import static dev.panopticon.samples.cli.SimulatedKubernetes.PROGRAMME;
 import static dev.panopticon.samples.cli.SimulatedKubernetes.SCRAPE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.core.cause.Cause;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.rating.Rating;
@@ -83,7 +83,7 @@ class KubernetesWeekIT {
           .forEach(
               snapshot -> {
                 ClusterStatus status = tracker.track(cluster, snapshot).orElseThrow().status();
-                List<Cause> causes = Cause.in(status);
+                List<Cause> causes = status.causes();
                 rounds.add(
                     new Seen(
                         SimulatedKubernetes.minute(Duration.between(start, snapshot.at())),

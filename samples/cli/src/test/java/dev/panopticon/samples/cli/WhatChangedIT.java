@@ -2,7 +2,7 @@ package dev.panopticon.samples.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.core.cause.Cause;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
@@ -153,8 +153,8 @@ class WhatChangedIT {
 
     ClusterStatus status = source.lookBack(measured);
 
-    assertThat(Cause.in(status)).extracting(Cause::id).containsExactly("web");
-    assertThat(Cause.in(status).get(0).change().replaceFirst(", \\d+ s earlier\\.$", ""))
+    assertThat(status.causes()).extracting(Cause::id).containsExactly("web");
+    assertThat(status.causes().get(0).change().replaceFirst(", \\d+ s earlier\\.$", ""))
         .isEqualTo(sentence);
     assertThat(status.components().stream().map(ComponentStatus::rating))
         .isEqualTo(measured.components().stream().map(ComponentStatus::rating).toList());

@@ -1,8 +1,8 @@
 package dev.panopticon.samples.statuspage.archive;
 
-import dev.panopticon.core.cause.Cause;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.incident.OpenIncident;
@@ -387,7 +387,7 @@ public final class IncidentRepository {
   /** Returns the open incident of the worst cause of a status, or else the newest open one. */
   public Optional<Incident> open(ClusterStatus status) {
     List<Incident> open = open();
-    return (open.size() < 2 ? List.<Cause>of() : Cause.in(status))
+    return (open.size() < 2 ? List.<Cause>of() : status.causes())
         .stream()
             .flatMap(cause -> open.stream().filter(one -> one.faults().contains(cause.id())))
             .findFirst()

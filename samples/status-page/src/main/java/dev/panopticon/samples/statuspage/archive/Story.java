@@ -1,6 +1,6 @@
 package dev.panopticon.samples.statuspage.archive;
 
-import dev.panopticon.core.cause.Cause;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.samples.statuspage.summary.Summary;

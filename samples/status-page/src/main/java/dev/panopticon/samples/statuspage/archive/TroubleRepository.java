@@ -1,7 +1,7 @@
 package dev.panopticon.samples.statuspage.archive;
 
-import dev.panopticon.core.cause.Cause;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;

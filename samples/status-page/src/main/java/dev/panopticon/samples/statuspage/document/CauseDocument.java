@@ -1,8 +1,8 @@
 package dev.panopticon.samples.statuspage.document;
 
-import dev.panopticon.core.cause.Cause;
 import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;

@@ -1,6 +1,6 @@
 package dev.panopticon.samples.statuspage.document;
 
-import dev.panopticon.core.cause.Cause;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.text.Text;
 import dev.panopticon.core.watch.Subject;

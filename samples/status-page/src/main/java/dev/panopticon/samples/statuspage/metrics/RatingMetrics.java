@@ -1,11 +1,11 @@
 package dev.panopticon.samples.statuspage.metrics;
 
-import dev.panopticon.core.cause.RatingSeries;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Votes;
+import dev.panopticon.core.series.RatingSeries;
 import dev.panopticon.samples.statuspage.live.LiveCluster;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;

@@ -1,6 +1,6 @@
 package dev.panopticon.samples.statuspage.summary;
 
-import dev.panopticon.core.cause.Cause;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;

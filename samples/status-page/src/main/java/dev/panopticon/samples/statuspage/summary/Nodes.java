@@ -84,14 +84,14 @@ public final class Nodes {
       Rating most =
           check.check().isUp() ? Rating.worst(check.rating(), Rating.WARNING) : check.rating();
       cells.merge(
-          round.status().nodes().of(voter),
+          round.status().nodeOf(voter),
           new Cell(Rating.best(voter.rating(), most), isSilent),
           Cell::with);
     }
     if (!check.rating().isHealthy()) {
       Cell cell = new Cell(Rating.best(Rating.UNKNOWN, check.rating()), true);
       missingVoters(round, component, check)
-          .forEach(name -> cells.merge(round.status().nodes().name(name), cell, Cell::with));
+          .forEach(name -> cells.merge(round.status().nodeName(name), cell, Cell::with));
     }
   }
 
@@ -117,10 +117,10 @@ public final class Nodes {
   private void addZone(Labels labels, ClusterStatus status) {
     String address = labels.value(status.cluster().hostLabel());
     if (!labels.value("rack").isEmpty()) {
-      zones.put(status.nodes().name(address), "Rack " + labels.value("rack"));
+      zones.put(status.nodeName(address), "Rack " + labels.value("rack"));
     } else if (!labels.value("zone").isEmpty() && labels.metric().equals("up")) {
       // Other metrics have zones of DNS or of memory.
-      zones.putIfAbsent(status.nodes().name(address), "Zone " + labels.value("zone"));
+      zones.putIfAbsent(status.nodeName(address), "Zone " + labels.value("zone"));
     }
   }
 
@@ -131,7 +131,7 @@ public final class Nodes {
         .filter(Nodes::isByNode)
         .flatMap(check -> check.voters().stream())
         .filter(voter -> voter.vote() == Vote.HEALTHY)
-        .map(status.nodes()::of)
+        .map(status::nodeOf)
         .filter(name -> !isUrl(name))
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -1,7 +1,7 @@
 package dev.panopticon.samples.statuspage.summary;
 
-import dev.panopticon.core.cause.Cause;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
@@ -70,8 +70,8 @@ public final class Summary {
     status = round.status();
     sentences = StatusSummary.of(status);
     down = Set.copyOf(Downtime.down(status));
-    List<Cause> all = state == State.STARTING ? List.of() : Cause.in(status);
-    lost = all.stream().flatMap(cause -> cause.lost().stream()).toList();
+    List<Cause> all = state == State.STARTING ? List.of() : status.causes();
+    lost = all.isEmpty() ? List.of() : LostNode.in(status);
     causes = all.stream().filter(cause -> state == State.RATED || cause.isSource()).toList();
   }
 

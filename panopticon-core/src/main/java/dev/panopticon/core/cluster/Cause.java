@@ -1,10 +1,6 @@
-package dev.panopticon.core.cause;
+package dev.panopticon.core.cluster;
 
-import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.cluster.ComponentStatus;
-import dev.panopticon.core.cluster.RootCause;
-import dev.panopticon.core.cluster.StatusSummary;
-import dev.panopticon.core.insight.LostNode;
+import dev.panopticon.core.cluster.LostNodeFinder.Loss;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.text.Text;
 import java.time.Instant;
@@ -18,8 +14,20 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * A fault as people see it: a component, the source of samples, or all lost nodes together with the
- * root causes that they explain. Immutable and thread-safe.
+ * One reason why a cluster is not healthy: a faulty component, the source of samples, or the lost
+ * nodes. All lost nodes are one cause, which includes the faults that they explain. Immutable and
+ * thread-safe.
+ *
+ * <pre>{@code
+ * for (Cause cause : status.causes()) {
+ *   log(cause.sentence()); // node3 is gone, with an instance of web, db.
+ *   log(cause.firstStep()); // First: `ssh node3 uptime`. If it does not respond, ...
+ * }
+ * }</pre>
+ *
+ * <p>The sentences are meant for people, and their wording may change in any release. Each is one
+ * line, in which control characters are escaped. A cause belongs to one status; use {@link #id()}
+ * to recognize it in the next.
  */
 public final class Cause {
   /** The id of the lost nodes, which no component can have. */
@@ -33,29 +41,24 @@ public final class Cause {
   private final ClusterStatus status;
   private final StatusSummary sentences;
   private final List<RootCause> roots;
-  private final List<LostNode> lost;
+  private final List<Loss> lost;
 
   private Cause(
-      ClusterStatus status, StatusSummary sentences, List<RootCause> roots, List<LostNode> lost) {
+      ClusterStatus status, StatusSummary sentences, List<RootCause> roots, List<Loss> lost) {
     this.status = status;
     this.sentences = sentences;
     this.roots = roots;
     this.lost = lost;
   }
 
-  /**
-   * Returns the causes of a status, the worst first. Those with the same rating are in the order of
-   * {@link ClusterStatus#rootCauses()}, in which lost nodes take the place of their first
-   * component.
-   */
-  public static List<Cause> in(ClusterStatus status) {
-    if (status.rootCauses().isEmpty()) {
+  static List<Cause> in(ClusterStatus status) {
+    List<Loss> lost = LostNodeFinder.find(status);
+    if (status.rootCauses().isEmpty() && lost.isEmpty()) {
       return List.of();
     }
     StatusSummary sentences = StatusSummary.of(status);
-    List<LostNode> lost = LostNode.in(status);
-    Set<String> onNodes = new HashSet<>(all(lost, LostNode::components));
-    Set<String> explained = new HashSet<>(all(lost, LostNode::explains));
+    Set<String> onNodes = new HashSet<>(all(lost, Loss::components));
+    Set<String> explained = new HashSet<>(all(lost, Loss::explains));
     List<RootCause> ofNodes =
         status.rootCauses().stream().filter(root -> explained.contains(root.id())).toList();
     Cause nodes = new Cause(status, sentences, ofNodes, lost);
@@ -107,24 +110,30 @@ public final class Cause {
     return roots;
   }
 
-  /** Returns the lost nodes; empty for any other cause. */
-  public List<LostNode> lost() {
-    return lost;
+  /** Returns a separate cause for each lost node, the worst first; empty for any other cause. */
+  public List<Cause> byNode() {
+    return lost.stream().map(this::only).toList();
   }
 
-  /** Returns the names of the lost nodes. */
+  private Cause only(Loss node) {
+    List<RootCause> explained =
+        roots.stream().filter(root -> node.explains().contains(root.id())).toList();
+    return new Cause(status, sentences, explained, List.of(node));
+  }
+
+  /** Returns the names of the lost nodes; empty for any other cause. */
   public List<String> nodes() {
-    return lost.stream().map(LostNode::node).toList();
+    return lost.stream().map(Loss::node).toList();
   }
 
   /** Returns the id of the faulty component, or the ids of those that lost an instance. */
   public List<String> components() {
-    return isNodes() ? all(lost, LostNode::components) : isSource() ? List.of() : List.of(id());
+    return isNodes() ? all(lost, Loss::components) : isSource() ? List.of() : List.of(id());
   }
 
   /** Returns the ids of the components whose faults are all due to this cause. */
   public List<String> explains() {
-    return isNodes() ? all(lost, LostNode::explains) : components();
+    return isNodes() ? all(lost, Loss::explains) : components();
   }
 
   /** Returns the ids of the other components that suffer from it. */
@@ -133,10 +142,13 @@ public final class Cause {
       return root().takesDown();
     }
     Set<String> components = new HashSet<>(components());
-    return all(lost, LostNode::affected).stream().filter(id -> !components.contains(id)).toList();
+    return all(lost, Loss::affected).stream().filter(id -> !components.contains(id)).toList();
   }
 
-  /** Returns the start of its first fault; empty for the source, and without a history. */
+  /**
+   * Returns the start of its first fault. The result is empty for the source, and for a status that
+   * was computed from a single snapshot.
+   */
   public Optional<Instant> since() {
     return components().stream()
         .flatMap(id -> status.component(id).flatMap(ComponentStatus::since).stream())
@@ -144,7 +156,7 @@ public final class Cause {
   }
 
   /** Returns {@code node3 is gone}, for lost nodes. */
-  public String gone() {
+  String gone() {
     return Text.list(nodes(), MAX_NAMED) + Text.plural(lost.size(), " is gone", " are gone");
   }
 
@@ -163,7 +175,10 @@ public final class Cause {
     return isNodes() ? "" : sentences.change(root());
   }
 
-  /** Returns the first step against it; empty if there is none. */
+  /**
+   * Returns the {@linkplain StatusSummary#firstStep first step of its runbook}; empty if there is
+   * none.
+   */
   public String firstStep() {
     if (!isNodes()) {
       return sentences.firstStep(root());
@@ -190,11 +205,21 @@ public final class Cause {
         : sentences.otherFaults(root());
   }
 
+  /** Returns whether its own fault has ended, while faults that it caused elsewhere still last. */
+  public boolean isRecovering() {
+    return status.component(id()).filter(ComponentStatus::isRecovering).isPresent();
+  }
+
+  @Override
+  public String toString() {
+    return sentence();
+  }
+
   private RootCause root() {
     return roots.get(0);
   }
 
-  private static List<String> all(List<LostNode> lost, Function<LostNode, List<String>> ids) {
+  private static List<String> all(List<Loss> lost, Function<Loss, List<String>> ids) {
     return lost.stream().map(ids).flatMap(List::stream).distinct().toList();
   }
 }

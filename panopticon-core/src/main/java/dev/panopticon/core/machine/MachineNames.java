@@ -1,6 +1,5 @@
-package dev.panopticon.core.node;
+package dev.panopticon.core.machine;
 
-import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.text.Text;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,6 +22,9 @@ import java.util.stream.Collectors;
 public final class MachineNames {
   private static final int MAX_NAMED = 5;
 
+  private final Set<String> names;
+  private final Set<String> hosts;
+
   /** The usual spelling of each host, by its name in lower case. Empty if all are in lower case. */
   private final Map<String, String> spellings = new HashMap<>();
 
@@ -39,6 +41,8 @@ public final class MachineNames {
    * @param hosts the names of those that samples come from; one of two names has to be among them
    */
   public MachineNames(Set<String> names, Set<String> hosts) {
+    this.names = names;
+    this.hosts = hosts;
     if (names.stream().allMatch(name -> name.equals(lowerCase(name)))) {
       findShortNames(names, hosts, UnaryOperator.identity());
       return;
@@ -53,7 +57,7 @@ public final class MachineNames {
 
   /** Returns the host of an address in the form in which hosts are compared. */
   public static String host(String address) {
-    return lowerCase(Voters.host(address));
+    return lowerCase(Addresses.withoutPort(address));
   }
 
   /** Returns the host of an address without its domain. An IP address has no domain. */
@@ -106,6 +110,22 @@ public final class MachineNames {
   public String machine(String name) {
     String spelled = spelling(name);
     return shortNames.getOrDefault(spelled, spelled);
+  }
+
+  /** Returns the machine that a further name belongs to, or else that name. */
+  String find(String name) {
+    if (names.contains(name)) {
+      return machine(name);
+    }
+    Set<String> all = new HashSet<>(names);
+    all.add(name);
+    MachineNames extended = new MachineNames(all, hosts);
+    String wanted = extended.machine(name);
+    return names.stream()
+        .filter(known -> extended.machine(known).equals(wanted))
+        .map(this::machine)
+        .findAny()
+        .orElse(name);
   }
 
   /** Returns a remark for each name that is lost with another one, or may be. */

@@ -1,9 +1,9 @@
-package dev.panopticon.core.cause;
+package dev.panopticon.core.watch;
 
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.RecentChange.Kind;
-import dev.panopticon.core.node.MachineNames;
+import dev.panopticon.core.machine.MachineNames;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;

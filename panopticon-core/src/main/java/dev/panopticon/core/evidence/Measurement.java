@@ -1,4 +1,4 @@
-package dev.panopticon.core.sentence;
+package dev.panopticon.core.evidence;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Condition;

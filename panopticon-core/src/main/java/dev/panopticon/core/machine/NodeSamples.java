@@ -1,18 +1,24 @@
-package dev.panopticon.core.node;
+package dev.panopticon.core.machine;
 
-import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleList;
+import dev.panopticon.core.sample.Snapshot;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Reads from samples the names of the nodes, their targets that are down, and signs of life. */
-final class NodeSamples {
+public final class NodeSamples {
   /** The label by which Kubernetes, Consul and others name a node. */
-  static final String NODE = "node";
+  public static final String NODE = "node";
 
   private final Map<String, String> nodeByHost = new HashMap<>();
   private final Map<String, Address> addresses = new HashMap<>();
@@ -33,7 +39,14 @@ final class NodeSamples {
    *
    * @param declared the names of machines that the rules expect, which need not have samples
    */
-  NodeSamples(List<SampleList> answers, String hostLabel, Set<String> declared) {
+  public NodeSamples(
+      Snapshot snapshot, Collection<Query> queries, String hostLabel, Set<String> declared) {
+    List<SampleList> answers = new ArrayList<>();
+    for (Query query : new LinkedHashSet<>(queries)) {
+      if (snapshot.answer(query) instanceof Answer.Samples answer) {
+        answers.add(SampleList.copyOf(answer.samples()));
+      }
+    }
     Set<String> reported = new HashSet<>();
     for (SampleList samples : answers) {
       for (int i = 0; i < samples.size(); i++) {
@@ -46,10 +59,10 @@ final class NodeSamples {
     answers.forEach(samples -> readSignsOfLife(samples, hostLabel));
 
     Set<String> hosts = new HashSet<>();
-    addresses.keySet().forEach(address -> hosts.add(Voters.host(address)));
+    addresses.keySet().forEach(address -> hosts.add(Addresses.withoutPort(address)));
     Set<String> all = new HashSet<>(hosts);
     reported.addAll(declared);
-    reported.forEach(name -> all.add(Voters.host(name)));
+    reported.forEach(name -> all.add(Addresses.withoutPort(name)));
     names = new MachineNames(all, hosts);
 
     addresses.remove("");
@@ -64,9 +77,9 @@ final class NodeSamples {
   }
 
   private void readTarget(Labels labels, double up, String hostLabel) {
-    String host = Voters.host(labels, hostLabel);
+    String host = Addresses.withoutPort(labels.value(hostLabel));
     if (!host.isEmpty() && !labels.value(NODE).isEmpty()) {
-      nodeByHost.put(host, Voters.host(labels, NODE));
+      nodeByHost.put(host, Addresses.withoutPort(labels.value(NODE)));
     }
     Address address = address(labels.value(hostLabel));
     if (up == 0) {
@@ -93,18 +106,35 @@ final class NodeSamples {
   }
 
   /** Returns the one name of a node, for any of its names and addresses. */
-  String name(String address) {
-    String host = Voters.host(address);
+  public String name(String address) {
+    String host = Addresses.withoutPort(address);
     return names.machine(nodeByHost.getOrDefault(host, host));
   }
 
+  /**
+   * Returns a function that gives a host the same name as the chosen node that it belongs to. A
+   * node includes its pods, but the address of one pod does not stand for its node.
+   *
+   * @param chosen names as a user wrote them, which need not be spelled as in the samples
+   */
+  public UnaryOperator<String> naming(Collection<String> chosen) {
+    Map<String, String> found = new HashMap<>();
+    chosen.forEach(name -> found.computeIfAbsent(name, names::find));
+    Set<String> machines = Set.copyOf(found.values());
+    return host -> {
+      String machine = found.getOrDefault(host, names.machine(host));
+      String node = names.machine(nodeByHost.getOrDefault(host, host));
+      return !machines.contains(machine) && machines.contains(node) ? node : machine;
+    };
+  }
+
   /** Returns the nodes that give a sign of life. */
-  Set<String> answering() {
+  public Set<String> answering() {
     return answering;
   }
 
   /** Returns the number of a node's targets whose {@code up} is 0. */
-  int downTargets(String node) {
+  public int downTargets(String node) {
     return downTargets.getOrDefault(node, 0);
   }
 }

@@ -1,4 +1,4 @@
-package dev.panopticon.core.fingerprint;
+package dev.panopticon.core.series;
 
 import dev.panopticon.core.check.Bands;
 import dev.panopticon.core.check.Check;

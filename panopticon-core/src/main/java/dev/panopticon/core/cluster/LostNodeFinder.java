@@ -1,8 +1,6 @@
-package dev.panopticon.core.insight;
+package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
-import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Combination;
@@ -22,19 +20,27 @@ final class LostNodeFinder {
   private final ClusterStatus status;
   private final Nodes nodes;
 
+  /** One lost node. The lists mean the same as those of a {@link Cause}. */
+  record Loss(
+      String node,
+      Rating rating,
+      List<String> components,
+      List<String> affected,
+      List<String> explains) {}
+
   private LostNodeFinder(ClusterStatus status) {
     this.status = status;
     this.nodes = status.nodes();
   }
 
-  static List<LostNode> find(ClusterStatus status) {
+  static List<Loss> find(ClusterStatus status) {
     List<CheckStatus> troubled =
         status.components().stream().flatMap(component -> component.troubled().stream()).toList();
     boolean isAnswered = troubled.stream().allMatch(c -> Signs.isOwn(c) || !c.check().isUp());
     return troubled.isEmpty() || !isAnswered ? List.of() : new LostNodeFinder(status).find();
   }
 
-  private List<LostNode> find() {
+  private List<Loss> find() {
     Map<ComponentStatus, List<CheckStatus>> explained = new HashMap<>();
     Map<String, Map<ComponentStatus, List<CheckStatus>>> byNode = new TreeMap<>();
     for (ComponentStatus component : status.components()) {
@@ -48,7 +54,7 @@ final class LostNodeFinder {
     }
     return byNode.entrySet().stream()
         .map(node -> lostNode(node.getKey(), node.getValue()))
-        .sorted(Comparator.comparing(LostNode::rating).reversed())
+        .sorted(Comparator.comparing(Loss::rating).reversed())
         .toList();
   }
 
@@ -81,7 +87,7 @@ final class LostNodeFinder {
             .allMatch(voter -> areBadVotesExpected && voter.vote() != Vote.SILENT);
   }
 
-  private LostNode lostNode(String node, Map<ComponentStatus, List<CheckStatus>> faults) {
+  private Loss lostNode(String node, Map<ComponentStatus, List<CheckStatus>> faults) {
     Map<String, Rating> own = new LinkedHashMap<>();
     List<String> explains = new ArrayList<>();
     faults.forEach(
@@ -97,7 +103,7 @@ final class LostNodeFinder {
             .filter(rated -> !rated.getValue().isHealthy() && !own.containsKey(rated.getKey()))
             .map(Map.Entry::getKey)
             .toList();
-    return new LostNode(
+    return new Loss(
         node, Collections.max(own.values()), List.copyOf(own.keySet()), affected, explains);
   }
 }

@@ -1,8 +1,7 @@
-package dev.panopticon.core.sentence;
+package dev.panopticon.core.evidence;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
-import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;

@@ -1,4 +1,4 @@
-package dev.panopticon.core.cause;
+package dev.panopticon.core.series;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ClusterStatus;

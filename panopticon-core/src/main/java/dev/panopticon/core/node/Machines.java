@@ -1,9 +1,8 @@
-package dev.panopticon.core.evidence;
+package dev.panopticon.core.node;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.check.Voters;
-import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Vote;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,4 +1,4 @@
-package dev.panopticon.core.cause;
+package dev.panopticon.core.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import dev.panopticon.core.check.Bands;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Condition;
 import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
@@ -17,7 +18,6 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.watch.StatusTracker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -158,7 +158,7 @@ class ChangeFinderTest {
   void change_isTheMostTellingOneThatFits(String changes, String sentence) {
     ClusterStatus tracked = outage("web errors a 0, web errors b 0, " + changes);
 
-    assertThat(Cause.in(finder.addTo(tracked, this::past, () -> false)))
+    assertThat(finder.addTo(tracked, this::past, () -> false).causes())
         .extracting(Cause::change)
         .containsExactly(sentence);
   }
@@ -174,7 +174,7 @@ class ChangeFinderTest {
           web disk a -9000, web version a -40 | ''
           """)
   void change_mustConcernTheFault(String all, String sentence) {
-    assertThat(Cause.in(finder.addTo(outage(all), this::past, () -> false)))
+    assertThat(finder.addTo(outage(all), this::past, () -> false).causes())
         .extracting(Cause::change)
         .containsExactly(sentence);
   }
@@ -200,8 +200,8 @@ class ChangeFinderTest {
 
     ClusterStatus status = finder.addTo(tracked, this::past, () -> false);
 
-    assertThat(Cause.in(tracked)).extracting(Cause::id).containsExactly(other);
-    assertThat(Cause.in(status)).extracting(Cause::id).containsOnly(causes.split(" ", -1));
+    assertThat(tracked.causes()).extracting(Cause::id).containsExactly(other);
+    assertThat(status.causes()).extracting(Cause::id).containsOnly(causes.split(" ", -1));
     assertThat(status.components().stream().map(ComponentStatus::rating))
         .isEqualTo(tracked.components().stream().map(ComponentStatus::rating).toList());
   }
@@ -214,11 +214,11 @@ class ChangeFinderTest {
     round(-15);
     assertThat(lookups).isZero();
     for (int seconds = 0; seconds < 300; seconds += 15) {
-      assertThat(Cause.in(round(seconds)).get(0).change()).startsWith("web was updated");
+      assertThat(round(seconds).causes().get(0).change()).startsWith("web was updated");
     }
     round(300);
     assertThat(lookups).isOne();
-    assertThat(Cause.in(round(2000)).get(0).change()).isEmpty();
+    assertThat(round(2000).causes().get(0).change()).isEmpty();
     assertThat(lookups).isEqualTo(2);
   }
 
@@ -228,7 +228,7 @@ class ChangeFinderTest {
     round(-15);
     round(0);
 
-    assertThat(Cause.in(round(3000)).get(0).change()).endsWith("1.1, 40 s earlier.");
+    assertThat(round(3000).causes().get(0).change()).endsWith("1.1, 40 s earlier.");
   }
 
   @Test
@@ -236,7 +236,7 @@ class ChangeFinderTest {
     ClusterStatus tracked = outage("web errors a 0, web version a -40");
 
     assertThat(finder.addTo(tracked, this::past, () -> true)).isSameAs(tracked);
-    assertThat(Cause.in(round(75)).get(0).change()).endsWith("40 s earlier.");
+    assertThat(round(75).causes().get(0).change()).endsWith("40 s earlier.");
   }
 
   @ParameterizedTest

@@ -1,4 +1,4 @@
-package dev.panopticon.core.cause;
+package dev.panopticon.core.watch;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * Looks up what changed before the causes of one cluster began, and remembers it while they last.
  * Not thread-safe.
  */
-public final class ChangeFinder {
+final class ChangeFinder {
   /** How much is read before the earliest change that counts, to see the old state. */
   private static final Duration MARGIN = Duration.ofMinutes(5);
 
@@ -45,7 +45,7 @@ public final class ChangeFinder {
 
   /** A source of past snapshots. */
   @FunctionalInterface
-  public interface Past {
+  interface Past {
     /** Returns one snapshot for each step of a period, oldest first. */
     Stream<Snapshot> snapshots(Set<Query> queries, Instant from, Instant to, Duration step);
   }
@@ -65,7 +65,7 @@ public final class ChangeFinder {
    *
    * @param isLate returns true if further lookups must wait for the next call
    */
-  public ClusterStatus addTo(ClusterStatus status, Past past, BooleanSupplier isLate) {
+  ClusterStatus addTo(ClusterStatus status, Past past, BooleanSupplier isLate) {
     List<ComponentStatus> suspects =
         status.components().stream()
             .filter(one -> one.role() == Role.ROOT_CAUSE || one.isExplainedByGuess())

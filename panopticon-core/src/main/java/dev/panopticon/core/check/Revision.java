@@ -1,0 +1,48 @@
+package dev.panopticon.core.check;
+
+import dev.panopticon.core.rating.Combination;
+import java.util.List;
+
+/** What one stage did to the status of a check after the vote. The stages run in this order. */
+sealed interface Revision {
+  String reason();
+
+  /** Samples are missing from an answer, and could have changed the rating. */
+  record Partial(String reason) implements Revision {}
+
+  /**
+   * Maintenance excuses some votes.
+   *
+   * @param combination rates the votes, some of which are excused
+   * @param maintenance a line for each node that is excused
+   */
+  record Excused(Combination combination, List<String> maintenance) implements Revision {
+    @Override
+    public String reason() {
+      return String.join("; ", maintenance);
+    }
+  }
+
+  /** The rating is a warning instead of unknown. */
+  record CountedOnce() implements Revision {
+    @Override
+    public String reason() {
+      return "the silent instances are down, which another check reports";
+    }
+  }
+
+  /** The rating is unknown instead of critical, because only an exporter has failed. */
+  record Blind(String reason) implements Revision {}
+
+  /** Some votes follow from those of the previous round. */
+  record Kept() implements Revision {
+    @Override
+    public String reason() {
+      return "earlier votes count until new requests change them";
+    }
+  }
+
+  /** The measured status is not in effect yet. */
+  record Held(CheckStatus measured, CheckStatus.Evidence evidence, String reason)
+      implements Revision {}
+}
