@@ -60,7 +60,11 @@ class CoreArchitectureTest {
   @Test
   void core_isPure() {
     HouseRules.packagesArePure(MAP.stream().map(line -> ROOT + line.get(0)).toArray(String[]::new))
-        .check(MAIN.that(not(nameMatching(WATCHING).or(nameMatching(".*\\.GateClock(\\$.*)?")))));
+        .check(
+            MAIN.that(
+                not(
+                    nameMatching(WATCHING)
+                        .or(nameMatching(".*\\.(GateClock|ExpositionSource)(\\$.*)?")))));
   }
 
   @Test

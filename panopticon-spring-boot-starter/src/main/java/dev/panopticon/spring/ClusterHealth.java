@@ -82,6 +82,10 @@ final class ClusterHealth {
     details.put("rootCauses", status.rootCauses().stream().map(RootCause::id).toList());
     details.put("service", status.service().word());
     details.put("summary", summary(status));
+    String unmeasured = status.unmeasured();
+    if (!unmeasured.isEmpty()) {
+      details.put("unmeasured", unmeasured);
+    }
     details.put("since", starts(status));
     details.put("remarks", visible(status.remarks()));
     details.put("explanation", visible(status.explain().lines().toList()));

@@ -1,6 +1,7 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.cluster.LostNodeFinder.Loss;
+import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.text.Text;
 import java.time.Instant;
@@ -173,6 +174,11 @@ public final class Cause {
   /** Returns a sentence on what changed just before it began; empty if nothing is known. */
   public String change() {
     return isNodes() ? "" : sentences.change(root());
+  }
+
+  /** Returns the time of its {@link #change()}; empty if no change is known. */
+  public Optional<Instant> changedAt() {
+    return status.component(id()).flatMap(ComponentStatus::change).map(RecentChange::at);
   }
 
   /**

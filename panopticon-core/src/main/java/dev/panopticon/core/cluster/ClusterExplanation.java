@@ -2,6 +2,7 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.promql.ComputedQueries;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.text.Text;
 import java.time.temporal.ChronoUnit;
@@ -27,11 +28,18 @@ final class ClusterExplanation {
 
   String text() {
     line("%s: %s".formatted(status.rating().word(), status.cluster().id()));
+    String unmeasured = status.unmeasured();
+    if (!unmeasured.isEmpty()) {
+      line(unmeasured);
+    }
     for (Cause cause : status.causes()) {
       if (cause.isNodes()) {
         line("lost nodes: " + cause.sentence());
       }
       cause.roots().forEach(this::rootCause);
+      if (cause.isSource()) {
+        computedChecks();
+      }
       if (!cause.change().isEmpty()) {
         line("  changed: " + cause.change());
       }
@@ -45,6 +53,21 @@ final class ClusterExplanation {
     affected();
     status.remarks().forEach(remark -> line("remark: " + remark));
     return text.toString();
+  }
+
+  /** Names the checks that a source without PromQL cannot answer. */
+  private void computedChecks() {
+    List<String> ids = new ArrayList<>();
+    for (ComponentStatus component : status.components()) {
+      component.checks().stream()
+          .filter(
+              check ->
+                  check.failures().stream().anyMatch(why -> why.contains(ComputedQueries.REASON)))
+          .forEach(check -> ids.add(component.component().id() + "/" + check.check().id()));
+    }
+    if (!ids.isEmpty()) {
+      line("  a Prometheus is needed for " + ComponentReasons.abbreviatedList(ids));
+    }
   }
 
   private void rootCause(RootCause cause) {

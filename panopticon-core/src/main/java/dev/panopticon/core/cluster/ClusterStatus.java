@@ -127,7 +127,21 @@ public final class ClusterStatus {
     if (causes().size() > 1) {
       line.add("There are " + causes().size() + " root causes in all.");
     }
-    return line.toString();
+    String unmeasured = unmeasured();
+    return unmeasured.isEmpty() ? line.toString() : line + " " + unmeasured;
+  }
+
+  /**
+   * Returns a sentence on what counts as healthy only because it was not measured, such as {@code
+   * Not measured: the requests of web have no counter.} It names the services whose request checks
+   * find no counter, and the components without any working check. Optional checks, which expect no
+   * voters, are not listed.
+   *
+   * <p>The result is empty if everything is measured. It affects no rating and no alert. The
+   * wording may change in any release.
+   */
+  public String unmeasured() {
+    return new Unmeasured(this).sentence();
   }
 
   /**

@@ -83,7 +83,15 @@ final class ComponentFaults {
   /** Returns the fault that decides the rating. */
   String main() {
     if (status.isRecovering()) {
-      return "The fault of %s has ended, but its effects have not yet".formatted(name);
+      // Its own symptoms are among the effects.
+      return failing.stream()
+          .filter(check -> !check.check().isSymptom() && !CheckClauses.hasImproved(check))
+          .findFirst()
+          .map(
+              check ->
+                  capitalized(clauses.of(check)) + "; the effects of an earlier fault also last")
+          .orElseGet(
+              () -> "The fault of %s has ended, but its effects have not yet".formatted(name));
     }
     if (failing.isEmpty() || rating.isWorseThan(failing.get(0).rating())) {
       return rating.isWorseThan(status.own())

@@ -48,8 +48,6 @@ public final class StatusSummary {
   private static final Pattern SENTENCE =
       Pattern.compile("(?:`[^`]*+`|[^.`]++|`|\\.(?! [\\p{Lu}`]))*+\\.?");
 
-  private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.DOWN);
-
   private final ClusterStatus status;
 
   /** The number of components that have each title. */
@@ -77,7 +75,8 @@ public final class StatusSummary {
    * Returns how users are affected, as a clause without a full stop, such as {@code 24 % of the
    * requests to shop fail} or {@code shop serves its requests}. The result is empty if the effect
    * on users is {@linkplain ServiceState#NOT_MEASURED not measured}, or if only components that
-   * others depend on are seen working.
+   * others depend on are seen working. A component is only said to serve its requests if one of its
+   * checks would have seen them fail.
    */
   public String users() {
     return Text.visible(
@@ -213,6 +212,7 @@ public final class StatusSummary {
     List<String> front =
         status.components().stream()
             .filter(one -> one.service() == ServiceState.WORKING)
+            .filter(one -> one.checks().stream().anyMatch(new Unmeasured(status)::wouldSeeFailures))
             .map(one -> one.component().id())
             .filter(id -> !behind.contains(id))
             .toList();
@@ -280,11 +280,21 @@ public final class StatusSummary {
     }
     return check.voters().stream()
         .filter(VoterStatus::provesFault)
-        .flatMap(voter -> voter.value().stream().boxed())
-        .filter(share -> share > 0 && share <= 1)
+        .filter(voter -> voter.value().orElse(0) > 0 && voter.value().orElse(0) <= 1)
         .findFirst()
-        .map(share -> BigDecimal.valueOf(share).movePointRight(2).round(TWO_DIGITS))
-        .map(percent -> percent.stripTrailingZeros().toPlainString());
+        .map(StatusSummary::percent);
+  }
+
+  /** A request check has a sentence of its own, and both must show the same number. */
+  private static String percent(VoterStatus voter) {
+    double share = voter.value().orElseThrow();
+    BigDecimal percent =
+        voter.finding().isPresent()
+            ? BigDecimal.valueOf(100 * share).round(new MathContext(2))
+            : BigDecimal.valueOf(share)
+                .movePointRight(2)
+                .round(new MathContext(2, RoundingMode.DOWN));
+    return percent.stripTrailingZeros().toPlainString();
   }
 
   private Optional<ComponentFaults> faults(RootCause cause) {

@@ -1,5 +1,6 @@
 package dev.panopticon.core.sample;
 
+import dev.panopticon.core.promql.ComputedQueries;
 import dev.panopticon.core.text.Text;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -241,7 +242,8 @@ public final class RecordedSamples implements SampleSource {
       return Answer.failed(String.valueOf(costly.getMessage()));
     } catch (IllegalArgumentException notPlain) {
       return Answer.rejected(
-          "recorded samples answer plain selectors only: " + notPlain.getMessage());
+          "recorded samples answer plain selectors only: "
+              + ComputedQueries.reason(query.text(), notPlain));
     }
   }
 

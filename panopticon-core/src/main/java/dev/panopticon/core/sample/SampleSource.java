@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +15,22 @@ import java.util.stream.Stream;
  */
 @FunctionalInterface
 public interface SampleSource {
+  /**
+   * Returns a source for an application's own metrics. As in a scrape by Prometheus, each sample
+   * gets the labels {@code job} and {@code instance}, and there is a series {@code up}.
+   *
+   * <p>The source answers only plain {@linkplain Selector selectors}. A check with any other query
+   * is unknown, and says that it needs a Prometheus. If the supplier throws or its text is invalid,
+   * all queries fail.
+   *
+   * @param text returns the metrics in the Prometheus text format or OpenMetrics, as {@code
+   *     registry::scrape} of Micrometer does. It is called once for each fetch
+   * @throws IllegalArgumentException if the job or the instance is blank
+   */
+  static SampleSource ofExposition(String job, String instance, Supplier<String> text) {
+    return new ExpositionSource(new Target(job, instance), text);
+  }
+
   /**
    * Runs the queries and returns a snapshot with one answer for each.
    *

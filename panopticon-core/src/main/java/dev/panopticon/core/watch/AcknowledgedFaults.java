@@ -3,6 +3,7 @@ package dev.panopticon.core.watch;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -61,12 +63,20 @@ public final class AcknowledgedFaults {
     static Seen of(CheckStatus check, ClusterStatus status) {
       Set<String> names = new TreeSet<>();
       int failing = check.votes().map(votes -> votes.expected() - votes.healthy()).orElse(0);
+      List<String> nodes =
+          status.scenario().maintenance().stream()
+              .filter(window -> window.isActive(status.at()))
+              .map(NodeMaintenance::node)
+              .toList();
+      Predicate<String> isExcused =
+          nodes.isEmpty() || check.check().voters().by().isEmpty()
+              ? name -> false
+              : status.nodes().among(nodes);
       for (VoterStatus voter : check.voters()) {
         if (voter.vote() == Vote.HEALTHY) {
           continue;
         }
-        if (status.scenario().maintenance().stream()
-            .anyMatch(node -> node.isActive(status.at()) && node.isOf(check.check(), voter))) {
+        if (voter.identity().stream().anyMatch(isExcused)) {
           failing--;
         } else {
           names.add(voter.voter());

@@ -136,6 +136,14 @@ public final class FakeWatch extends Watch {
     onRound(round -> round.transitions().stream().filter(Transition::isToBeTold).forEach(listener));
   }
 
+  /** Adds a listener that is called on the thread that changes a rating. */
+  @Override
+  public void onCause(Consumer<? super CauseEvent> listener) {
+    Objects.requireNonNull(listener, "listener");
+    CauseTracker causes = CauseTracker.create();
+    onRound(round -> causes.track(round).forEach(listener));
+  }
+
   @Override
   public synchronized void onRound(Consumer<? super Round> listener) {
     Objects.requireNonNull(listener, "listener");

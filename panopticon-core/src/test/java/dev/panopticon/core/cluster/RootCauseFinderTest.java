@@ -101,7 +101,7 @@ class RootCauseFinderTest {
 
   /** A query that no source takes is a mistake in the rules, and no dead source. */
   @Test
-  void rootCauses_wrongQuery_isToldAfterTheOutage() {
+  void rootCauses_wrongQuery_isAFaultOfItsComponent() {
     Cluster cluster = cluster(rated("db"), rated("app"));
 
     assertThat(evaluate(cluster, "db: rejected, app: warning").explain())

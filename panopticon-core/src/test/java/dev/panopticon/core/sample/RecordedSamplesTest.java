@@ -201,17 +201,15 @@ class RecordedSamplesTest {
       delimiter = '|',
       textBlock =
           """
-          sum(up)        | only a name and labels in braces make a plain selector, at character 4
-          rate(a[5m])    | only a name and labels in braces make a plain selector, at character 5
-          a{b=~"(?=c)"}  | the regular expression uses '(?=', which recorded samples do not match, at character 6
+          sum(up)        | functions and operators need a Prometheus
+          rate(a[5m])    | functions and operators need a Prometheus
+          a{b=~"(?=c)"}  | the regular expression uses '(?=', which recorded samples do not match, at character 6 of 'a{b=~"(?=c)"}'
           """)
   void fetch_otherPromql_isAFailedAnswerThatSaysSo(String query, String why) {
     Query asked = Query.of(query);
 
     assertThat(source("up 1\n").fetch(List.of(asked)).answer(asked))
-        .isEqualTo(
-            Answer.rejected(
-                "recorded samples answer plain selectors only: %s of '%s'".formatted(why, query)));
+        .isEqualTo(Answer.rejected("recorded samples answer plain selectors only: " + why));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.scrape;
 
+import dev.panopticon.core.promql.ComputedQueries;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -183,7 +184,7 @@ public final class ScrapeSource implements SampleSource, AutoCloseable {
       try {
         selectors.put(query, Selector.parse(query.text()));
       } catch (IllegalArgumentException notPlain) {
-        rejected.put(query, rejected(notPlain));
+        rejected.put(query, rejected(query, notPlain));
       }
     }
     Snapshot answered =
@@ -233,12 +234,12 @@ public final class ScrapeSource implements SampleSource, AutoCloseable {
     return scrapers;
   }
 
-  private static Answer rejected(IllegalArgumentException notPlain) {
+  private static Answer rejected(Query query, IllegalArgumentException notPlain) {
     return Answer.rejected(
         ("without a Prometheus only plain selectors work, such as up{job=\"node\"}: %s;"
                 + " query the series and calculate in the check (queries, value, fold), or use a"
                 + " Prometheus")
-            .formatted(notPlain.getMessage()));
+            .formatted(ComputedQueries.reason(query.text(), notPlain)));
   }
 
   /**

@@ -23,7 +23,9 @@ import tools.jackson.core.JsonGenerator;
  * shows them in HTML or a terminal.
  *
  * <p>If there are root causes, the list {@code causes} has them as people see them: lost nodes and
- * the components that they explain are one entry, whose {@code kind} is {@code nodes}.
+ * the components that they explain are one entry, whose {@code kind} is {@code nodes}. The key
+ * {@code unmeasured} is present if {@linkplain ClusterStatus#unmeasured() something was not
+ * measured}.
  *
  * <p>The cluster and each component have the key {@code service}, which says how well they serve
  * their users: {@code working}, {@code degraded}, {@code failing} or {@code not-measured}.
@@ -78,6 +80,10 @@ public final class StatusJson {
     json.writeStringProperty("rating", status.rating().word());
     json.writeStringProperty("service", status.service().word());
     json.writeStringProperty("at", status.at().toString());
+    String unmeasured = status.unmeasured();
+    if (!unmeasured.isEmpty()) {
+      json.writeStringProperty("unmeasured", unmeasured);
+    }
     texts("rootCauses", status.rootCauses().stream().map(RootCause::id).toList());
     if (!status.rootCauses().isEmpty()) {
       JsonText.list(json, "causes", status.causes(), this::cause);

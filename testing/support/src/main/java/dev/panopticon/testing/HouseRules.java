@@ -51,7 +51,22 @@ public final class HouseRules {
         namesSayWhatIsDifferent(),
         packagesHaveNoCycles(),
         nothingHasSetters(),
-        publicNamesAreUnique());
+        publicNamesAreUnique(),
+        samplesUseTheApi());
+  }
+
+  /** The samples get causes, nodes and changes as any application would. */
+  public static ArchRule samplesUseTheApi() {
+    return noClasses()
+        .that()
+        .resideInAPackage("dev.panopticon.samples..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "dev.panopticon.core.evidence",
+            "dev.panopticon.core.machine",
+            "dev.panopticon.core.node")
+        .allowEmptyShould(true);
   }
 
   /** Every package says in its package-info that null is marked. */

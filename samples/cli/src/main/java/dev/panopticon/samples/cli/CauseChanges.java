@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class CauseChanges {
   private final CauseTracker causes = CauseTracker.create();
   private @Nullable Rating rating;
+  private String unmeasured = "";
 
   /**
    * Returns a line for each root cause that is new, has changed or has ended. If there is none, the
@@ -43,6 +44,11 @@ final class CauseChanges {
             .filter(round::isMuted)
             .flatMap(cause -> cause.components().stream())
             .toList();
+    String gaps = status.unmeasured();
+    if (!gaps.isEmpty() && !gaps.equals(unmeasured)) {
+      changes.add(". " + gaps);
+    }
+    unmeasured = gaps;
     Rating reported = reported(round, Subject.cluster()).orElse(status.rating());
     if (changes.isEmpty() && reported != rating) {
       changes.add(muted.isEmpty() ? "" : ". Maintenance mutes " + String.join(", ", muted) + ".");

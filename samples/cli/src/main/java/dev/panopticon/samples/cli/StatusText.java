@@ -48,10 +48,7 @@ final class StatusText {
   /** Returns the status with every component and reason, as lines that end with a newline. */
   static String whole(ClusterStatus status, Colours colours) {
     return blocks(
-        List.of(
-            List.of(headline(status, colours)),
-            wholeTable(status, colours),
-            reasons(status, colours)));
+        List.of(verdict(status, colours), wholeTable(status, colours), reasons(status, colours)));
   }
 
   /** Returns the status for one screen: what users get, what broke, and what to do first. */
@@ -72,8 +69,7 @@ final class StatusText {
     if (!causes.isEmpty()) {
       notes.add("'panopticon status -v' shows all reasons");
     }
-    return blocks(
-        List.of(List.of(headline(status, colours)), causes, briefTable(status, colours), notes));
+    return blocks(List.of(verdict(status, colours), causes, briefTable(status, colours), notes));
   }
 
   /** Keeps the paragraphs of the worst causes. Each starts with a line that is not indented. */
@@ -146,6 +142,13 @@ final class StatusText {
         .sorted(Comparator.comparing(ClusterStatus::rating))
         .map(status -> headline(status, Colours.of(shell)))
         .collect(Collectors.joining("\n", text + "\n", "\n"));
+  }
+
+  /** Returns the headline, and below it what was not measured. */
+  private static List<String> verdict(ClusterStatus status, Colours colours) {
+    return Stream.of(headline(status, colours), status.unmeasured())
+        .filter(line -> !line.isEmpty())
+        .toList();
   }
 
   /** Returns the first line: the cluster, its rating, the time, and what users get. */
@@ -240,9 +243,9 @@ final class StatusText {
             id, " ".repeat(idWidth - id.length()), colours.paint(rating, rating.word()), gap, role);
   }
 
-  /** Returns the explanation without its first line, which repeats the headline. */
+  /** Returns the explanation without its first lines, which repeat the verdict. */
   static List<String> reasons(ClusterStatus status, Colours colours) {
-    return painted(status.explain().lines().skip(1), colours);
+    return painted(status.explain().lines().skip(status.unmeasured().isEmpty() ? 1 : 2), colours);
   }
 
   private static List<String> painted(Stream<String> lines, Colours colours) {

@@ -187,7 +187,11 @@ class DocsIT {
             .as("the imports that the page must show above%n%s", body)
             .contains(imports(code, body));
       } else if (page.equals("README.md")) {
-        assertThat(runProgram(code)).startsWith("unknown: my-shop\nroot cause: source is unknown");
+        assertThat(code).isEqualTo(page("samples/readme/Health.java"));
+        assertThat(blocks(page(page), "yaml")).contains(page("samples/readme/my-shop.yaml"));
+        assertThat(runProgram(code, "samples/readme/outage.prom"))
+            .isEqualTo(outputBehind(page, code));
+        assertThat(runProgram(code)).startsWith("my-shop is unknown\nThe source of samples fails");
       } else {
         assertThat(runProgram(code)).isEqualTo(outputBehind(page, code));
       }
@@ -227,7 +231,7 @@ class DocsIT {
     return code.replaceAll("\\s+", " ").strip();
   }
 
-  private String runProgram(String code) throws Exception {
+  private String runProgram(String code, String... arguments) throws Exception {
     String name = code.split("public class ", 2)[1].split(" ", 2)[0];
     String asksNobody = code.replace("localhost:9090", "127.0.0.1:1");
     Path file = Files.writeString(folder.resolve(name + ".java"), asksNobody);
@@ -239,7 +243,10 @@ class DocsIT {
             .orElseThrow()
             .run(out, out, "-cp", classPath, "-d", folder.toString(), file.toString());
     assertThat(exit).as(told.toString()).isZero();
-    return outputOf(Jvm.command("-cp", classPath + java.io.File.pathSeparator + folder, name));
+    List<String> command =
+        Jvm.command("-cp", classPath + java.io.File.pathSeparator + folder, name);
+    command.addAll(List.of(arguments));
+    return outputOf(command);
   }
 
   /** Returns what a page says that a program prints. */

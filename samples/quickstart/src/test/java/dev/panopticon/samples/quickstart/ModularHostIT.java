@@ -69,6 +69,7 @@ class ModularHostIT {
                 "-d",
                 folder.resolve("classes").toString(),
                 folder.resolve("module-info.java").toString(),
+                "src/main/java/dev/panopticon/samples/quickstart/Causes.java",
                 folder.resolve("host/Host.java").toString());
     assertThat(exit).as(out.toString()).isZero();
   }

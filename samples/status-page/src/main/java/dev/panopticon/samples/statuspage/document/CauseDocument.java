@@ -63,6 +63,7 @@ final class CauseDocument {
         .with("kind", cause.kind())
         .with("detail", summary.detail(cause))
         .with("change", cause.change())
+        .with("changedAt", cause.changedAt())
         .withAll(StatusDocument.since(since(cause)))
         .with("nodes", cause.nodes())
         .with("components", cause.components())

@@ -161,6 +161,9 @@ public final class Summary {
   }
 
   private String sourceFault() {
+    if (sourceError().startsWith("samples are late")) {
+      return " gets its samples late";
+    }
     return switch (state) {
       case NO_DATA -> " has no data on it";
       case NO_ANSWER -> isOfVerdicts(status) ? " gives no current verdicts" : " doesn’t answer";

@@ -1,0 +1,140 @@
+package dev.panopticon.core.cluster;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.text.Text;
+import dev.panopticon.core.traffic.FailureGuard;
+import dev.panopticon.core.traffic.FailureRule;
+import dev.panopticon.core.traffic.TrafficRule;
+import dev.panopticon.core.traffic.Window;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds what counts as healthy only because nothing was measured. */
+final class Unmeasured {
+  private static final int MAX_NAMED = 8;
+
+  private final ClusterStatus status;
+
+  Unmeasured(ClusterStatus status) {
+    this.status = status;
+  }
+
+  /** Returns one sentence, or an empty string if everything is measured. */
+  String sentence() {
+    List<String> uncounted = new ArrayList<>();
+    List<String> unchecked = new ArrayList<>();
+    for (ComponentStatus component : status.components()) {
+      if (lacksCounter(component)) {
+        uncounted.add(component.component().id());
+      } else if (component.own().isHealthy()
+          && needsChecks(component.component())
+          && component.checks().stream().allMatch(this::isHealthyWithoutData)) {
+        unchecked.add(component.component().id());
+      }
+    }
+    List<String> clauses = new ArrayList<>();
+    if (!uncounted.isEmpty()) {
+      clauses.add("the requests of " + names(uncounted) + " have no counter");
+    }
+    if (!unchecked.isEmpty()) {
+      clauses.add(
+          names(unchecked) + Text.plural(unchecked.size(), " has", " have") + " no working check");
+    }
+    return clauses.isEmpty() ? "" : "Not measured: " + String.join("; ", clauses) + ".";
+  }
+
+  private static String names(List<String> ids) {
+    return Text.list(ids, MAX_NAMED, " and ", " and ");
+  }
+
+  /** Groups, families and components that only have dependencies are rated through others. */
+  private boolean needsChecks(Component component) {
+    return component.group().isEmpty()
+        && (!component.checks().isEmpty()
+            || component.dependencies().stream()
+                .allMatch(edge -> edge.impact().passes(Rating.CRITICAL).isHealthy()))
+        && !status.scenario().given().containsKey(component.id())
+        && status
+            .cluster()
+            .discovery()
+            .filter(found -> found.members().containsKey(component.id()))
+            .isEmpty();
+  }
+
+  /** A check that expects no voter is optional, and a latency does not stand in for failures. */
+  private boolean lacksCounter(ComponentStatus component) {
+    List<CheckStatus> all =
+        component.checks().stream()
+            .filter(one -> one.check().isSymptom() && rule(one.check()).isPresent())
+            .toList();
+    List<CheckStatus> ofFailures =
+        all.stream().filter(one -> rule(one.check()).orElseThrow() instanceof FailureRule).toList();
+    List<CheckStatus> deciding = isAnyRequired(ofFailures) ? ofFailures : all;
+    return isAnyRequired(deciding) && deciding.stream().allMatch(this::isHealthyWithoutData);
+  }
+
+  private static boolean isAnyRequired(List<CheckStatus> checks) {
+    return checks.stream().anyMatch(one -> one.check().voters().expected() > 0);
+  }
+
+  private boolean isHealthyWithoutData(CheckStatus check) {
+    return check.measured().rating().isHealthy()
+        && check.maintenance().isEmpty()
+        && (Signs.votes(check).usable() == 0
+            || (!check.isRecorded() && hasNoSeries(check.check())));
+  }
+
+  /** Returns whether this is a request check, and no window has a series of its counter. */
+  private boolean hasNoSeries(Check check) {
+    TrafficRule rule = rule(check).orElse(null);
+    if (rule == null) {
+      return false;
+    }
+    List<String> counts =
+        Stream.of(Window.recent(rule.window()), Window.MEDIUM, Window.LONG)
+            .map(window -> window.name(Window.REQUESTS))
+            .toList();
+    return check.question().inputs().stream()
+        .filter(input -> counts.contains(input.name()))
+        .flatMap(input -> input.alternatives().stream())
+        .map(status.scenario().snapshot()::answer)
+        .allMatch(answer -> answer instanceof Answer.Samples found && found.samples().isEmpty());
+  }
+
+  /** Returns whether a check sees requests that succeed, and would also see them fail. */
+  boolean wouldSeeFailures(CheckStatus check) {
+    Check rules = check.check();
+    if (!rules.isSymptom() || check.voters().stream().noneMatch(VoterStatus::provesWork)) {
+      return false;
+    }
+    return rule(rules)
+        .map(rule -> rule.limits().healthy() < 1 && hasFailureCounter(rules))
+        .orElseGet(() -> rules.unit().filter(unit -> unit.name().endsWith("seconds")).isEmpty());
+  }
+
+  /** A separate counter of failures without a series may be unused so far, or misspelt. */
+  private boolean hasFailureCounter(Check check) {
+    return check
+        .question()
+        .value()
+        .flatMap(value -> FailureGuard.of(value.formula()))
+        .filter(
+            guard ->
+                !guard.series().selections().isEmpty()
+                    || (status.scenario().snapshot().answer(guard.failures())
+                            instanceof Answer.Samples found
+                        && !found.samples().isEmpty()))
+        .isPresent();
+  }
+
+  private static Optional<TrafficRule> rule(Check check) {
+    return check.question().value().flatMap(value -> TrafficRule.of(value.formula()));
+  }
+}
