@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Runs all queries of a cluster against a sample source, such as a Prometheus server, and reports
@@ -137,13 +138,21 @@ public final class LiveCheck {
             byScope
                 .computeIfAbsent(Set.copyOf(one.where()), where -> new ArrayList<>())
                 .add(one.cluster()));
-    List<Query> queries = new ArrayList<>();
-    byScope.forEach((where, same) -> queries.add(UnratedJobs.query(same, List.copyOf(where))));
-    return Answers.samples(source.fetch(queries))
-        .map(sample -> sample.labels().value("job"))
-        .distinct()
-        .sorted()
-        .toList();
+    List<List<Query>> scopes = new ArrayList<>();
+    byScope.forEach((where, same) -> scopes.add(UnratedJobs.queries(same, List.copyOf(where))));
+    Snapshot found = source.fetch(scopes.stream().flatMap(List::stream).toList());
+    Set<String> unrated = new TreeSet<>();
+    for (List<Query> queries : scopes) {
+      Set<String> inAll = jobs(found.answer(queries.get(0)));
+      queries.forEach(query -> inAll.retainAll(jobs(found.answer(query))));
+      unrated.addAll(inAll);
+    }
+    return List.copyOf(unrated);
+  }
+
+  private static Set<String> jobs(Answer answer) {
+    return new TreeSet<>(
+        Answers.samples(answer).stream().map(one -> one.labels().value("job")).toList());
   }
 
   private void inspect() {

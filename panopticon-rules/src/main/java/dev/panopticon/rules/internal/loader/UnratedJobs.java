@@ -1,9 +1,15 @@
 package dev.panopticon.rules.internal.loader;
 
+import static dev.panopticon.rules.internal.expression.Expression.comparison;
+
 import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.Bands;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Condition;
+import dev.panopticon.core.check.Condition.Test;
+import dev.panopticon.core.check.Condition.Truth;
+import dev.panopticon.core.check.Question;
+import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
@@ -15,11 +21,16 @@ import dev.panopticon.core.promql.PromqlExpression.Selector;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.rules.internal.expression.CompiledTest.Chain;
+import dev.panopticon.rules.internal.expression.Expression.Numeric;
+import dev.panopticon.rules.internal.expression.Expression.Numeric.Constant;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -36,6 +47,14 @@ public final class UnratedJobs {
   /** Each job has one of these: {@code up} if it is scraped, and the other if it pushes. */
   private static final List<String> PRESENCE = List.of("up", "target_info");
 
+  private static final String UNLESS = " unless on (job) ";
+
+  /** A query has its matchers twice, and VictoriaMetrics accepts 16 kB. */
+  private static final int MAX_MATCHERS_LENGTH = 7_000;
+
+  /** The names in one matcher, which may grow by escapes. */
+  private static final int MAX_NAMES_LENGTH = 3_000;
+
   private final Set<String> names = new TreeSet<>();
 
   /** Regular expressions for rated jobs, as PromQL string literals. */
@@ -47,16 +66,17 @@ public final class UnratedJobs {
   private UnratedJobs() {}
 
   /**
-   * Returns the query that has a sample for each job that none of some discovered clusters rates.
+   * Returns the queries for the jobs that none of some discovered clusters rates. Such a job has a
+   * sample in each of them. There are several only if one would be too long.
    *
    * @param where the matchers that select the series of the clusters
    */
-  public static Query query(List<Cluster> clusters, List<LabelMatcher> where) {
+  public static List<Query> queries(List<Cluster> clusters, List<LabelMatcher> where) {
     UnratedJobs rated = new UnratedJobs();
     for (Cluster cluster : clusters) {
       rated.add(cluster.components(), cluster.discovery().map(Discovery::members).orElse(Map.of()));
     }
-    return Query.of(rated.others(where));
+    return rated.others(where);
   }
 
   private void add(List<Component> components, Map<String, List<String>> members) {
@@ -68,10 +88,14 @@ public final class UnratedJobs {
         .map(Query::text)
         // The jobs of a query in another dialect count as unrated, which is the safe mistake.
         .forEach(query -> Queries.selectors(query).forEach(one -> addJobsOf(one, query)));
-    List<String> ids = members.values().stream().flatMap(List::stream).toList();
-    if (!ids.isEmpty()) {
+    List<String> ids =
+        members.values().stream()
+            .flatMap(List::stream)
+            .map(id -> id.replace("-", "[-_. ]"))
+            .toList();
+    for (List<String> part : parts(ids, MAX_NAMES_LENGTH)) {
       // OpenTelemetry and the Prometheus operator put a namespace before the name.
-      patterns.add("\"(?i)(.*/)?(%s)\"".formatted(String.join("|", ids).replace("-", "[-_. ]")));
+      patterns.add("\"(?i)(.*/)?(%s)\"".formatted(String.join("|", part)));
     }
   }
 
@@ -92,21 +116,77 @@ public final class UnratedJobs {
     }
   }
 
-  private String others(List<LabelMatcher> where) {
-    List<String> matchers = new ArrayList<>(List.of("job!=\"\""));
-    if (!names.isEmpty()) {
-      String any = new LabelMatcher("job", List.copyOf(names)).toString();
+  /** Divides strings into consecutive parts of a limited total length. */
+  private static List<List<String>> parts(Collection<String> all, int maxLength) {
+    List<List<String>> parts = new ArrayList<>();
+    int length = maxLength;
+    for (String one : all) {
+      if (length + one.length() >= maxLength) {
+        parts.add(new ArrayList<>());
+        length = 0;
+      }
+      parts.get(parts.size() - 1).add(one);
+      length += one.length() + 1;
+    }
+    return parts;
+  }
+
+  private List<Query> others(List<LabelMatcher> where) {
+    List<String> matchers = new ArrayList<>();
+    for (List<String> part : parts(names, MAX_NAMES_LENGTH)) {
+      String any = new LabelMatcher("job", part).toString();
       matchers.add(any.replaceFirst("^job=~", "job!~").replaceFirst("^job=", "job!="));
     }
     patterns.forEach(pattern -> matchers.add("job!~" + pattern));
+    List<String> exclusions = new ArrayList<>(matchers);
+    targets.forEach(selector -> exclusions.add(UNLESS + selector));
+    return exclusions.isEmpty()
+        ? List.of(without(exclusions, where))
+        : parts(exclusions, MAX_MATCHERS_LENGTH).stream()
+            .map(part -> without(part, where))
+            .toList();
+  }
+
+  private static Query without(List<String> exclusions, List<LabelMatcher> where) {
+    StringBuilder matchers = new StringBuilder("job!=\"\"");
+    StringBuilder rest = new StringBuilder();
+    for (String one : exclusions) {
+      if (one.startsWith(UNLESS)) {
+        rest.append(one);
+      } else {
+        matchers.append(',').append(one);
+      }
+    }
     List<String> selectors =
-        PRESENCE.stream().map(metric -> metric + "{" + String.join(",", matchers) + "}").toList();
-    StringBuilder query =
-        new StringBuilder(
-            MatcherInserter.insert(
-                where, "count by (job) (" + String.join(" or ", selectors) + ")"));
-    targets.forEach(selector -> query.append(" unless on (job) ").append(selector));
-    return query.toString();
+        PRESENCE.stream().map(metric -> metric + "{" + matchers + "}").toList();
+    return Query.of(
+        MatcherInserter.insert(where, "count by (job) (" + String.join(" or ", selectors) + ")")
+            + rest);
+  }
+
+  /** Returns a check whose voters are healthy if any of the queries lacks them. */
+  private static Check.Builder check(List<Query> queries) {
+    Voters voters = new Voters(List.of("job"), 0, List.of(), Optional.empty(), true);
+    Question question = Question.of(queries.get(0));
+    Condition isRated = Condition.equalTo(0);
+    if (queries.size() > 1) {
+      List<Input> inputs = new ArrayList<>();
+      List<Test> lacking = new ArrayList<>();
+      for (Query query : queries) {
+        lacking.add(comparison("==", new Numeric.Column(inputs.size()), new Constant(0)));
+        inputs.add(Input.of("targets" + inputs.size(), query));
+      }
+      question =
+          new Question(
+              inputs,
+              Optional.empty(),
+              Optional.empty(),
+              Optional.of(Question.Fold.SUM),
+              OptionalDouble.of(0));
+      isRated = new Condition("a component", "", new Chain(lacking, Truth.FAILS), List.of());
+    }
+    return Check.builder(
+        "jobs", question, voters, Bands.healthy(isRated).withOtherwise(Rating.WARNING));
   }
 
   /** Returns the components and a further one, which is a warning while a job is unrated. */
@@ -121,11 +201,7 @@ public final class UnratedJobs {
     UnratedJobs rated = new UnratedJobs();
     rated.add(components, members);
     Check jobs =
-        Check.builder(
-                "jobs",
-                rated.others(where),
-                new Voters(List.of("job"), 0, List.of(), Optional.empty(), true),
-                Bands.healthy(Condition.equalTo(0)).withOtherwise(Rating.WARNING))
+        check(rated.others(where))
             .about(about)
             .fault("need rules")
             .combine(Combination.worst())
