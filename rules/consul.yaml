@@ -7,7 +7,7 @@ description: Key-value store and service discovery. Raft needs a majority of the
 runbook: "First: `consul operator raft list-peers -stale`. Without a majority, nothing can be written."
 parameters:
   nodes: { type: number, min: 1, description: number of servers and clients, found-by: max(consul_raft_peers) }
-  consul_peers: { type: number, default: nodes, min: 1, description: number of servers }
+  consul_peers: { type: number, default: nodes, min: 1, description: number of servers, found-by: max(consul_raft_peers) }
   consul_exporter_job: { type: text, default: consul, description: the job label of the exporters, found-by: consul_up }
 voters: consul_peers
 jobs: ${consul_exporter_job}    # adds the check up

@@ -137,7 +137,7 @@ class RulesArchitectureTest {
         .whereLayer("draft")
         .mayOnlyAccessLayers("problem", "yaml", "source", "loader", "probe")
         .whereLayer("property")
-        .mayOnlyAccessLayers("problem", "yaml", "expression", "promql")
+        .mayOnlyAccessLayers("probe", "problem", "yaml", "expression", "promql")
         .ensureAllClassesAreContainedInArchitectureIgnoring(ROOT + ".internal.resource")
         .check(MAIN);
   }

@@ -87,7 +87,7 @@ class OutdatedTestsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "linux-host: healthy, outdated",
+    "linux-host: healthy, incomplete",
     "linux-host: warning, failed",
     "linux-host: critical, failed",
     "linux-host/answering: healthy, failed",
@@ -112,7 +112,7 @@ class OutdatedTestsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"unknown, outdated", "critical, failed", "healthy, passed"})
+  @CsvSource({"unknown, incomplete", "critical, failed", "healthy, passed"})
   void requestCheck_thatTheTestIgnores_usedToBeUnknown(String expected, String outcome)
       throws IOException {
     TestResult result =
@@ -121,6 +121,28 @@ class OutdatedTestsTest {
             "samples: up 1\nexpect: { traefik-trends/errors: %s }".formatted(expected));
 
     assertThat(outcome(result)).as(result.details()).isEqualTo(outcome);
+  }
+
+  @Test
+  void outdatedTest_countsWhatItSkips_andFailsWhenStrict() throws IOException {
+    TestResult result = answering(OLD_QUERY, 0, "cluster: warning, shop: healthy");
+
+    assertThat(result.skipped()).isEqualTo(1);
+    assertThatCode(result.test()::verifyStrictly)
+        .hasMessageStartingWith("outdated, 1 expectation skipped");
+    assertThatCode(() -> RuleTests.verifyStrictly(folder)).hasMessageContaining("outdated, 1");
+  }
+
+  @Test
+  void test_thatAnswersByName_isJudgedAsAWhole() throws IOException {
+    String test =
+        """
+    samples: up 1
+    answer: { shop/restarts: 'restarts{instance="a"} 0' }
+    expect: { traefik-trends/errors: unknown }
+    """;
+
+    assertThat(outcome(run("traefik-trends", test))).isEqualTo("failed");
   }
 
   private TestResult answering(String query, int restarts, String expected) throws IOException {
@@ -147,7 +169,7 @@ class OutdatedTestsTest {
 
   private static String outcome(TestResult result) {
     if (result.isPassed()) {
-      return result.isOutdated() ? "outdated" : "passed";
+      return result.isOutdated() ? "outdated" : result.skipped() > 0 ? "incomplete" : "passed";
     }
     return result instanceof TestResult.Broken ? "wrong" : "failed";
   }

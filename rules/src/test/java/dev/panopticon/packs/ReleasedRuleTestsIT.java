@@ -14,9 +14,12 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -27,12 +30,25 @@ class ReleasedRuleTestsIT {
   private static final Path RELEASED = Path.of("src/test/resources/released");
   private static final Pattern REFERENCE = Pattern.compile("(?m)^( *(?:rules|given): )\\.\\./");
 
+  /** For each file, the numbers of its outdated or incomplete tests and of skipped expectations. */
+  private static final Path PINNED = RELEASED.resolve("outdated-tests.txt");
+
+  private static final boolean IS_RECORDING = Boolean.getBoolean("outdated.record");
+  private static final Set<String> RECORDED = new ConcurrentSkipListSet<>();
+
   @TempDir Path folder;
+
+  @AfterAll
+  static void record() throws IOException {
+    if (IS_RECORDING) {
+      Files.write(PINNED, RECORDED);
+    }
+  }
 
   @TestFactory
   Stream<DynamicTest> releasedTests_passOrAreOutdated() throws IOException {
     return files().entrySet().stream()
-        .filter(file -> TestSize.includes(file.getKey(), 4))
+        .filter(file -> IS_RECORDING || TestSize.includes(file.getKey(), 4))
         .map(file -> dynamicTest(file.getKey(), () -> run(file.getKey(), file.getValue())));
   }
 
@@ -47,14 +63,33 @@ class ReleasedRuleTestsIT {
     String packs = folder.relativize(Path.of("").toAbsolutePath()).toString().replace('\\', '/');
     Files.writeString(file, REFERENCE.matcher(text).replaceAll("$1" + packs + "/"));
 
-    List<TestResult> failing =
-        RuleTests.load(file).run().stream().filter(result -> !result.isPassed()).toList();
+    List<TestResult> results = RuleTests.load(file).run();
+    requirePinned(name, results);
+    List<TestResult> failing = results.stream().filter(result -> !result.isPassed()).toList();
 
     assertThat(failing.stream().map(result -> name + ": " + result.test().name()))
         .as(() -> String.join("\n", failing.stream().map(TestResult::details).toList()))
         .containsExactlyInAnyOrderElementsOf(
             corrected().stream().filter(line -> line.startsWith(name + ": ")).toList());
     assertThat(failing).noneMatch(TestResult.Broken.class::isInstance);
+  }
+
+  private static void requirePinned(String name, List<TestResult> results) throws IOException {
+    long tests = results.stream().filter(one -> one.isPassed() && !one.details().isEmpty()).count();
+    int skipped = results.stream().mapToInt(TestResult::skipped).sum();
+    List<String> lines =
+        tests == 0
+            ? List.of()
+            : List.of("%s: %d tests, %d expectations".formatted(name, tests, skipped));
+    RECORDED.addAll(lines);
+    if (!IS_RECORDING) {
+      assertThat(lines)
+          .as("if the change is intended, run this test with -Doutdated.record")
+          .isEqualTo(
+              Files.readAllLines(PINNED).stream()
+                  .filter(line -> line.startsWith(name + ": "))
+                  .toList());
+    }
   }
 
   private static List<String> corrected() throws IOException {

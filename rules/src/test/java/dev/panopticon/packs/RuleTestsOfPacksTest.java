@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import dev.panopticon.rules.draft.RulePack;
 import dev.panopticon.rules.trial.Coverage;
 import dev.panopticon.rules.trial.RuleTests;
-import dev.panopticon.rules.trial.TestResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +36,7 @@ class RuleTestsOfPacksTest {
   @Test
   void tests_ofTheShippedRules_areUpToDate() {
     assertThat(TESTS.run())
-        .filteredOn(TestResult::isOutdated)
+        .filteredOn(result -> result.isPassed() && !result.details().isEmpty())
         .extracting(result -> result.test() + ": " + result.details())
         .isEmpty();
   }

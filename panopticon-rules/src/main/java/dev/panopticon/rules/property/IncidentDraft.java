@@ -35,12 +35,12 @@ record IncidentDraft(
     boolean keepsAMove) {
 
   /**
-   * Other values for some samples of one instance.
+   * Other values for some samples, which only make sense together.
    *
-   * @param computed the query that has the samples; empty for stored series, which change in all
-   *     answers that have them
+   * @param computed the samples of computed queries; they need not be in the recording
+   * @param stored the samples of stored series, which change in all answers that have them
    */
-  record Move(Optional<Query> computed, List<Sample> samples) {}
+  record Move(Map<Query, List<Sample>> computed, List<Sample> stored) {}
 
   /** Returns the series that plain selectors have returned. */
   static Set<Labels> storedSeries(Snapshot snapshot) {
@@ -62,14 +62,18 @@ record IncidentDraft(
     Map<Query, Map<Labels, Double>> computed = new LinkedHashMap<>();
     Map<Labels, Double> stored = new HashMap<>();
     for (Move move : moves) {
-      Map<Labels, Double> values =
-          move.computed()
-              .map(q -> computed.computeIfAbsent(q, k -> new HashMap<>()))
-              .orElse(stored);
-      move.samples().forEach(sample -> values.put(sample.labels(), sample.value()));
+      move.stored().forEach(sample -> stored.put(sample.labels(), sample.value()));
+      move.computed()
+          .forEach(
+              (query, samples) -> {
+                Map<Labels, Double> values =
+                    computed.computeIfAbsent(query, first -> new LinkedHashMap<>());
+                samples.forEach(sample -> values.put(sample.labels(), sample.value()));
+              });
     }
     Map<Query, Answer> answers = new LinkedHashMap<>(recording.answers());
-    answers.replaceAll((query, answer) -> with(answer, computed.getOrDefault(query, Map.of())));
+    computed.forEach(
+        (query, values) -> answers.put(query, withAll(recording.answer(query), values)));
     Snapshot answered = recording.with(answers);
     Snapshot left =
         lost.isEmpty()
@@ -103,6 +107,18 @@ record IncidentDraft(
         left.with(last),
         Optional.of(cluster),
         results);
+  }
+
+  /** A healthy service may have no series of failures yet. */
+  private static Answer withAll(Answer answer, Map<Labels, Double> values) {
+    Map<Labels, Double> added = new LinkedHashMap<>(values);
+    Answers.samples(answer).forEach(sample -> added.remove(sample.labels()));
+    return Answers.edited(
+        with(answer, values),
+        all ->
+            Stream.concat(
+                all,
+                added.entrySet().stream().map(one -> Sample.of(one.getKey(), one.getValue()))));
   }
 
   private static Answer with(Answer answer, Map<Labels, Double> values) {

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.property;
 
+import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Question.Input;
-import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -33,10 +33,26 @@ final class IncidentGenerator {
   private final Set<Labels> stored;
   private final List<String> paths = new ArrayList<>();
   private final List<MovableNumber> numbers = new ArrayList<>();
+  private boolean hasRequestChecks;
 
-  /** A number that a check reads from a query, and the instances that report it. */
+  /**
+   * A number of a check, and the instances that report it.
+   *
+   * @param traffic changes the value of a request check, which comes from all its queries
+   */
   record MovableNumber(
-      SimulatedCheck check, Input input, Query query, String name, List<String> voters) {}
+      SimulatedCheck check,
+      Input input,
+      Query query,
+      String name,
+      List<String> voters,
+      Optional<TrafficFault> traffic) {
+
+    /** One count of a request check means nothing alone, so it only changes if it is named. */
+    boolean movesByDefault() {
+      return traffic.isPresent() || TrafficFault.rule(check).isEmpty();
+    }
+  }
 
   /** The values from a minimum to a maximum, both included. */
   record Range(double min, double max) {}
@@ -50,25 +66,38 @@ final class IncidentGenerator {
   record Steering(
       Optional<List<MovableNumber>> numbers, Optional<Range> values, Optional<Range> lost) {}
 
-  IncidentGenerator(Cluster cluster, Snapshot recording) {
-    this.cluster = cluster;
-    this.recording = recording;
+  IncidentGenerator(Recording healthy) {
+    this.cluster = healthy.cluster();
+    this.recording = healthy.snapshot();
     this.stored = IncidentDraft.storedSeries(recording);
-    this.hosts =
-        cluster.queries().stream()
-            .flatMap(query -> IncidentDraft.samples(recording, query).stream())
-            .map(sample -> Voters.host(sample.labels(), cluster.hostLabel()))
-            .filter(host -> !host.isEmpty() && host.equals(Voters.host(host.strip())))
-            .distinct()
-            .sorted()
-            .toList();
+    this.hosts = healthy.hosts();
     SimulatedCluster simulated = SimulatedCluster.of(cluster);
     this.series = simulated.none();
     cluster
         .queries()
         .forEach(
             query -> series.replace(query, List.of(), IncidentDraft.samples(recording, query)));
-    simulated.checks().forEach(this::addNumbers);
+    for (SimulatedCheck check : simulated.checks()) {
+      addNumbers(check);
+      TrafficFault.rule(check)
+          .ifPresent(
+              rule -> addTraffic(new TrafficFault(check, rule, simulated.checks(), recording)));
+    }
+  }
+
+  private void addTraffic(TrafficFault fault) {
+    hasRequestChecks |= fault.check().check().voters().expected() > 0;
+    Input first = fault.check().check().question().inputs().get(0);
+    if (!fault.voters().isEmpty()) {
+      numbers.add(
+          new MovableNumber(
+              fault.check(),
+              first,
+              first.alternatives().get(0),
+              Question.VALUE,
+              fault.voters(),
+              Optional.of(fault)));
+    }
   }
 
   private void addNumbers(SimulatedCheck check) {
@@ -83,7 +112,10 @@ final class IncidentGenerator {
       for (Query query : input.alternatives()) {
         if (!series.samples(query).isEmpty() && !voters.isEmpty()) {
           SampleFactory.names(input)
-              .forEach(name -> numbers.add(new MovableNumber(check, input, query, name, voters)));
+              .forEach(
+                  name ->
+                      numbers.add(
+                          new MovableNumber(check, input, query, name, voters, Optional.empty())));
         }
       }
     }
@@ -97,6 +129,15 @@ final class IncidentGenerator {
   /** Returns the numbers that have samples. */
   List<MovableNumber> numbers() {
     return numbers;
+  }
+
+  Recording recording() {
+    return new Recording(cluster, recording);
+  }
+
+  /** Returns whether the rules expect requests, of which the recording has none. */
+  boolean lacksTraffic() {
+    return hasRequestChecks && numbers.stream().allMatch(one -> one.traffic().isEmpty());
   }
 
   int hostCount() {
@@ -116,14 +157,21 @@ final class IncidentGenerator {
             .map(range -> random.nextInt((int) range.min(), (int) range.max() + 1))
             .orElseGet(
                 () -> isWide && random.nextInt(4) > 0 ? 0 : random.nextInt(hosts.size() / 2 + 2));
-    List<MovableNumber> movable = steering.numbers().orElse(numbers);
+    List<MovableNumber> movable =
+        steering
+            .numbers()
+            .orElseGet(() -> numbers.stream().filter(MovableNumber::movesByDefault).toList());
     int faults =
         isWide
             ? 1 + random.nextInt(1 + movable.size() / NUMBERS_PER_FAULT)
             : random.nextInt(MAX_SINGLE_MOVES + 1);
     List<Move> moves = new ArrayList<>();
     for (MovableNumber number : some(movable, faults, random)) {
-      moves.addAll(isWide ? wide(number, steering.values(), random) : single(number, random));
+      if (number.traffic().isPresent()) {
+        moves.add(traffic(number.traffic().get(), steering, random));
+      } else {
+        moves.addAll(isWide ? wide(number, steering.values(), random) : single(number, random));
+      }
     }
     return new IncidentDraft(
         cluster,
@@ -142,6 +190,22 @@ final class IncidentGenerator {
 
   private static <T> T one(List<T> all, Random random) {
     return all.get(random.nextInt(all.size()));
+  }
+
+  /** Changes the requests of all voters, or of any number of them. */
+  private static Move traffic(TrafficFault fault, Steering steering, Random random) {
+    List<String> all = fault.voters();
+    List<String> voters =
+        random.nextBoolean() ? all : some(all, 1 + random.nextInt(all.size()), random);
+    if (steering.numbers().isEmpty() && random.nextInt(8) == 0) {
+      return fault.scaled(0, voters);
+    }
+    return fault.to(
+        steering
+            .values()
+            .map(range -> within(range, fault.limits(), random))
+            .orElseGet(() -> fault.anyValue(random)),
+        voters);
   }
 
   /** Changes one sample, which may be one of several of its instance. */
@@ -231,7 +295,7 @@ final class IncidentGenerator {
       List<Sample> part =
           changed.stream().filter(sample -> stored.contains(sample.labels()) == isStored).toList();
       if (!part.isEmpty()) {
-        moves.add(new Move(isStored ? Optional.empty() : Optional.of(query), part));
+        moves.add(isStored ? new Move(Map.of(), part) : new Move(Map.of(query, part), List.of()));
       }
     }
     return moves;

@@ -1,9 +1,15 @@
 package dev.panopticon.rules.property;
 
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Question.Input;
+import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.ArrayList;
@@ -34,13 +40,32 @@ final class IncidentText {
     for (Labels labels : Answers.samples(incident.snapshot()).map(Sample::labels).toList()) {
       series.computeIfAbsent(labels.metric(), metric -> new HashSet<>()).add(labels);
     }
-    incident.computed().forEach((query, samples) -> put("answer", query.text(), result(samples)));
+    incident.computed().forEach((query, samples) -> put("answer", name(query), result(samples)));
     Set<Labels> stored = IncidentDraft.storedSeries(incident.snapshot());
     for (Sample sample : incident.changed()) {
       if (incident.computed().isEmpty() || stored.contains(sample.labels())) {
         put("set", selector(sample.labels()), SampleText.number(sample.value()));
       }
     }
+  }
+
+  /** Nobody wrote the queries of a request check, so they are named by their path. */
+  private String name(Query query) {
+    for (Component component : incident.cluster().map(Cluster::components).orElse(List.of())) {
+      for (Check check : component.checks()) {
+        for (Input input : check.question().inputs()) {
+          if (input.alternatives().equals(List.of(query))
+              && check
+                  .question()
+                  .value()
+                  .flatMap(one -> TrafficRule.of(one.formula()))
+                  .isPresent()) {
+            return component.id() + "/" + check.id() + "/" + input.name();
+          }
+        }
+      }
+    }
+    return query.text();
   }
 
   private void put(String map, String key, String value) {

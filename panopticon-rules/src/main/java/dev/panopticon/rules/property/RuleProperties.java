@@ -19,7 +19,8 @@ import java.util.function.Supplier;
  * AssertionError} if the property does not hold.
  *
  * <p>{@link #checkLostMajority} tests that a component is critical when half or more of its hosts
- * fail. It is useful for any rules.
+ * fail. {@link #checkSurvivesAnyNodeLoss} tests that one failed host is at most a warning. Both are
+ * useful for any rules.
  *
  * <p>{@link #check} tests that the rules behave consistently. It is meant for rules with conditions
  * written in Java, because rules loaded from files always pass. It generates snapshots (sets of
@@ -89,7 +90,8 @@ public final class RuleProperties {
    * then tries every possible set of half or more of the hosts. It simulates their failure by
    * removing their samples, with {@link dev.panopticon.core.insight.WhatIf#without}.
    *
-   * @param component the id of the component
+   * @param component the id of the component, or of a family for all its members. A family that has
+   *     not been discovered gets invented members
    * @param clusterOfSize loads the cluster with the given number of hosts; called once for each
    *     size
    * @throws AssertionError if the component is not critical after such a failure, or is already
@@ -97,6 +99,22 @@ public final class RuleProperties {
    */
   public static void checkLostMajority(String component, IntFunction<Cluster> clusterOfSize) {
     LostMajority.check(component, clusterOfSize);
+  }
+
+  /**
+   * Checks that a cluster is at most a warning after the loss of any one node of a recording.
+   *
+   * @param recording the query results of the healthy cluster, as for {@link Snapshots#near}
+   * @param components the ids of the components or families that must survive; none for the whole
+   *     cluster
+   * @throws AssertionError if a loss makes the rating critical or unknown; the message names the
+   *     node
+   * @throws IllegalArgumentException if the recording has no nodes, or is not that of a working
+   *     cluster
+   */
+  public static void checkSurvivesAnyNodeLoss(
+      Cluster cluster, Snapshot recording, String... components) {
+    SingleLoss.check(Recording.of(cluster, recording), List.of(components));
   }
 
   static void check(Cluster cluster, Evaluation evaluation, List<RuleProperty> properties) {

@@ -60,6 +60,7 @@ public final class Snapshots {
    *   <li>Values are set to a threshold of a check, close to one, or up to ten times higher or
    *       lower. In about half of the scenarios, this hits many or all instances of a check at
    *       once.
+   *   <li>Requests fail, slow down or stop.
    * </ul>
    *
    * <p>To choose the check, the values or the number of failed hosts, use {@link Incidents}.
@@ -69,6 +70,7 @@ public final class Snapshots {
    *
    * @param recording the query results of the healthy cluster, taken from a server, from saved
    *     samples or from {@link dev.panopticon.rules.trial.RuleTest#snapshot a rule test}
+   * @throws IllegalArgumentException if a check is unknown or critical in the recording
    */
   @SuppressWarnings("exports") // modules with jqwik properties require jqwik themselves
   public static Arbitrary<Incident> near(Cluster cluster, Snapshot recording) {

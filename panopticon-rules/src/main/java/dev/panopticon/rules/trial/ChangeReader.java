@@ -414,6 +414,7 @@ final class ChangeReader {
     if (input == null) {
       return;
     }
+    rules.packs().noteAnswerByName();
     List<Query> computed =
         input.alternatives().stream().filter(one -> Queries.plain(one).isEmpty()).toList();
     read.accept((computed.isEmpty() ? input.alternatives() : computed).get(0), value);

@@ -75,11 +75,15 @@ record Expectation(
   }
 
   boolean isEmpty() {
-    return ratings.isEmpty()
-        && services.isEmpty()
-        && rootCauses.isEmpty()
-        && recovering.isEmpty()
-        && fragments.isEmpty();
+    return size() == 0;
+  }
+
+  int size() {
+    return ratings.size()
+        + services.size()
+        + fragments.size()
+        + (rootCauses.isPresent() ? 1 : 0)
+        + (recovering.isPresent() ? 1 : 0);
   }
 
   /** Returns whether a rating of a check, or of one of its voters, is expected. */

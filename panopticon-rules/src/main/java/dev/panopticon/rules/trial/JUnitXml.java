@@ -11,9 +11,9 @@ import java.util.Map;
  * Each test file becomes a test suite, and each test a test case.
  *
  * <p>A failed test gets a {@code failure} element, and a {@linkplain TestResult.Broken broken} test
- * an {@code error} element. An {@linkplain TestResult#isOutdated() outdated} test is {@code
- * skipped}. Characters that XML does not allow are written as escapes such as {@code \}{@code
- * u001b}.
+ * an {@code error} element. An {@linkplain TestResult#isOutdated() outdated} or incomplete test is
+ * {@code skipped}. Characters that XML does not allow are written as escapes such as {@code
+ * \}{@code u001b}.
  */
 public final class JUnitXml {
   private JUnitXml() {}
@@ -60,7 +60,7 @@ public final class JUnitXml {
       String begin =
           "    <testcase name=\"%s\" classname=\"%s\""
               .formatted(attribute(result.test().name()), name);
-      boolean isPlain = result.isPassed() && !result.isOutdated();
+      boolean isPlain = result.isPassed() && !isSkipped(result);
       xml.append(begin).append(isPlain ? "/>\n" : ">\n");
       if (!isPlain) {
         xml.append(trouble(result)).append("    </testcase>\n");
@@ -69,8 +69,12 @@ public final class JUnitXml {
     xml.append("  </testsuite>\n");
   }
 
+  private static boolean isSkipped(TestResult result) {
+    return result.isPassed() && !result.details().isEmpty();
+  }
+
   private static String trouble(TestResult result) {
-    if (result.isOutdated()) {
+    if (isSkipped(result)) {
       return "      <skipped message=\"%s\"/>\n".formatted(attribute(result.details()));
     }
     String element = result instanceof TestResult.Broken ? "error" : "failure";
@@ -89,7 +93,7 @@ public final class JUnitXml {
             results.size(),
             results.stream().filter(TestResult.Failed.class::isInstance).count(),
             results.stream().filter(TestResult.Broken.class::isInstance).count(),
-            results.stream().filter(TestResult::isOutdated).count());
+            results.stream().filter(JUnitXml::isSkipped).count());
   }
 
   private static String text(String raw) {

@@ -49,6 +49,11 @@ final class PackChanges {
 
   private boolean lacksMembers;
 
+  /** Whether the test names a query or a metric that only an earlier release had. */
+  private boolean isOld;
+
+  private boolean answersByName;
+
   /** A check of a released pack. */
   private record PackCheck(
       String path, Check check, ReleasedCheck released, Map<String, Object> parameters) {}
@@ -68,15 +73,29 @@ final class PackChanges {
     return String.join("\n", advice.values());
   }
 
+  /** Returns whether the test was evidently written for an earlier release. */
+  boolean isOld() {
+    return isOld;
+  }
+
+  void noteAnswerByName() {
+    answersByName = true;
+  }
+
+  /** Traffic and answers by name are newer than all queries that a test may be excused for. */
+  private boolean isCurrent(Traffic traffic) {
+    return !isOld && (answersByName || !traffic.statements().isEmpty());
+  }
+
   /** Returns whether a family lacks its members, because its queries have changed. */
   boolean lacksMembers() {
     return lacksMembers;
   }
 
   /** Takes note of the families that find no members, because a new query has no answer. */
-  void noteNewDiscovery() {
+  void noteNewDiscovery(Traffic traffic) {
     Discovery found = rules.cluster().discovery().orElse(null);
-    if (found == null || found.problems().isEmpty()) {
+    if (found == null || found.problems().isEmpty() || isCurrent(traffic)) {
       return;
     }
     for (LoadedComponent family : declared.components()) {
@@ -114,6 +133,7 @@ final class PackChanges {
       }
     }
     lacksMembers |= isOfFamily;
+    isOld |= isOfFamily;
     Predicate<PackCheck> sent =
         one -> ReleasedCheck.contains(one.released().queries(), one.parameters(), text);
     // A file may answer a query of a member that only some of its tests have.
@@ -138,6 +158,7 @@ final class PackChanges {
           "%s no longer queries what is given at %s: %s"
               .formatted(one.path(), key.place(), instead(one, one.check().question().inputs())));
     }
+    isOld |= !changed.isEmpty();
     return !changed.isEmpty();
   }
 
@@ -152,7 +173,7 @@ final class PackChanges {
       Traffic traffic,
       List<ClusterStatus> statuses,
       List<Expectation> expected) {
-    List<PackCheck> checks = checks(rules);
+    List<PackCheck> checks = isCurrent(traffic) ? List.of() : checks(rules);
     Set<Query> ofOriginals =
         checks.stream()
             .filter(one -> one.released().isOriginal())
@@ -173,9 +194,10 @@ final class PackChanges {
               && given.stream().allMatch(input -> ofOriginals.containsAll(input.alternatives()));
       if (isAdded && !rated.stream().allMatch(check -> check.rating().isHealthy())) {
         added.add(one.path());
-        advice.put(one.path(), one.path() + " is new in its pack: " + instead(one, lacking));
+        advice.put(one.path(), one.path() + " has no data in this test: " + instead(one, lacking));
       } else if (!given.isEmpty() && rated.stream().anyMatch(PackChanges::lacksData)) {
-        advice.put(one.path(), one.path() + " has new queries: " + instead(one, lacking));
+        advice.put(
+            one.path(), one.path() + " lacks some data in this test: " + instead(one, lacking));
       } else if (reliesOnNoAnswer(one, expected) && traffic.statements().isEmpty()) {
         advice.put(
             one.path(),

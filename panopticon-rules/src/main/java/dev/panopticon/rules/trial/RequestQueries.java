@@ -11,6 +11,7 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.traffic.FailedSeries;
 import dev.panopticon.core.traffic.FailureGuard;
 import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.core.traffic.Window;
@@ -34,6 +35,7 @@ import java.util.stream.Collectors;
  * @param isOfCluster whether all its requests have one vote together
  * @param targets the query that lists its voters
  * @param guard what it counts as failed, if it is a check on failures
+ * @param countsSuccess whether that includes the requests that succeed
  */
 record RequestQueries(
     TrafficRule rule,
@@ -42,9 +44,14 @@ record RequestQueries(
     List<String> labels,
     boolean isOfCluster,
     Optional<Targets> targets,
-    Optional<FailureGuard> guard) {
+    Optional<FailureGuard> guard,
+    boolean countsSuccess) {
   private static final Map<Check, RequestQueries> KNOWN =
       Collections.synchronizedMap(new WeakHashMap<>());
+
+  FailedSeries failed() {
+    return guard.map(FailureGuard::series).orElse(FailedSeries.NONE);
+  }
 
   /** Returns the rule of a request check; empty for other checks. */
   static Optional<TrafficRule> rule(Check check) {
@@ -70,6 +77,8 @@ record RequestQueries(
   private static RequestQueries read(Check check, TrafficRule rule) {
     Window recent = Window.recent(rule.window());
     Query requests = query(check, recent.name(Window.REQUESTS)).orElseThrow();
+    Optional<FailureGuard> guard =
+        check.question().value().flatMap(value -> FailureGuard.of(value.formula()));
     return new RequestQueries(
         rule,
         selectors(requests),
@@ -85,7 +94,8 @@ record RequestQueries(
             .orElse(List.of()),
         check.voters().by().isEmpty(),
         query(check, TrafficRule.TARGETS).map(Targets::of),
-        check.question().value().flatMap(value -> FailureGuard.of(value.formula())));
+        guard,
+        guard.map(FailureGuard::series).filter(FailureCode::countsSuccess).isPresent());
   }
 
   private static Optional<Query> query(Check check, String name) {

@@ -5,7 +5,10 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.insight.WhatIf;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.text.Text;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
@@ -15,6 +18,7 @@ import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.rules.problem.Problems;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +51,8 @@ public final class RuleTest {
   /** Whether all expectations are met, also those about checks that have changed. */
   private boolean isMet;
 
+  private int skipped;
+
   /** The rules of a test, its parameters, its samples before any change, and assumed ratings. */
   record Setup(
       RulesUnderTest rules,
@@ -75,7 +81,7 @@ public final class RuleTest {
     this.setup = setup;
     this.steps = List.copyOf(steps);
     if (problems.stream().anyMatch(one -> one.code() == Code.TEST_PATH)) {
-      setup.packs().ifPresent(PackChanges::noteNewDiscovery);
+      setup.packs().ifPresent(packs -> packs.noteNewDiscovery(setup.given().traffic()));
     }
     boolean lacksMembers = setup.packs().filter(PackChanges::lacksMembers).isPresent();
     this.problems =
@@ -121,6 +127,7 @@ public final class RuleTest {
     }
     PackChanges packs = setup.packs().orElseThrow();
     if (packs.lacksMembers()) {
+      skipped = steps.stream().mapToInt(step -> step.expectation().size()).sum();
       return new TestResult.Passed(this);
     }
     Problems found = new Problems();
@@ -138,10 +145,12 @@ public final class RuleTest {
           steps.stream().map(Step::expectation).toList());
     }
     if (!isMet && !packs.advice().isEmpty()) {
+      int unmet = mismatches.size() + found.errorCount();
       found = new Problems();
       List<Mismatch> without = run(packs.unchanged(), snapshots(), packs::isChanged, found);
       mismatches.removeIf(
           one -> without.stream().noneMatch(other -> one.isAbout(other) && packs.isCertain(other)));
+      skipped = unmet - mismatches.size();
     }
     if (found.hasErrors()) {
       return new TestResult.Broken(this, found.sorted());
@@ -156,6 +165,15 @@ public final class RuleTest {
     return run() instanceof TestResult.Broken ? "" : setup.packs().orElseThrow().advice();
   }
 
+  /** Returns the number of expectations that are not met, but are excused by a change of a pack. */
+  synchronized int skipped() {
+    return run() instanceof TestResult.Broken ? 0 : skipped;
+  }
+
+  boolean isOld() {
+    return setup.packs().filter(PackChanges::isOld).isPresent();
+  }
+
   /** Returns whether the test passes without any of its expectations being skipped. */
   synchronized boolean isMet() {
     return run().isPassed() && isMet;
@@ -163,8 +181,8 @@ public final class RuleTest {
 
   /**
    * Runs the test, and throws an exception unless it passes, as test frameworks expect. If the test
-   * is {@linkplain TestResult#isOutdated() outdated}, this logs a warning with {@link
-   * System.Logger}.
+   * is {@linkplain TestResult#isOutdated() outdated} or skips expectations, this logs a warning
+   * with {@link System.Logger}.
    *
    * @throws AssertionError if the test fails or is broken; the message has the expected and actual
    *     values, with reasons
@@ -175,10 +193,32 @@ public final class RuleTest {
     if (!outcome.isPassed()) {
       throw new AssertionError(message);
     }
-    if (outcome.isOutdated()) {
+    if (!outcome.details().isEmpty()) {
       System.getLogger(RuleTest.class.getName())
-          .log(System.Logger.Level.WARNING, "outdated: " + message);
+          .log(System.Logger.Level.WARNING, excuse(outcome) + message);
     }
+  }
+
+  /**
+   * Runs the test like {@link #verify}, but also fails if it is outdated or {@linkplain
+   * TestResult#skipped() skips expectations}.
+   *
+   * @throws AssertionError unless the test passes as it is written
+   */
+  public void verifyStrictly() {
+    TestResult outcome = run();
+    if (outcome.isPassed() && !outcome.details().isEmpty()) {
+      throw new AssertionError(
+          "%s%s (%s)\n%s".formatted(excuse(outcome), name, place, outcome.details()));
+    }
+    verify();
+  }
+
+  private static String excuse(TestResult outcome) {
+    return "%s, %s skipped: "
+        .formatted(
+            outcome.isOutdated() ? "outdated" : "incomplete",
+            Text.count(outcome.skipped(), "expectation"));
   }
 
   /**
@@ -187,9 +227,30 @@ public final class RuleTest {
    * <p>A test can edit its samples, for example remove a host with {@code without}. The queries see
    * the edited samples. If the test covers several points in time ({@code steps}), they see the
    * samples of the first.
+   *
+   * <p>If the cluster has families, the result also has the answers that discover their members,
+   * and those for the checks of the members.
    */
   public Snapshot snapshot(Cluster cluster) {
-    return steps.get(0).snapshot(cluster);
+    if (steps.isEmpty()) {
+      throw new IllegalStateException(
+          "the test '%s' is broken:\n%s".formatted(name, run().details()));
+    }
+    Snapshot own = steps.get(0).snapshot(cluster);
+    if (cluster.discovery().isEmpty()) {
+      return own;
+    }
+    Map<Query, Answer> answers = new LinkedHashMap<>();
+    Cluster found =
+        cluster.discover(
+            queries -> {
+              Snapshot part = setup.rules().members().orElseThrow().fetch(queries);
+              answers.putAll(part.answers());
+              return part;
+            });
+    answers.putAll(own.answers());
+    answers.putAll(steps.get(0).samples().snapshot(found).answers());
+    return own.with(answers);
   }
 
   /** Returns whether this test fails with other rules on these snapshots, one for each step. */

@@ -129,12 +129,27 @@ public final class RuleTests {
    *
    * <p>Subfolders are included. The folders need not contain tests. A {@code suppress} entry in the
    * files no longer hides its warning once its expiry date has passed. {@linkplain
-   * TestResult#isOutdated() Outdated} tests are only logged.
+   * TestResult#isOutdated() Outdated} tests are only logged, unlike with {@link #verifyStrictly}.
    *
    * @throws AssertionError if there is an error or a warning, or a test fails; the message lists
    *     all of them
    */
   public static void verify(Path folder, Path... more) {
+    verifyEach(RuleTest::verify, folder, more);
+  }
+
+  /**
+   * Checks and tests rule files like {@link #verify}, but also fails if a test is outdated or
+   * {@linkplain TestResult#skipped() skips expectations}, as {@code panopticon test --strict} does.
+   *
+   * @throws AssertionError if there is an error or a warning, or a test does not pass as it is
+   *     written
+   */
+  public static void verifyStrictly(Path folder, Path... more) {
+    verifyEach(RuleTest::verifyStrictly, folder, more);
+  }
+
+  private static void verifyEach(Consumer<RuleTest> verify, Path folder, Path... more) {
     List<Path> paths = Stream.concat(Stream.of(folder), Stream.of(more)).toList();
     LocalDate today = LocalDate.now(ZoneId.systemDefault());
     Problems found = new Problems();
@@ -158,7 +173,7 @@ public final class RuleTests {
     if (!found.hasErrors()) {
       for (RuleTest test : load(testFiles).tests()) {
         try {
-          test.verify();
+          verify.accept(test);
         } catch (AssertionError failure) {
           failures.add(failure.getMessage());
         }

@@ -79,6 +79,10 @@ final class RulesUnderTest {
     return isReported.compareAndSet(false, true);
   }
 
+  Optional<SampleSource> members() {
+    return members;
+  }
+
   Path file() {
     return RootedPath.of(file).path();
   }

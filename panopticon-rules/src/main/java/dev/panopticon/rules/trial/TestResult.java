@@ -15,7 +15,7 @@ public sealed interface TestResult {
 
   /**
    * Returns the mismatches or problems as text. If the test passed, this is empty, or says what to
-   * write instead if the test is outdated.
+   * write instead if the test is outdated or skips expectations.
    */
   String details();
 
@@ -26,16 +26,24 @@ public sealed interface TestResult {
 
   /**
    * Returns whether the test passed, but was written for an earlier version of a shipped pack: it
-   * answers a query that the pack no longer sends, or lacks data for a new query. Expectations that
-   * depend on the changed checks were skipped.
+   * answers a query that the pack no longer sends. Expectations that depend on the changed checks
+   * were skipped.
    */
   default boolean isOutdated() {
-    return isPassed() && !details().isEmpty();
+    return isPassed() && !details().isEmpty() && test().isOld();
   }
 
   /**
-   * The result of a test whose expectations were all met, or skipped because it is {@linkplain
-   * #isOutdated() outdated}.
+   * Returns the number of expectations that are not met, but do not fail the test. They depend on a
+   * check of a shipped pack for which the test is {@linkplain #isOutdated() outdated}, or lacks
+   * data that an earlier release did not need.
+   */
+  default int skipped() {
+    return test().skipped();
+  }
+
+  /**
+   * The result of a test whose expectations were all met, or {@linkplain #skipped() skipped}.
    *
    * @param test the test
    */

@@ -119,12 +119,18 @@ final class TrafficFlows {
       if (statement.measured().contains(check.measured())) {
         Fact fact = check.rule() instanceof FailureRule ? Fact.FAILED_SHARE : Fact.SECONDS_EACH;
         if (stated.containsKey(fact) && !statement.secondary().contains(check.measured())) {
-          facts.put(fact, stated.get(fact));
+          facts.put(fact, counted(stated.get(fact), statement, check));
         } else if (stated.containsKey(Fact.RATE)) {
           facts.remove(fact);
         }
       }
     }
+  }
+
+  /** Returns what a check sees of a stated share of failures, or of a duration. */
+  private static double counted(double stated, TrafficStatement statement, RequestQueries check) {
+    return (statement.missing().contains(check.measured()) ? 0 : stated)
+        + (check.countsSuccess() ? 1 - stated : 0);
   }
 
   /** A rate is for the requests with the given labels, or else for those that have further ones. */
@@ -233,7 +239,7 @@ final class TrafficFlows {
       double rate = facts.getOrDefault(Fact.RATE, 0.0);
       double number =
           switch (fact) {
-            case FAILED_SHARE -> rate * facts.getOrDefault(fact, 0.0);
+            case FAILED_SHARE -> rate * facts.getOrDefault(fact, check.countsSuccess() ? 1.0 : 0.0);
             case SECONDS_EACH -> rate * facts.getOrDefault(fact, DEFAULT_SECONDS);
             default -> facts.getOrDefault(fact, rate);
           };

@@ -141,14 +141,38 @@ record TrafficReader(Cluster cluster, Problems problems) {
         && checks.stream().noneMatch(check -> check.rule() instanceof LatencyRule)) {
       return refuse(Code.TEST_SERIES_UNASKED, entry.key(), "no durations are rated here");
     }
+    Optional<FailureCode> code = TrafficStatement.code(((Scalar) entry.value()).text());
+    Set<String> missing = new HashSet<>();
+    for (RequestQueries check : checks) {
+      boolean isCounted =
+          code.map(one -> one.isCountedIn(check.failed(), !secondary.contains(check.measured())))
+              .orElseGet(
+                  () -> FailureCode.countsOutage(check.failed()) || namesFurtherCheck(entry));
+      if (!isCounted) {
+        missing.add(check.measured());
+      }
+    }
     return Optional.of(
         new TrafficStatement(
             checks.stream().map(RequestQueries::counter).collect(Collectors.toSet()),
             checks.stream().map(RequestQueries::measured).collect(Collectors.toSet()),
-            secondary,
+            code.isPresent() ? Set.of() : secondary,
+            missing,
             labels,
             instance,
             facts));
+  }
+
+  /**
+   * A check beside the one for outages, such as one on 4xx, gets its own failures if it is named.
+   */
+  private boolean namesFurtherCheck(Entry entry) {
+    return entry.name().split("\\{", 2)[0].contains("/")
+        && cluster.component(component(entry)).stream()
+            .flatMap(component -> component.checks().stream())
+            .flatMap(check -> RequestQueries.of(check).stream())
+            .anyMatch(
+                other -> other.guard().isPresent() && FailureCode.countsOutage(other.failed()));
   }
 
   private Optional<TrafficStatement> refuse(Code code, Scalar key, String message) {

@@ -3,6 +3,7 @@ package dev.panopticon.rules.trial;
 import dev.panopticon.core.text.Durations;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
  * @param counters the counters of the requests that it is about
  * @param measured the counters of their failures and durations
  * @param secondary those among these that count another kind of failure than the one that is meant
+ * @param missing those among these that do not count the status of the failing requests
  * @param labels the labels of the requests, other than their instance
  * @param instance their instance, or an empty string for all
  */
@@ -21,6 +23,7 @@ record TrafficStatement(
     Set<String> counters,
     Set<String> measured,
     Set<String> secondary,
+    Set<String> missing,
     Map<String, String> labels,
     String instance,
     Map<Fact, Double> facts) {
@@ -32,8 +35,10 @@ record TrafficStatement(
               + NUMBER
               + "(?: requests?)?(?: an? | per | ?/ ?)(s|second|m|min|minute|h|hour))"
               + "(?: (earlier|earlier today|yesterday|last week))?");
+  private static final Pattern CODE = Pattern.compile(" with (?:([\\w.]+) ?= ?)?\"?([\\w.-]+)\"?");
   private static final Pattern SHARE =
-      Pattern.compile("(?:(all)|none|" + NUMBER + " ?%) fail(?:s|ed|ing)?");
+      Pattern.compile(
+          "(?:(all)|none|" + NUMBER + " ?%) fail(?:s|ed|ing)?(?:" + CODE.pattern() + ")?");
   private static final Pattern DURATION = Pattern.compile(NUMBER + " ?(ms|s|m|min) each");
 
   /** The numbers that can be stated. Rates are requests a second. */
@@ -60,6 +65,17 @@ record TrafficStatement(
       }
     }
     return Optional.of(facts);
+  }
+
+  /** Returns the status that a statement gives its failures, if it names one. */
+  static Optional<FailureCode> code(String text) {
+    return CODE.matcher(text.replaceAll("\\s+", " "))
+        .results()
+        .findFirst()
+        .map(
+            code ->
+                new FailureCode(
+                    Objects.toString(code.group(1), ""), String.valueOf(code.group(2))));
   }
 
   private static Optional<Map.Entry<Fact, Double>> fact(String part) {

@@ -41,11 +41,11 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     customSynopsis =
         "panopticon test RULES-OR-TESTS... [--coverage] [--mutate] [--root DIR]%n"
-            + "       [--min-killed SHARE] [--junit-xml FILE]",
+            + "       [--strict] [--min-killed SHARE] [--junit-xml FILE]",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:all tests passed or are outdated",
-      "1:a test failed, or the --min-killed share was not reached",
+      "0:no test failed",
+      "1:a test failed, or --strict or --min-killed is not met",
       "64:the command line is wrong",
       "65:rule files or tests are wrong",
       "70:an internal error",
@@ -53,7 +53,7 @@ import picocli.CommandLine.Parameters;
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  panopticon test rules/tests",
+      "  panopticon test rules/tests --strict",
       "  panopticon test rules/swarm-cluster.yaml --coverage --mutate",
       "  panopticon test rules/tests --mutate --min-killed 90%%"
     })
@@ -74,6 +74,11 @@ final class TestCommand implements Callable<Integer> {
   private List<Path> paths = List.of();
 
   @Mixin private RootOption root = new RootOption();
+
+  @Option(
+      names = "--strict",
+      description = "Exits with 1 if a test is outdated or skips expectations.")
+  private boolean isStrict;
 
   @Option(
       names = "--coverage",
@@ -112,9 +117,11 @@ final class TestCommand implements Callable<Integer> {
     RuleTests tests = ProgressLine.during(shell, "reading tests", this::load);
     List<TestResult> results = ProgressLine.during(shell, "running tests", tests::run);
     write(JUnitXml.print(results));
-    List<TestResult> outdated = results.stream().filter(TestResult::isOutdated).toList();
+    List<TestResult> excused =
+        results.stream().filter(one -> one.isPassed() && !one.details().isEmpty()).toList();
     Set<String> advised = new HashSet<>(); // the tests of a file often share their answers
-    outdated.forEach(result -> print("outdated", result, advised::add));
+    excused.forEach(
+        result -> print(result.isOutdated() ? "outdated" : "incomplete", result, advised::add));
     for (TestResult result : results) {
       if (!result.isPassed()) {
         print(result instanceof TestResult.Broken ? "wrong" : "failed", result, line -> true);
@@ -126,10 +133,10 @@ final class TestCommand implements Callable<Integer> {
         "%s: %d passed, %d failed, %d wrong%s"
             .formatted(
                 Text.count(results.size(), "test"),
-                results.size() - failed - broken - outdated.size(),
+                results.size() - failed - broken - excused.size(),
                 failed,
                 broken,
-                outdated.isEmpty() ? "" : ", %d outdated".formatted(outdated.size())));
+                summary(excused)));
     if (wantsCoverage) {
       Coverage coverage = ProgressLine.during(shell, "measuring coverage", tests::coverage);
       coverage.text().lines().forEach(this::say);
@@ -138,7 +145,21 @@ final class TestCommand implements Callable<Integer> {
     if (broken > 0) {
       return ExitCode.BAD_RULES.number();
     }
-    return failed > 0 || !isEnoughNoticed ? FAILED : PASSED;
+    return failed > 0 || !isEnoughNoticed || (isStrict && !excused.isEmpty()) ? FAILED : PASSED;
+  }
+
+  private String summary(List<TestResult> excused) {
+    if (excused.isEmpty()) {
+      return "";
+    }
+    long outdated = excused.stream().filter(TestResult::isOutdated).count();
+    long incomplete = excused.size() - outdated;
+    return "%s%s; %s skipped%s"
+        .formatted(
+            outdated == 0 ? "" : ", %d outdated".formatted(outdated),
+            incomplete == 0 ? "" : ", %d incomplete".formatted(incomplete),
+            Text.count(excused.stream().mapToInt(TestResult::skipped).sum(), "expectation"),
+            isStrict ? "" : " (--strict fails on these tests)");
   }
 
   private List<Mutant> mutants(RuleTests tests) {
