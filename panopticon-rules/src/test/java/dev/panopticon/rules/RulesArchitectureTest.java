@@ -84,7 +84,7 @@ class RulesArchitectureTest {
         .whereLayer("expression")
         .mayOnlyAccessLayers("problem", "yaml")
         .whereLayer("schema")
-        .mayNotAccessAnyLayer()
+        .mayOnlyAccessLayers("expression")
         .whereLayer("source")
         .mayOnlyAccessLayers("problem", "yaml")
         .whereLayer("mapping")

@@ -23,7 +23,6 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Properties of rules, written as their users would write them. */
-// tag::readme
 class OurRulesTest {
   static final Path RULES = Path.of("swarm-cluster.yaml");
   static final Cluster CLUSTER = RuleFiles.load(RULES);
@@ -63,4 +62,3 @@ class OurRulesTest {
     return Incidents.near(CLUSTER, healthy.fetch(CLUSTER.queries()));
   }
 }
-// end::readme

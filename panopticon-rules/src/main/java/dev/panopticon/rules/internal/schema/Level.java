@@ -2,6 +2,7 @@ package dev.panopticon.rules.internal.schema;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -10,93 +11,61 @@ import java.util.TreeSet;
  * A kind of map in the file format, such as a check or a component, with the keys that it accepts.
  */
 public enum Level {
-  /** A cluster file. */
-  CLUSTER(
-      "a cluster file",
-      """
-      panopticon cluster extends title description runbook links suppress labels parameters
-      include components override host-label may-be-down together downgrade-unneeded
-      warn-unrated-jobs where voters by silent for recover-for unknown-grace flapping
-      """),
-
-  /** A file that a cluster includes. */
-  INCLUDE("an include", "file as with where bind"),
-
-  /** A component: a file, or a part of a cluster file. */
-  COMPONENT(
-      "a component",
-      """
-      panopticon component extends with bind each calls title description runbook links suppress
-      labels group machines parameters roles jobs depends-on checks members combine at-most
-      enabled needs where voters by silent for recover-for unknown-grace flapping changes init
-      """),
-
-  /** A check. */
-  CHECK(
-      "a check",
-      """
-      title description runbook links suppress fault unit query queries join-on split-by fold
-      absent counts-nodes max-age requests failed durations steady relabel window targets retried
-      unless proves-health value valid healthy warning else expect symptom idle exporter
-      undercount witness combine at-most enabled needs where voters by silent for recover-for
-      unknown-grace flapping
-      """),
-
-  /** One of the names that the counter of a request check may have. */
-  COUNTER("a counter", "counter failed relabel"),
-
-  /** The query that finds the members of a family. */
-  EACH("a search for members", "query label at-least remember labels"),
-
-  /** The query that finds the calls between components. */
-  CALLS("a search for calls", "query from to"),
-
-  /** The declaration of a parameter. */
-  PARAMETER("a parameter", "type default min max description found-by"),
-
-  /** A role: a dependency whose target is chosen by the cluster file. */
-  ROLE("a role", "description optional default played-by"),
+  // A map comes after those that its keys contain.
 
   /** The exporter that a component or check requires. */
-  NEEDS("needs", "exporter versions"),
-
-  /** The queries that show what changed in a component. */
-  CHANGES("changes", "version rollout reload restart"),
+  NEEDS("needs", SharedKeys.ofNeeds()),
 
   /** The description of a pack's system for {@code panopticon init}. */
-  INIT(
-      "init",
-      """
-      kind id adds-to joins scales used-by-pods requests members replaces clients single left-out
-      may-be-down clusters-by roles-by labels-of disable require-all when reason
-      """),
+  INIT("init", ComponentKeys.ofInit()),
+
+  /** The queries that show what changed in a component. */
+  CHANGES("changes", ComponentKeys.ofChanges()),
 
   /** A combination that is written as two rungs. */
-  LADDER("a combination", "healthy warning"),
+  LADDER("a combination", SharedKeys.ofLadder()),
 
   /** A combination that is written as one exact number. */
-  EXACT("an exact number of votes", "exactly"),
+  EXACT("an exact number of votes", SharedKeys.ofExact()),
 
   /** A number of voters that varies. */
-  VOTERS("a number of voters", "at-least"),
+  VOTERS("a number of voters", SharedKeys.ofVoters()),
 
-  /** A file of tests. */
-  TESTS("a file of tests", "panopticon-tests rules given samples answer traffic tests"),
+  /** The declaration of a parameter. */
+  PARAMETER("a parameter", ClusterKeys.ofParameter()),
 
-  /** A test. */
-  TEST(
-      "a test",
-      """
-      given samples parameters rating without remove add set answer fail traffic expect
-      root-causes recovering service explains steps
-      """),
+  /** A role: a dependency whose target is chosen by the cluster file. */
+  ROLE("a role", ComponentKeys.ofRole()),
+
+  /** The query that finds the members of a family. */
+  EACH("a search for members", FamilyKeys.ofEach()),
+
+  /** The query that finds the calls between components. */
+  CALLS("a search for calls", FamilyKeys.ofCalls()),
+
+  /** A file that a cluster includes. */
+  INCLUDE("an include", ClusterKeys.ofInclude()),
+
+  /** One of the names that the counter of a request check may have. */
+  COUNTER("a counter", RequestKeys.ofCounter()),
+
+  /** A check. */
+  CHECK("a check", CheckKeys.all()),
+
+  /** A component: a file, or a part of a cluster file. */
+  COMPONENT("a component", ComponentKeys.all()),
+
+  /** A cluster file. */
+  CLUSTER("a cluster file", ClusterKeys.all()),
 
   /** One instant of a test. */
-  STEP(
-      "a step",
-      """
-      at without remove add set answer fail traffic expect root-causes recovering service explains
-      """);
+  STEP("a step", TestKeys.ofStep()),
+
+  /** A test. */
+  TEST("a test", TestKeys.ofTest()),
+
+  /** A file of tests. */
+  TESTS("a file of tests", TestKeys.all());
 
   /** The keys that say what a check reads. It needs one of them. */
   public static final List<String> OF_SOURCES =
@@ -136,9 +105,33 @@ public enum Level {
   @SuppressWarnings("ImmutableEnumChecker") // it is unmodifiable
   private final Set<String> keys;
 
-  Level(String words, String keys) {
+  @SuppressWarnings("ImmutableEnumChecker") // it is unmodifiable
+  private final List<Key> described;
+
+  Level(String words, List<Key> described) {
     this.words = words;
-    this.keys = Collections.unmodifiableSet(new TreeSet<>(List.of(keys.split("\\s+"))));
+    this.described = List.copyOf(described);
+    this.keys =
+        Collections.unmodifiableSet(new TreeSet<>(described.stream().map(Key::name).toList()));
+  }
+
+  /** Returns all of them, a file before its parts. */
+  static List<Level> all() {
+    return List.of(
+        CLUSTER, INCLUDE, COMPONENT, CHECK, COUNTER, EACH, CALLS, PARAMETER, ROLE, NEEDS, CHANGES,
+        INIT, LADDER, EXACT, VOTERS, TESTS, TEST, STEP);
+  }
+
+  /** Returns its name in one word. */
+  String id() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Returns its keys with their types and descriptions, in the order in which people write them.
+   */
+  List<Key> described() {
+    return described;
   }
 
   /** Returns which of the main maps may have a key. */

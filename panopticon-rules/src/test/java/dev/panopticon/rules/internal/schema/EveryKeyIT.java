@@ -59,19 +59,19 @@ class EveryKeyIT {
   @Test
   void keys_ofEveryLevel_standInTheFiles() throws IOException {
     TreeSet<String> used = new TreeSet<>();
-    use(Format.CLUSTER, read("everything.yaml"), used);
-    use(Format.COMPONENT, read("everything-part.yaml"), used);
-    use(Format.TESTS, read("everything-tests.yaml"), used);
-    use(Format.TESTS, read("everything-samples.yaml"), used);
+    use(Level.CLUSTER, read("everything.yaml"), used);
+    use(Level.COMPONENT, read("everything-part.yaml"), used);
+    use(Level.TESTS, read("everything-tests.yaml"), used);
+    use(Level.TESTS, read("everything-samples.yaml"), used);
 
     TreeSet<String> known = new TreeSet<>();
-    for (Format level : Format.all()) {
+    for (Level level : Level.all()) {
       level.described().stream().forEach(key -> known.add(level.id() + "/" + key.name()));
     }
     assertThat(used).isEqualTo(known);
   }
 
-  private static void use(Format level, JsonNode map, TreeSet<String> used) {
+  private static void use(Level level, JsonNode map, TreeSet<String> used) {
     for (Key key : level.described()) {
       JsonNode value = map.get(key.name());
       if (value != null) {

@@ -41,14 +41,8 @@ class GeneratedFilesTest {
   }
 
   @Test
-  void format_describesExactlyTheKeysThatTheLoaderAccepts() {
-    assertThat(Format.all()).extracting(Format::level).containsExactlyInAnyOrder(Level.values());
-    for (Format format : Format.all()) {
-      assertThat(format.described())
-          .as("the keys of %s in Format and in Level", format.words())
-          .extracting(Key::name)
-          .containsExactlyInAnyOrderElementsOf(format.level().keys());
-    }
+  void reference_listsEveryKindOfMap() {
+    assertThat(Level.all()).containsExactlyInAnyOrder(Level.values());
   }
 
   private static void isCurrent(String name, String text) throws IOException {

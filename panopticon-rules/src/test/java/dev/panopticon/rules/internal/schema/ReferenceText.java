@@ -73,6 +73,7 @@ final class ReferenceText {
 
       **Durations** are written as in Prometheus: `15s`, `1m30s`, `1w` or `0`. The units are `y` (365 days), `w`
       (7 days), `d`, `h`, `m`, `s` and `ms`. Write larger units first, each at most once and with a whole number.
+      A space may come before a unit. In an expression, a parameter that is a duration stands for its seconds.
 
       **Expressions** compute with IEEE doubles. They consist of numbers, `+ - * / %`, comparisons (which cannot be
       chained), `&& || !` and parentheses. They can refer to `value` or the named queries and split values of the
@@ -100,29 +101,29 @@ final class ReferenceText {
   static String print() {
     StringBuilder text = new StringBuilder(INTRODUCTION);
     text.append(
-        Format.all().stream()
+        Level.all().stream()
             .map(ReferenceText::link)
             .collect(Collectors.joining(" ·\n", "", "\n")));
-    for (Format level : Format.all()) {
+    for (Level level : Level.all()) {
       level(level, text);
-      if (level.equals(Format.CHECK)) {
+      if (level.equals(Level.CHECK)) {
         shared(text);
       }
     }
     return text.toString();
   }
 
-  private static void level(Format level, StringBuilder text) {
+  private static void level(Level level, StringBuilder text) {
     text.append("\n## ").append(title(level)).append("\n\n");
-    List<Key> shared = Format.MAIN.contains(level) ? sharedKeys() : List.of();
+    List<Key> shared = Level.MAIN.contains(level) ? sharedKeys() : List.of();
     table(level.described().stream().filter(key -> !shared.contains(key)).toList(), text);
     if (!shared.isEmpty()) {
       text.append("\nAll [shared keys](#shared-keys) are allowed too.\n");
     }
-    if (!level.relations().isEmpty()) {
+    if (!Relation.of(level).isEmpty()) {
       text.append('\n');
     }
-    level.relations().forEach(one -> text.append("- ").append(sentence(one)).append('\n'));
+    Relation.of(level).forEach(one -> text.append("- ").append(sentence(one)).append('\n'));
   }
 
   /** Keys that mean the same in several of the main maps. */
@@ -216,11 +217,11 @@ final class ReferenceText {
     return "`" + text + "`";
   }
 
-  private static String link(Format level) {
+  private static String link(Level level) {
     return "[%s](#%s)".formatted(level.words(), level.words().replace(' ', '-'));
   }
 
-  private static String title(Format level) {
+  private static String title(Level level) {
     return level.words().substring(0, 1).toUpperCase(java.util.Locale.ROOT)
         + level.words().substring(1);
   }

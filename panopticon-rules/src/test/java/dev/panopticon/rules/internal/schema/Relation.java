@@ -60,4 +60,43 @@ public sealed interface Relation {
    * @param word its choice
    */
   record IsFor(String key, String other, String word) implements Relation {}
+
+  /** Returns the constraints between the keys of a map. */
+  static List<Relation> of(Level level) {
+    return switch (level) {
+      case PARAMETER ->
+          List.of(new IsFor("min", "type", "number"), new IsFor("max", "type", "number"));
+      case CHECK ->
+          List.of(
+              new Requires(Level.OF_SOURCES, false),
+              new Requires(List.of("healthy", "steady"), false),
+              new Excludes("query", List.of("queries"), false),
+              new Excludes("requests", Level.OF_FORMULAS, false),
+              new Excludes("durations", Level.OF_FORMULAS, false),
+              new Excludes("steady", Level.OF_FORMULAS, false),
+              new Excludes("queries", List.of("split-by"), false),
+              new Needs("join-on", List.of(new Partner("queries", 2))),
+              new Needs("absent", List.of(new Partner("split-by", 0), new Partner("queries", 2))),
+              new Needs("value", List.of(new Partner("split-by", 0), new Partner("queries", 0))));
+      case COMPONENT ->
+          List.of(
+              new Excludes("members", List.of("checks", "jobs"), true),
+              new Needs("combine", List.of(new Partner("members", 0), new Partner("extends", 0))),
+              new Needs("with", List.of(new Partner("extends", 0))),
+              new Needs("bind", List.of(new Partner("extends", 0))));
+      case CLUSTER -> List.of(new Requires(List.of("include", "components", "extends"), false));
+      case TEST ->
+          List.of(
+              new Requires(
+                  List.of("expect", "root-causes", "recovering", "service", "explains", "steps"),
+                  false),
+              new Excludes(
+                  "steps",
+                  List.of("expect", "root-causes", "recovering", "service", "explains"),
+                  false),
+              new Excludes("given", List.of("samples"), false));
+      case TESTS -> List.of(new Excludes("given", List.of("samples"), false));
+      default -> List.of();
+    };
+  }
 }

@@ -47,7 +47,7 @@ final class SchemaText {
     Map<String, Object> component = component();
     Map<String, Object> file = map("allOf", List.of(component, required("panopticon")));
     Map<String, Object> rules =
-        map("if", required("component"), "then", file, "else", reference(Format.CLUSTER, ""));
+        map("if", required("component"), "then", file, "else", reference(Level.CLUSTER, ""));
     Map<String, Object> root = new LinkedHashMap<>();
     root.put("$schema", "http://json-schema.org/draft-07/schema#");
     root.put("$id", ID);
@@ -56,7 +56,7 @@ final class SchemaText {
     root.put("type", "object");
     root.put("properties", begins());
     root.put("if", required("panopticon-tests"));
-    root.put("then", reference(Format.TESTS, ""));
+    root.put("then", reference(Level.TESTS, ""));
     root.put("else", rules);
     root.put("definitions", definitions);
     return root;
@@ -65,7 +65,7 @@ final class SchemaText {
   /** The keys that a file may begin with, so that editors offer them before it has any. */
   private Map<String, Object> begins() {
     Map<String, Object> begins = new LinkedHashMap<>();
-    for (Format level : List.of(Format.CLUSTER, Format.COMPONENT, Format.TESTS)) {
+    for (Level level : List.of(Level.CLUSTER, Level.COMPONENT, Level.TESTS)) {
       level.described().stream()
           .filter(key -> key.name().matches("panopticon|panopticon-tests|cluster|component"))
           .forEach(key -> begins.put(key.name(), property(key, false)));
@@ -77,11 +77,11 @@ final class SchemaText {
   private Map<String, Object> component() {
     return map(
         "if", required("extends"),
-        "then", reference(Format.COMPONENT, EXTENDING),
-        "else", reference(Format.COMPONENT, ""));
+        "then", reference(Level.COMPONENT, EXTENDING),
+        "else", reference(Level.COMPONENT, ""));
   }
 
-  private Map<String, Object> reference(Format level, String kind) {
+  private Map<String, Object> reference(Level level, String kind) {
     String name = level.id() + kind;
     if (!definitions.containsKey(name)) {
       definitions.put(name, Map.of());
@@ -91,7 +91,7 @@ final class SchemaText {
   }
 
   /** Changes need nothing and exclude nothing: what they are merged with is not known here. */
-  private Map<String, Object> definition(Format level, String kind) {
+  private Map<String, Object> definition(Level level, String kind) {
     boolean changes = !kind.isEmpty();
     Map<String, Object> properties = new LinkedHashMap<>();
     level.described().stream()
@@ -107,8 +107,8 @@ final class SchemaText {
     if (!changes && !required.isEmpty()) {
       schema.put("required", required);
     }
-    if (!changes && !level.relations().isEmpty()) {
-      schema.put("allOf", level.relations().stream().map(SchemaText::relation).toList());
+    if (!changes && !Relation.of(level).isEmpty()) {
+      schema.put("allOf", Relation.of(level).stream().map(SchemaText::relation).toList());
     }
     return schema;
   }
@@ -141,7 +141,7 @@ final class SchemaText {
     } else if (value instanceof Named named) {
       return named(named, changes);
     } else if (value instanceof Keys keys) {
-      return keys.level() == Format.COMPONENT
+      return keys.level() == Level.COMPONENT
           ? component()
           : reference(keys.level(), changes ? CHANGES : "");
     } else if (value instanceof Changes changed) {

@@ -7,6 +7,6 @@ import org.junit.jupiter.api.Test;
 class RulesTest {
   @Test
   void rules_areValidAndPassTheirTests() {
-    RuleTests.verify(Path.of("src/test/rules"));
+    RuleTests.verifyStrictly(Path.of("src/test/rules"));
   }
 }

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  */
 final class Notation {
   private static final String TIME =
-      "(?=[0-9])(?:[0-9]{1,9}y)?(?:[0-9]{1,9}w)?(?:[0-9]{1,9}d)?(?:[0-9]{1,9}h)?"
-          + "(?:[0-9]{1,9}m(?!s))?(?:[0-9]{1,9}s)?(?:[0-9]{1,9}ms)?|0";
+      "(?=[0-9])(?:[0-9]{1,9} ?y)?(?:[0-9]{1,9} ?w)?(?:[0-9]{1,9} ?d)?(?:[0-9]{1,9} ?h)?"
+          + "(?:[0-9]{1,9} ?m(?!s))?(?:[0-9]{1,9} ?s)?(?:[0-9]{1,9} ?ms)?|0";
   private static final String WORD = "[a-z][a-z0-9_]*";
   private static final String NO_WORD = "(?!(?:" + String.join("|", NameRules.taken()) + ")$)";
   private static final String SOMETHING = "\\S";

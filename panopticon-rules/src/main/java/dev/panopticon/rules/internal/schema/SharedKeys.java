@@ -50,7 +50,7 @@ final class SharedKeys {
         Key.optional(
             "voters",
             Either.of(
-                Notation.EXPRESSION, new Many(Notation.TEXT, 1, false), new Keys(Format.VOTERS)),
+                Notation.EXPRESSION, new Many(Notation.TEXT, 1, false), new Keys(Level.VOTERS)),
             "The instances that are expected to report, as a number or a list of names. `{ "
                 + "at-least: 20 }` expects every instance that reports, and at least 20; `any` is "
                 + "short for `{ at-least: 1 }`. A check can use `0` for a metric that exists only "
@@ -130,7 +130,7 @@ final class SharedKeys {
             "Set to `false` to leave it out of the cluster."),
         Key.optional(
             "needs",
-            new Keys(Format.NEEDS),
+            new Keys(Level.NEEDS),
             "The exporter that must be installed. This is documentation only."));
   }
 
@@ -141,8 +141,8 @@ final class SharedKeys {
         Either.of(
             new OneOf(Choices.COMBINATION),
             Notation.SHARE,
-            new Keys(Format.LADDER),
-            new Keys(Format.EXACT)),
+            new Keys(Level.LADDER),
+            new Keys(Level.EXACT)),
         "`quorum`",
         "How the votes of the instances are combined into the rating of the check. To "
             + "require a single leader, write `{ exactly: 1 }`.");
@@ -152,7 +152,7 @@ final class SharedKeys {
   static Key combineMembers() {
     return Key.optional(
         "combine",
-        Either.of(new OneOf(Choices.COMBINATION), Notation.SHARE, new Keys(Format.LADDER)),
+        Either.of(new OneOf(Choices.COMBINATION), Notation.SHARE, new Keys(Level.LADDER)),
         "`quorum`",
         "How the ratings of the `members` are combined into one rating.");
   }

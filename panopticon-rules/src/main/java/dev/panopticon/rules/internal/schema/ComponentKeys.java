@@ -51,13 +51,13 @@ final class ComponentKeys {
     keys.add(
         Key.optional(
             "changes",
-            new Keys(Format.CHANGES),
+            new Keys(Level.CHANGES),
             "The queries that show what changed before a fault. They are only sent when a root "
                 + "cause begins, and do not affect ratings."));
     keys.add(
         Key.optional(
             "init",
-            new Keys(Format.INIT),
+            new Keys(Level.INIT),
             "How `panopticon init` uses this file as a pack. It does not affect ratings."));
     return List.copyOf(keys);
   }
@@ -94,7 +94,7 @@ final class ComponentKeys {
                 + "the same name share its value."),
         Key.optional(
             "roles",
-            Named.of(Notation.ANY_NAME, new Keys(Format.ROLE)),
+            Named.of(Notation.ANY_NAME, new Keys(Level.ROLE)),
             "Placeholders for components that this one depends on. The cluster file chooses "
                 + "the actual components with `bind`."),
         Key.optional(
@@ -124,8 +124,8 @@ final class ComponentKeys {
         Key.optional(
             "checks",
             Named.of(
-                new NameKind(Notation.CHECK_NAME, new Keys(Format.CHECK)),
-                new NameKind(Notation.UP_CHECK_NAME, new Changes(Format.CHECK))),
+                new NameKind(Notation.CHECK_NAME, new Keys(Level.CHECK)),
+                new NameKind(Notation.UP_CHECK_NAME, new Changes(Level.CHECK))),
             "The checks of the component, by id. The worst of their ratings is the "
                 + "component's own rating. An entry `up` without a query modifies the check that "
                 + "`jobs` adds: `up: { combine: any }`."),

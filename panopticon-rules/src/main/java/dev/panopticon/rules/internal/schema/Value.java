@@ -3,7 +3,7 @@ package dev.panopticon.rules.internal.schema;
 import java.util.List;
 
 /** The type of a key's value. */
-public sealed interface Value {
+sealed interface Value {
   /**
    * A single value in a certain notation.
    *
@@ -99,7 +99,7 @@ public sealed interface Value {
    *
    * @param level the map
    */
-  record Keys(Format level) implements Value {}
+  record Keys(Level level) implements Value {}
 
   /**
    * An override of such a map. It accepts any of the keys, each with a new value or with {@code ~},
@@ -107,7 +107,7 @@ public sealed interface Value {
    *
    * @param level the map that is changed
    */
-  record Changes(Format level) implements Value {}
+  record Changes(Level level) implements Value {}
 
   /**
    * One of several types of values.

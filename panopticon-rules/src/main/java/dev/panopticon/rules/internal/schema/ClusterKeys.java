@@ -36,14 +36,14 @@ final class ClusterKeys {
     keys.add(
         Key.optional(
             "include",
-            new Many(Either.of(Notation.FILE, new Keys(Format.INCLUDE)), 0, true),
+            new Many(Either.of(Notation.FILE, new Keys(Level.INCLUDE)), 0, true),
             "The component files to include, by name or by a pattern such as `services/*.yaml`. "
                 + "Each must be on the class path, or in or below the folder of the cluster file "
                 + "unless the caller names a wider root."));
     keys.add(
         Key.optional(
             "components",
-            Named.of(Notation.COMPONENT_NAME, new Keys(Format.COMPONENT)),
+            Named.of(Notation.COMPONENT_NAME, new Keys(Level.COMPONENT)),
             "Components that are defined directly in the cluster file, by id."));
     keys.add(
         Key.optional(
@@ -100,7 +100,7 @@ final class ClusterKeys {
 
   /** Values of parameters and declarations, by name. */
   static Named parameters() {
-    return Named.of(Notation.PARAMETER_NAME, Either.of(given(), new Keys(Format.PARAMETER)));
+    return Named.of(Notation.PARAMETER_NAME, Either.of(given(), new Keys(Level.PARAMETER)));
   }
 
   /** The value of a parameter. */
@@ -110,8 +110,8 @@ final class ClusterKeys {
 
   private static Named overrides() {
     return Named.of(
-        new NameKind(Notation.COMPONENT_NAME, new Changes(Format.COMPONENT)),
-        new NameKind(Notation.CHECK_PATH, new Changes(Format.CHECK)));
+        new NameKind(Notation.COMPONENT_NAME, new Changes(Level.COMPONENT)),
+        new NameKind(Notation.CHECK_PATH, new Changes(Level.CHECK)));
   }
 
   static List<Key> ofInclude() {
@@ -144,7 +144,8 @@ final class ClusterKeys {
             "default",
             given(),
             "The value to use if none is set. A parameter without a default must be given a "
-                + "value. A number may be an expression that uses other parameters."),
+                + "value. A number may be an expression that uses other parameters, a share "
+                + "such as `20%`, or seconds such as `500ms`."),
         Key.optional("min", Notation.NUMBER, "The smallest value allowed."),
         Key.optional("max", Notation.NUMBER, "The largest value allowed."),
         Key.optional(

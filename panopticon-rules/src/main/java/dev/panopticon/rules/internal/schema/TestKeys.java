@@ -33,7 +33,7 @@ final class TestKeys {
     keys.add(
         Key.required(
             "tests",
-            Named.of(Notation.ANY_NAME, new Keys(Format.TEST), 1, Integer.MAX_VALUE),
+            Named.of(Notation.ANY_NAME, new Keys(Level.TEST), 1, Integer.MAX_VALUE),
             "The tests, by name."));
     return List.copyOf(keys);
   }
@@ -56,7 +56,7 @@ final class TestKeys {
     keys.add(
         Key.optional(
             "steps",
-            new Many(new Keys(Format.STEP), 1, false),
+            new Many(new Keys(Level.STEP), 1, false),
             "A sequence of points in time, for testing hold times such as `for`. Changes "
                 + "carry over to later steps, and each step has its own expectations."));
     return List.copyOf(keys);
@@ -126,7 +126,8 @@ final class TestKeys {
         "traffic",
         Named.of(Notation.ANY_NAME, Notation.TEXT),
         "The requests that checks with `requests`, `durations` or `steady` see, such as "
-            + "`20 a second, 30 % fail, 3 s each`. The key is a component, `component/check` or "
+            + "`20 a second, 30 % fail with code=503, 3 s each`. "
+            + "The key is a component, `component/check` or "
             + "`component/check/instance`, and may end with labels in braces.");
   }
 

@@ -12,12 +12,12 @@ final class FamilyKeys {
     return List.of(
         Key.optional(
             "each",
-            new Keys(Format.EACH),
+            new Keys(Level.EACH),
             "Makes this component a family: a template for one component, called a member, for "
                 + "each value of a label. In its other keys, `${name}` is that value."),
         Key.optional(
             "calls",
-            new Keys(Format.CALLS),
+            new Keys(Level.CALLS),
             "Finds the calls between the members of a family and other components. Each call of "
                 + "the last day becomes a `maybe` dependency, unless a dependency is written."));
   }

@@ -9,7 +9,7 @@ package dev.panopticon.rules.internal.schema;
  * @param isRequired whether a map without it is an error
  * @param meaning one or two sentences, Markdown
  */
-public record Key(String name, Value value, String byDefault, boolean isRequired, String meaning) {
+record Key(String name, Value value, String byDefault, boolean isRequired, String meaning) {
   static Key required(String name, Value value, String meaning) {
     return new Key(name, value, "", true, meaning);
   }

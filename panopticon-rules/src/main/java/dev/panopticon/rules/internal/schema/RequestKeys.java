@@ -11,7 +11,7 @@ final class RequestKeys {
   private RequestKeys() {}
 
   static List<Key> ofCheck() {
-    Value counters = new Many(Either.of(Notation.PROMQL, new Keys(Format.COUNTER)), 1, true);
+    Value counters = new Many(Either.of(Notation.PROMQL, new Keys(Level.COUNTER)), 1, true);
     return List.of(
         Key.optional(
             "requests",
@@ -74,7 +74,8 @@ final class RequestKeys {
     return Key.optional(
         "failed",
         new Many(Either.of(labels, Notation.PROMQL), 1, true),
-        "Which requests failed: labels with regular expressions, such as `{ code: 5.. }`, or "
+        "Which requests failed: labels with regular expressions or sets of status codes, such as "
+            + "`{ code: 5xx }`, `500-504` or `\">=500\"`, or "
             + "PromQL matchers, or a counter of its own. In a list, any of them counts.");
   }
 

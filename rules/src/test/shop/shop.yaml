@@ -1,0 +1,14 @@
+panopticon: 1
+cluster: shop
+parameters: { nodes: 3 }
+components:
+  web:
+    jobs: web
+    voters: nodes
+    checks:
+      errors:
+        requests: http_requests_total{job="web"}
+        failed: { code: 5xx }
+        by: whole-cluster
+        healthy: 1%
+        warning: 5%
