@@ -147,7 +147,8 @@ public final class LabelCondition {
     }
     List<String> notations = new ArrayList<>();
     if (matches("0") || matchesAny(CODES)) {
-      notations.add("[0-9]+");
+      // Loki, Mimir and Tempo give gRPC calls a number only if they fail.
+      notations.add(label.equals("status_code") ? "[0-9]+|success|OK" : "[0-9]+");
     } else if (matchesAny(SMALL_NUMBERS)) {
       notations.add("[0-9][0-9]?");
     }

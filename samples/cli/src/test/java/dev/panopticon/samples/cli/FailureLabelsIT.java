@@ -31,6 +31,7 @@ class FailureLabelsIT {
     calls_total{code="OK"} +5
     calls_total{code="DeadlineExceeded"} +5
     plain_total +5
+      loki_total{status_code="success"} +5
     unused_total 0
     """;
 
@@ -83,6 +84,7 @@ class FailureLabelsIT {
           good_total                ; [{ status: 5xx }, { code: 5xx }] ; HEALTHY  ; ''
           [good_total, plain_total] ; { code: 5xx }                    ; HEALTHY  ; ''
           calls_total               ; { code: Internal }               ; HEALTHY  ; ''
+          loki_total                ; { status_code: 5xx }             ; HEALTHY  ; ''
           unused_total              ; { code: 5xx }                    ; HEALTHY  ; no sample
           bad_total                 ; { code: ">=500" }                ; CRITICAL ; ''
           bad_total                 ; { status: 5xx }                  ; UNKNOWN  ; only cluster, code
