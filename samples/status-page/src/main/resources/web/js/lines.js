@@ -15,7 +15,7 @@ const MAX_LINES = 6;
 const MISSED = 3; // this many missing points or rounds count as a gap
 
 /** Draws the ratings and values of a check on one axis; rounds are `interval` seconds apart. */
-export function lines(history, check, interval, { room = Infinity, height = HEIGHT } = {}) {
+export function lines(history, check, interval, { room = Infinity, height = HEIGHT, changedAt } = {}) {
   const width = Math.min(room, pictureWidth());
   const area = { left: SCALE_WIDTH, right: width * PLOT_SHARE, height, steps: height < HEIGHT ? 2 : 4 };
   const drawn = plot(history, check, interval, area);
@@ -28,6 +28,7 @@ export function lines(history, check, interval, { room = Infinity, height = HEIG
         "svg",
         { class: "plot", viewBox: `0 0 ${width} ${height}`, role: "img", "aria-label": drawn.label },
         background(drawn, drawn.ticks, check, area),
+        Date.parse(changedAt) >= stretch(history).from && change(drawn.x(changedAt), area),
         drawn.paths.map((d, index) => svg("path", { class: `line dash-${index}`, d })),
         ends(drawn.all, drawn.y, height).map(({ line, at }) =>
           svg("text", { x: area.right + 6, y: at }, clipped(line.voter, Math.floor((width - area.right) / 7.5))),
@@ -36,6 +37,15 @@ export function lines(history, check, interval, { room = Infinity, height = HEIG
     axis(stretch(history)),
     drawn && drawn.limits.length > 0 && legend(drawn.limits, check),
   );
+}
+
+/** Marks the time of a change. Its label is on the side that has more room. */
+function change(x, { left, right, height }) {
+  const isLate = x > (left + right) / 2;
+  return [
+    svg("path", { class: "change", d: `M${x.toFixed(1)} 0V${height}` }),
+    svg("text", { x: x + (isLate ? -6 : 6), y: 28, "text-anchor": isLate ? "end" : "start" }, "Changed"),
+  ];
 }
 
 /** Tells whether the values of a check are healthy on one side of a single limit. */
@@ -132,6 +142,7 @@ function plot(history, check, interval, { left, right, height, steps }) {
     all,
     limits,
     ticks,
+    x,
     y,
     paths,
     label: all.map((line) => `${line.voter}: ${last(check, line)}`).join("; "),

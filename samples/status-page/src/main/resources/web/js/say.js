@@ -31,6 +31,12 @@ export function say({ rating, headline, state, detail, more, aside }) {
   );
 }
 
+/** The labelled lines below the headline. */
+export function facts(all) {
+  const lines = all.map(({ label, text }) => [h("dt", {}, label), h("dd", {}, prose(text))]);
+  return all.length > 0 && h("dl", { class: "facts" }, lines);
+}
+
 /** The rating of a part and its age: "Critical since 02:51 (21 min)". */
 export function stateOf(part) {
   return [coloured(part.rating), part.since && ` ${since(part, serverTime())}`];

@@ -20,6 +20,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -121,7 +122,7 @@ public final class Timeline {
    * @throws IllegalArgumentException if there is no snapshot, or {@code atMost} is not positive
    */
   public static Timeline of(Cluster rules, Stream<Snapshot> snapshots, Duration atMost) {
-    TimelineBuilder builder = new TimelineBuilder(rules, atMost);
+    TimelineBuilder builder = new TimelineBuilder(rules, atMost, round -> {});
     snapshots.sequential().forEachOrdered(snapshot -> builder.add(rules, snapshot));
     return builder.timeline();
   }
@@ -143,7 +144,19 @@ public final class Timeline {
    */
   public static Timeline discovering(
       Cluster rules, Function<Collection<Query>, Stream<Snapshot>> past, Duration atMost) {
-    TimelineBuilder builder = new TimelineBuilder(rules, atMost);
+    return discovering(rules, past, atMost, round -> {});
+  }
+
+  /**
+   * Builds a timeline like {@link #discovering(Cluster, Function, Duration)}, and passes each round
+   * to a listener, as a watch would.
+   */
+  public static Timeline discovering(
+      Cluster rules,
+      Function<Collection<Query>, Stream<Snapshot>> past,
+      Duration atMost,
+      Consumer<Round> listener) {
+    TimelineBuilder builder = new TimelineBuilder(rules, atMost, listener);
     NavigableMap<Instant, Cluster> since = new TreeMap<>(Map.of(Instant.MIN, rules));
     Set<Query> queries = new LinkedHashSet<>(rules.queries());
     rules.discovery().stream()

@@ -19,6 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Builds the alerts that are firing after each round. Not thread-safe. */
 final class AlertRules {
@@ -86,9 +88,18 @@ final class AlertRules {
           .add(alert.with(removed.correct(alert.name(), alert.evidence(), status.cluster(), now)));
     }
     source(context, take(open, RootCause.SOURCE)).ifPresent(alerts::add);
-    // Root causes come first, because other alerts may join their groups.
+    // Root causes come first, because other alerts may join their groups. Those that have joined
+    // come last: an acknowledged cause keeps its alert for a round after it has recovered.
+    Set<String> joined =
+        firing.stream()
+            .map(Alert::name)
+            .filter(name -> !name.cause().isEmpty())
+            .map(Alert.Name::component)
+            .collect(Collectors.toSet());
     List<ComponentStatus> components = new ArrayList<>(status.components());
-    components.sort(Comparator.comparing(component -> component.role() != Role.ROOT_CAUSE));
+    components.sort(
+        Comparator.comparing((ComponentStatus one) -> one.role() != Role.ROOT_CAUSE)
+            .thenComparing(one -> joined.contains(one.component().id())));
     for (ComponentStatus component : components) {
       String id = component.component().id();
       List<Alert> own = take(open, id);

@@ -13,7 +13,7 @@ import * as live from "../live.js";
 import { racks } from "../nodes.js";
 import { columns, events, notices, quiet, section, sectionWith, sideLink, votes } from "../parts.js";
 import { isHealthy } from "../rating.js";
-import { firstStep, say, stateOf } from "../say.js";
+import { facts, firstStep, say, stateOf } from "../say.js";
 import { axis, period, stretch, strip, untilNow } from "../strip.js";
 import { count } from "../words.js";
 import { FEW_NODES, componentRows, isBlind } from "./overview-rows.js";
@@ -112,6 +112,8 @@ function sentence(status, worst) {
     ? h("a", { class: "button", href: addressOfIncident(status.incident) }, "Open incident")
     : status.runbook && outward(status.runbook, "Runbook", "button");
   const isOther = cause !== worst;
+  const isRated = status.state === "rated";
+  const labelled = isRated && !isOther ? status.facts : [];
   return say({
     ...status,
     ...(isOther && {
@@ -119,12 +121,14 @@ function sentence(status, worst) {
       detail: `${worst.headline}${isOpen(worst) ? "" : `, which is ${worst.acknowledgement ? "acknowledged" : "in maintenance"}`}.`,
     }),
     ...(status.lastKnown && status.state !== "outdated" && { detail: lastKnownText(status) }),
+    ...(labelled.length > 0 && { detail: null }),
     state: stateOf(status),
-    more: cause &&
-      cause.kind !== "source" && [
-        cause.kind === "component" && cause.worst?.voters.length > 1 && votes(cause.worst.voters),
-        controls("cause", cause, link),
-      ],
+    more: [
+      facts(labelled),
+      isRated && status.unmeasured && quiet(prose(status.unmeasured)),
+      cause?.kind === "component" && cause.worst?.voters.length > 1 && votes(cause.worst.voters),
+      cause && cause.kind !== "source" && controls("cause", cause, link),
+    ],
     aside: firstStep(isOther ? cause.step : status.step),
   });
 }
@@ -155,11 +159,12 @@ function strips(recorded, status) {
 function symptom(answer, status) {
   if (!answer || !status.symptom || isBlind(status)) return null;
   const { check, past } = answer;
+  const cause = status.causes.find((one) => [one.id, ...one.affected].includes(check.component));
   return sectionWith(
     [named(live.titleOf(check.component)), ": ", named(check.title)],
     sideLink(addressOf(check.component, check.check), "Open the check"),
     "symptom",
-    lines(past, check, status.interval, { room: SIDE_WIDTH, height: SYMPTOM_HEIGHT }),
+    lines(past, check, status.interval, { room: SIDE_WIDTH, height: SYMPTOM_HEIGHT, changedAt: cause?.changedAt }),
   );
 }
 

@@ -4,6 +4,9 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.prometheus.alerting.NotificationCount;
+import dev.panopticon.rules.explain.EffectiveRules;
+import dev.panopticon.samples.options.CheckSetting;
 import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.options.DurationConverter;
 import dev.panopticon.samples.options.ExitCode;
@@ -12,6 +15,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -23,7 +27,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "replay",
     description = {
-      "Rates clusters over a past period: time in each rating, incidents and transitions.",
+      "Rates clusters over a past period: time in each rating, incidents, transitions and pages.",
       "Use it to try out new rules and thresholds on historical data."
     },
     sortOptions = false,
@@ -43,7 +47,7 @@ import picocli.CommandLine.Option;
       "130:stopped with Ctrl-C"
     },
     footerHeading = "%nExamples, in the folder of 'panopticon init':%n",
-    footer = {"  panopticon replay --from 7d", "  panopticon replay --from 3h --to 1h --step 15s"})
+    footer = {"  panopticon replay --from 7d --step 15s", "  panopticon replay --from 3h --to 1h"})
 final class ReplayCommand implements Callable<Integer> {
   private final Shell shell;
 
@@ -93,7 +97,8 @@ final class ReplayCommand implements Callable<Integer> {
   }
 
   /** The timeline of a cluster. */
-  private record ClusterTimeline(Cluster cluster, Timeline timeline) {}
+  private record ClusterTimeline(
+      Cluster cluster, Timeline timeline, List<NotificationCount.Row> pager) {}
 
   @Override
   public Integer call() {
@@ -110,15 +115,26 @@ final class ReplayCommand implements Callable<Integer> {
     PrometheusSource prometheus = server.openPrometheus();
     List<ClusterTimeline> timelines = new ArrayList<>();
     for (Cluster cluster : rules.load()) {
-      timelines.add(new ClusterTimeline(cluster, replay(cluster, prometheus, first, last)));
+      NotificationCount pager = new NotificationCount();
+      Timeline timeline = replay(cluster, prometheus, first, last, pager);
+      timelines.add(new ClusterTimeline(cluster, timeline, pager.rows()));
     }
+    // Reading the rules again is only needed to name the parameters.
+    boolean isQuiet = timelines.stream().allMatch(one -> one.pager().isEmpty());
+    List<EffectiveRules> explained =
+        isQuiet || format != OutputFormat.TEXT ? List.of() : rules.explain(prometheus);
     shell
         .out()
         .print(
             format.print(
                 timelines,
-                ReplayCommand::text,
-                one -> TimelineJson.print(one.cluster(), one.timeline())));
+                one ->
+                    text(
+                        one,
+                        isQuiet
+                            ? Map.of()
+                            : CheckSetting.of(explained.get(timelines.indexOf(one)))),
+                one -> TimelineJson.print(one.cluster(), one.timeline(), one.pager())));
     if (isAnswered.get()) {
       return ExitCode.HEALTHY.number();
     }
@@ -146,7 +162,11 @@ final class ReplayCommand implements Callable<Integer> {
   }
 
   private Timeline replay(
-      Cluster cluster, PrometheusSource prometheus, Instant first, Instant last) {
+      Cluster cluster,
+      PrometheusSource prometheus,
+      Instant first,
+      Instant last,
+      NotificationCount pager) {
     try (ProgressBar progress = ProgressBar.of(shell, first, last)) {
       progress.reach(first);
       return Timeline.discovering(
@@ -156,7 +176,8 @@ final class ReplayCommand implements Callable<Integer> {
                   .range(first, last, step)
                   .snapshots(queries)
                   .peek(snapshot -> note(snapshot, progress)),
-          step);
+          step,
+          pager);
     }
   }
 
@@ -166,7 +187,7 @@ final class ReplayCommand implements Callable<Integer> {
         .ifPresentOrElse(why -> cause = cause.isEmpty() ? why : cause, () -> isAnswered.set(true));
   }
 
-  private static String text(ClusterTimeline past) {
+  private String text(ClusterTimeline past, Map<String, List<CheckSetting>> settings) {
     Timeline timeline = past.timeline();
     String transitions =
         timeline.transitions().stream()
@@ -174,6 +195,9 @@ final class ReplayCommand implements Callable<Integer> {
                 entry ->
                     TransitionText.line(past.cluster().id(), entry.at(), entry.transition()) + "\n")
             .collect(Collectors.joining());
-    return timeline.explain() + (transitions.isEmpty() ? "" : "\n" + transitions);
+    return timeline.explain()
+        + (transitions.isEmpty() ? "" : "\n" + transitions)
+        + "\n"
+        + ReplayedPager.text(past.pager(), settings, step);
   }
 }

@@ -6,6 +6,7 @@ import dev.panopticon.core.watch.History;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.core.watch.Transition;
+import dev.panopticon.prometheus.alerting.NotificationCount;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,11 +23,11 @@ final class TimelineJson {
   }
 
   /** Returns the timeline as a document that ends with a newline. */
-  static String print(Cluster cluster, Timeline timeline) {
-    return JsonText.print(json -> new TimelineJson(json, timeline).timeline(cluster));
+  static String print(Cluster cluster, Timeline timeline, List<NotificationCount.Row> pager) {
+    return JsonText.print(json -> new TimelineJson(json, timeline).timeline(cluster, pager));
   }
 
-  private void timeline(Cluster cluster) {
+  private void timeline(Cluster cluster, List<NotificationCount.Row> pager) {
     json.writeStringProperty("cluster", cluster.id());
     json.writeStringProperty("from", timeline.from().toString());
     json.writeStringProperty("to", timeline.to().toString());
@@ -38,7 +39,14 @@ final class TimelineJson {
                 cluster.components().stream().map(component -> Subject.component(component.id())))
             .toList();
     JsonText.objects(json, "subjects", subjects, this::subject);
+    JsonText.objects(json, "pager", pager, this::notifications);
     JsonText.objects(json, "transitions", timeline.transitions(), this::transition);
+  }
+
+  private void notifications(NotificationCount.Row row) {
+    json.writeStringProperty("subject", row.subject());
+    json.writeNumberProperty("pages", row.pages());
+    json.writeNumberProperty("warnings", row.warnings());
   }
 
   private void subject(Subject subject) {

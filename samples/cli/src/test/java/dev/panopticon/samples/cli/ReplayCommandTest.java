@@ -2,10 +2,16 @@ package dev.panopticon.samples.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.prometheus.alerting.NotificationCount;
+import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.samples.options.CheckSetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +44,10 @@ class ReplayCommandTest {
                 2026-01-01T12:10:00Z pair: web-critical is healthy, was critical
                 2026-01-01T12:10:00Z pair: shop is healthy, was critical
                 2026-01-01T12:10:00Z pair is healthy, was critical
+
+                The pager would have got 1 page and 0 warnings:
+                  web-critical/answers: 1 page and 0 warnings; it has no parameter, so change its 'healthy' or 'for'
+                A watch also sees shorter faults. To count them, add --step 15s.
                 """,
                 ""));
   }
@@ -51,7 +61,28 @@ class ReplayCommandTest {
               cluster: healthy 100 %
               web-critical: healthy 100 %
               shop: healthy 100 %
+
+            The pager would have got 0 pages and 0 warnings.
+            A watch also sees shorter faults. To count them, add --step 15s.
             """);
+  }
+
+  @Test
+  void pager_namesTheParametersOfAPack(@TempDir Path folder) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("shop.yaml"),
+            "panopticon: 1\ncluster: shop\ninclude: [{ file: 'classpath:http-service.yaml', as: web, with: { http_job: web, http_instances: 1, http_errors_warning: 0.2 } }]\n");
+
+    String text =
+        ReplayedPager.text(
+            List.of(new NotificationCount.Row("web/requests", 2, 1)),
+            CheckSetting.of(RuleFiles.explain(file, Map.of())),
+            Duration.ofSeconds(15));
+
+    assertThat(text)
+        .contains("web/requests: 2 pages and 1 warning; set by ", "http_errors_warning: 0.2")
+        .doesNotContain("--step");
   }
 
   @Test

@@ -1,7 +1,9 @@
 package dev.panopticon.samples.statuspage;
 
+import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.RuleFilesException;
 import dev.panopticon.rules.RuleWatch;
+import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.options.ParameterOptions;
 import dev.panopticon.samples.options.RootOption;
@@ -13,11 +15,16 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The arguments that select the cluster files, and the values of their parameters. */
 final class RuleOptions {
+  private static final Logger LOG = LoggerFactory.getLogger(RuleOptions.class);
+
   @Parameters(
       paramLabel = "RULES",
       description = "The cluster files, one for each cluster. Default: cluster.yaml.")
@@ -62,11 +69,33 @@ final class RuleOptions {
 
   private RuleWatch start(Path file) {
     try {
-      return RuleWatch.builder(root.apply(List.of(file)).get(0))
-          .parameters(parameters.values())
-          .start();
+      CompletableFuture<RuleWatch> started = new CompletableFuture<>();
+      RuleWatch watch =
+          RuleWatch.builder(root.apply(List.of(file)).get(0))
+              .parameters(parameters.values())
+              .onReload(reload -> log(file, reload, started.join()))
+              .start();
+      started.complete(watch);
+      logWarnings(watch);
+      return watch;
     } catch (RuleFilesException bad) {
       throw RuleProblems.toException(bad.problems());
     }
+  }
+
+  private static void log(Path file, RuleWatch.Reload reload, RuleWatch watch) {
+    if (reload instanceof RuleWatch.Reload.Refused refused) {
+      for (Problem problem : refused.problems()) {
+        String line = problem.toString().lines().findFirst().orElse("");
+        LOG.error("the changed rule files are not in effect: {}", Text.visible(line));
+      }
+    } else {
+      LOG.info("{}: the changed rule files are in effect", file);
+      logWarnings(watch);
+    }
+  }
+
+  private static void logWarnings(RuleWatch watch) {
+    RuleProblems.warnings(watch.warnings()).forEach(line -> LOG.warn("{}", line));
   }
 }

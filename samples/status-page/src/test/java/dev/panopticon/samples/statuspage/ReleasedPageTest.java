@@ -19,6 +19,8 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -141,9 +143,11 @@ class ReleasedPageTest {
     }
   }
 
-  @Test
-  void database_ofD7a2411_isReadWhole() throws Exception {
-    JsonNode stored = unpack("docker-swarm-d7a2411.mv.db.gz", "stored-d7a2411.json");
+  /** The start of the fault comes from the stored state of the tracker. */
+  @ParameterizedTest
+  @ValueSource(strings = {"d7a2411", "c4e082e0"})
+  void database_ofALaterRelease_isReadWhole(String commit) throws Exception {
+    JsonNode stored = unpack("docker-swarm-" + commit + ".mv.db.gz", "stored-" + commit + ".json");
     Instant acknowledged = Instant.parse(stored.at("/acknowledgements/0/at").asString());
 
     Duration back = Duration.between(Instant.now(), acknowledged.plusSeconds(60));
@@ -163,7 +167,11 @@ class ReleasedPageTest {
       assertHolds(first.path("actions"), stored.path("actions"));
       assertHolds(first.at("/check/voters"), stored.path("voters"));
 
-      assertReports(page, stored.at("/incidents/1/id").asString());
+      if (commit.equals("d7a2411")) {
+        assertReports(page, stored.at("/incidents/1/id").asString());
+      } else {
+        assertThat(first.path("users").asString()).startsWith("Not measured");
+      }
       String body = "{\"component\":\"consul\",\"by\":\"cy\"}";
       assertThat(page.post("/api/v1/acknowledgements", body).json().path("id").asInt())
           .isEqualTo(3);

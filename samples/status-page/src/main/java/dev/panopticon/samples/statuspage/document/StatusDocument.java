@@ -8,6 +8,7 @@ import dev.panopticon.core.watch.Subject;
 import dev.panopticon.samples.statuspage.json.JsonObject;
 import dev.panopticon.samples.statuspage.live.LiveCluster;
 import dev.panopticon.samples.statuspage.live.RuleState;
+import dev.panopticon.samples.statuspage.summary.Fact;
 import dev.panopticon.samples.statuspage.summary.Headline;
 import dev.panopticon.samples.statuspage.summary.Summary;
 import dev.panopticon.samples.statuspage.summary.Symptom;
@@ -51,6 +52,7 @@ public final class StatusDocument {
         .with("unmeasured", status.unmeasured())
         .with("users", summary.sentences().users())
         .with("symptom", Symptom.worst(status, id -> true).map(CheckDocument::symptom))
+        .with("facts", Fact.of(summary).stream().map(StatusDocument::fact).toList())
         .withAll(answer(headline, summary, rules, causes, tolerance))
         .withAll(since(summary.round().since(Subject.cluster())))
         .with("incident", stored.incident().filter(id -> !status.rating().isHealthy()))
@@ -113,6 +115,10 @@ public final class StatusDocument {
         .with(
             "step",
             summary.causes().stream().findFirst().flatMap(causes::advice).map(CauseDocument::step));
+  }
+
+  private static JsonObject fact(Fact fact) {
+    return JsonObject.of("label", fact.label()).with("text", fact.text());
   }
 
   /** Returns the nodes of a round. */

@@ -4,6 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.rating.Combination;
+import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Votes;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +23,24 @@ public final class CheckText {
     return title(status)
         + ": "
         + number(measured)
+            .or(() -> ofOnlyVoter(measured))
             .orElseGet(() -> measured.summary().replaceFirst(", one more loss is \\w+", ""));
+  }
+
+  /** A count of votes says nothing if there is only one. */
+  private static Optional<String> ofOnlyVoter(CheckStatus status) {
+    if (status.rating() != Rating.CRITICAL
+        || status
+            .votes()
+            .filter(votes -> votes.expected() == 1 && votes.critical() == 1)
+            .isEmpty()) {
+      return Optional.empty();
+    }
+    return status.voters().stream()
+        .findFirst()
+        .map(
+            voter ->
+                status.check().voters().by().isEmpty() ? "fails" : "fails on " + voter.voter());
   }
 
   /** Returns the title of a check, or its id. */

@@ -82,6 +82,9 @@ public record Headline(String verdict, String text) {
     if (down.size() == front.size()) {
       return join(name + " is " + state(front, summary), ": ", summary);
     }
+    if (areAllMeasuredFailing(summary.status(), front)) {
+      return join(name + " is failing", ": ", summary);
+    }
     if (down.isEmpty()) {
       return front.stream().anyMatch(one -> one.rating() == Rating.UNKNOWN)
           ? unknown(summary)
@@ -89,6 +92,20 @@ public record Headline(String verdict, String text) {
               ? join(name + " still runs", BUT, summary)
               : join(name + " is critical", ": ", summary);
     }
+    return partlyCritical(summary, withoutCauses(down));
+  }
+
+  /** Leaves out what only explains the others, because the headline goes on to name it. */
+  private static List<ComponentStatus> withoutCauses(List<ComponentStatus> critical) {
+    Set<String> causes = new HashSet<>();
+    critical.forEach(one -> causes.addAll(one.explainedBy()));
+    List<ComponentStatus> rest =
+        critical.stream().filter(one -> !causes.contains(one.component().id())).toList();
+    return rest.isEmpty() ? critical : rest;
+  }
+
+  private static Headline partlyCritical(Summary summary, List<ComponentStatus> down) {
+    String name = summary.title();
     // A count includes the components behind the front, as people compare it with the red tiles.
     List<ComponentStatus> named =
         down.size() > 2
@@ -108,6 +125,18 @@ public record Headline(String verdict, String text) {
     return isItsOwnCause
         ? new Headline(verdict, join(name, ": ", summary).text())
         : join(verdict, ", ", summary);
+  }
+
+  /**
+   * With guessed dependencies, the front also has stores and monitoring. Requests show which
+   * components users really reach.
+   */
+  private static boolean areAllMeasuredFailing(ClusterStatus status, List<ComponentStatus> front) {
+    List<ComponentStatus> measured =
+        front.stream().filter(one -> one.service() != ServiceState.NOT_MEASURED).toList();
+    return status.service() == ServiceState.FAILING
+        && !measured.isEmpty()
+        && measured.stream().allMatch(one -> one.service() == ServiceState.FAILING);
   }
 
   /** Returns the word for critical components. Only what serves nothing is down. */

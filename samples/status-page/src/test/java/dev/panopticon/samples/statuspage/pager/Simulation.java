@@ -133,7 +133,9 @@ final class Simulation {
       case "answer" -> slowQueries.remove(words[1]);
       case "acknowledge" -> {
         for (String covered : page.acknowledge(words[1], now.plus(VALIDITY))) {
-          rule.acknowledged(covered, polled, now.plus(VALIDITY));
+          // The first fault of a component that was only affected by a dependency is news.
+          boolean coversWaiting = !covered.equals(words[1]) || hasFailingCheck(covered);
+          rule.acknowledged(covered, coversWaiting ? polled : Shop.HEALTHY, now.plus(VALIDITY));
         }
       }
       case "take-back" -> {
@@ -253,6 +255,12 @@ final class Simulation {
   private boolean isAnswered(Fault fault) {
     CheckStatus check = checks.get(List.of(fault.component(), fault.check()));
     return check != null && check.measured().isAnswered();
+  }
+
+  private boolean hasFailingCheck(String component) {
+    return checks.entrySet().stream()
+        .anyMatch(
+            one -> one.getKey().get(0).equals(component) && !one.getValue().rating().isHealthy());
   }
 
   private boolean isCurrent(Fault fault) {

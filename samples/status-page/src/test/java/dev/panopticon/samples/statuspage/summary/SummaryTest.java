@@ -169,7 +169,7 @@ class SummaryTest {
           db 1   | Shop is down: Orders DB has no primary    | 100 % of the requests to web fail.
           db 0.3 | Shop is failing: Orders DB has no primary | 30 % of the requests to web fail.
           db slow | Shop is failing: Orders DB has no primary | Users are affected: Web shop is slow (3 s, above the limit of 1 s).
-          0.3    | Shop: Web shop fails requests             | 30 %, above the limit of 5 %; the checks of db and backup do not explain this, so its cause may not be measured.
+          0.3    | Shop is failing: Web shop fails requests             | 30 %, above the limit of 5 %; the checks of db and backup do not explain this, so its cause may not be measured.
           """)
   void headline_saysDownOnlyIfNothingIsServed_andEachThingOnce(
       String faults, String headline, String detail, @TempDir Path folder) throws IOException {
