@@ -43,7 +43,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -259,7 +258,7 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
    *
    * <p>Each query gets the samples that it would get alone. If a merged query fails, or its result
    * is incomplete or has a warning, its queries are split into two groups, which are sent
-   * separately.
+   * separately. That does not happen if the server is slow.
    */
   public PrometheusSource withQueryMerging(boolean isEnabled) {
     return with(options.withQueryMerging(isEnabled));
@@ -380,7 +379,7 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
         (part, queries) ->
             ask(
                 (server, at, limit) -> QueryRequests.range(server, part, limit),
-                adapted(UnaryOperator.identity()),
+                adapted(send -> send),
                 queries,
                 endNanos.getAsLong()),
         this::merge);
@@ -482,13 +481,12 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
   }
 
   /** Spares the server the work whose result is known from earlier fetches. */
-  private Function<Set<Query>, Map<Query, Answer>> sparing(
-      Function<Set<Query>, Map<Query, Answer>> send) {
-    return past.around(alternatives.around(send), options.clock().instant());
+  private Function<Set<Query>, Map<Query, Answer>> sparing(FailoverFetch.Sender send) {
+    return past.around(alternatives.around(send), send::leavingTime, options.clock().instant());
   }
 
   private FailoverFetch.Plan adapted(
-      UnaryOperator<Function<Set<Query>, Map<Query, Answer>>> sending) {
+      Function<FailoverFetch.Sender, Function<Set<Query>, Map<Query, Answer>>> sending) {
     ReplicaQueries replicas = new ReplicaQueries(options.replicaLabels());
     return (send, asked) ->
         replicas.ask(new PushedJobs(new HistogramQueries(sending.apply(send))), asked);

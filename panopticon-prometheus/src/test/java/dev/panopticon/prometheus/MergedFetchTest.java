@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -164,22 +165,21 @@ class MergedFetchTest {
     }
   }
 
-  /** Only the merged query hangs, so the fetch ends soon after half of its deadline. */
   @Test
-  void fetch_mergedQueryThatHangs_isReplacedBySingleOnesInTime() throws IOException {
-    List<Query> two = QUERIES.subList(0, 2);
+  void fetch_mergedQueryThatTimesOut_isNeitherRepeatedNorSplit() throws IOException {
+    AtomicLong nanos = new AtomicLong();
     try (FakeServer server =
         engine(
             jobs -> {
-              Thread.sleep(jobs.size() > 1 ? Long.MAX_VALUE : 0);
-              return samples(jobs);
+              nanos.addAndGet(Duration.ofMinutes(6).toNanos());
+              return faulty("503", jobs);
             })) {
-      // The steady clock stands still, so the single queries get a whole deadline.
       PrometheusSource source =
-          source(server).withRetries(new RetryPolicy(() -> 0, () -> 0, pause -> {}));
-      assertAnswered(source.fetch(two.subList(0, 1)), two.subList(0, 1));
+          source(server).withRetries(new RetryPolicy(nanos::get, () -> 0, pause -> {}));
 
-      assertAnswered(source.withDeadline(Duration.ofSeconds(5)).fetch(two), two);
+      assertThat(source.fetch(QUERIES).answers().values())
+          .hasOnlyElementsOfType(Answer.Failed.class);
+      assertThat(server.requests()).as("the probe and the whole").hasSize(2);
     }
   }
 

@@ -28,50 +28,85 @@ import java.util.regex.Pattern;
  *
  * <p>A server evaluates a subquery at multiples of its step. A query that only reads subqueries
  * like {@code [1h:10m] offset 1d} therefore has the same answer for ten minutes.
+ *
+ * <p>These queries are expensive, so they are sent after those about the present. One that fails is
+ * not repeated for two minutes, and its last answer stands in for up to half an hour.
  */
 public final class PastAnswers {
   private static final Duration STEP = Duration.ofMinutes(10);
+  private static final Duration PAUSE = Duration.ofMinutes(2);
+  private static final Duration MAX_AGE = Duration.ofMinutes(30);
   private static final Pattern SUBQUERY = Pattern.compile("\\[(\\w+):(?:10m|1h)] offset (\\w+)$");
 
   private final Map<Query, Kept> kept = new ConcurrentHashMap<>();
 
-  private record Kept(long step, Answer answer) {}
+  /** An answer from one time, which is used until another. */
+  private record Kept(Answer answer, Instant from, Instant until) {}
 
-  /** Returns a function that only sends the queries whose answer is not known at this time. */
+  /**
+   * Returns a function that only sends the queries whose answer is not known at this time.
+   *
+   * @param send sends the queries about the present
+   * @param sendPast sends those about the past
+   */
   public Function<Set<Query>, Map<Query, Answer>> around(
-      Function<Set<Query>, Map<Query, Answer>> send, Instant now) {
-    long step = now.getEpochSecond() / STEP.toSeconds();
-    kept.values().removeIf(old -> old.step() != step);
-    return queries -> ask(send, queries, step);
+      Function<Set<Query>, Map<Query, Answer>> send,
+      Function<Set<Query>, Map<Query, Answer>> sendPast,
+      Instant now) {
+    kept.values()
+        .removeIf(old -> now.isBefore(old.from()) || now.isAfter(old.from().plus(MAX_AGE)));
+    return queries -> {
+      Set<Query> present = new LinkedHashSet<>();
+      Set<Query> past = new LinkedHashSet<>();
+      queries.forEach(
+          one -> (kept.containsKey(one) || isAboutThePast(one) ? past : present).add(one));
+      Map<Query, Answer> answers =
+          new LinkedHashMap<>(present.isEmpty() ? Map.of() : send.apply(present));
+      if (!answers.isEmpty()
+          && answers.values().stream().allMatch(Answer.Failed.class::isInstance)) {
+        // A server that answers nothing must not seem to answer in part.
+        Answer failure = answers.values().iterator().next();
+        past.forEach(query -> answers.put(query, failure));
+      } else {
+        answers.putAll(ask(sendPast, past, now));
+      }
+      return answers;
+    };
   }
 
   private Map<Query, Answer> ask(
-      Function<Set<Query>, Map<Query, Answer>> send, Set<Query> queries, long step) {
-    Map<Query, Answer> known = new LinkedHashMap<>();
-    Set<Query> others = new LinkedHashSet<>();
+      Function<Set<Query>, Map<Query, Answer>> send, Set<Query> queries, Instant now) {
+    Map<Query, Answer> answers = new LinkedHashMap<>();
+    Set<Query> due = new LinkedHashSet<>();
     for (Query query : queries) {
       Kept old = kept.get(query);
-      if (old == null) {
-        others.add(query);
+      if (old != null && now.isBefore(old.until())) {
+        answers.put(query, old.answer());
       } else {
-        known.put(query, old.answer());
+        due.add(query);
       }
     }
-    Map<Query, Answer> answers =
-        new LinkedHashMap<>(others.isEmpty() ? Map.of() : send.apply(others));
-    answers.forEach(
-        (query, answer) -> {
-          if (answer instanceof Answer.Samples all && !all.isPartial() && isAboutThePast(query)) {
-            kept.put(query, new Kept(step, answer));
-          }
-        });
-    // A server that answers nothing must not seem to answer in part.
-    if (!answers.isEmpty() && answers.values().stream().allMatch(Answer.Failed.class::isInstance)) {
-      Answer failure = answers.values().iterator().next();
-      known.replaceAll((query, answer) -> failure);
+    if (!due.isEmpty()) {
+      send.apply(due).forEach((query, answer) -> answers.put(query, keep(query, answer, now)));
     }
-    answers.putAll(known);
     return answers;
+  }
+
+  /** Notes a new answer, and returns the one to use. */
+  private Answer keep(Query query, Answer answer, Instant now) {
+    Kept old = kept.get(query);
+    Kept next;
+    if (answer instanceof Answer.Samples all && !all.isPartial()) {
+      Instant step =
+          Instant.ofEpochSecond(now.getEpochSecond() - now.getEpochSecond() % STEP.toSeconds());
+      next = new Kept(answer, step, step.plus(STEP));
+    } else if (old != null && old.answer() instanceof Answer.Samples) {
+      next = new Kept(old.answer(), old.from(), now.plus(PAUSE));
+    } else {
+      next = new Kept(answer, now, now.plus(PAUSE));
+    }
+    kept.put(query, next);
+    return next.answer();
   }
 
   private static boolean isAboutThePast(Query query) {

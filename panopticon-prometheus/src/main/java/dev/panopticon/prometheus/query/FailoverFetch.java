@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -89,15 +88,33 @@ public final class FailoverFetch {
   }
 
   /** Sends queries to one server, all for the same time. */
-  public record Sender(Instant time, BiFunction<Instant, Set<Query>, Map<Query, Answer>> send)
-      implements Function<Set<Query>, Map<Query, Answer>> {
+  public static final class Sender implements Function<Set<Query>, Map<Query, Answer>> {
+    private final ServerFetch fetch;
+    private final Function<Instant, QueryRequests> requests;
+    private final Instant time;
+
+    private Sender(ServerFetch fetch, Function<Instant, QueryRequests> requests, Instant time) {
+      this.fetch = fetch;
+      this.requests = requests;
+      this.time = time;
+    }
+
+    Instant time() {
+      return time;
+    }
+
     Sender at(Instant other) {
-      return new Sender(other, send);
+      return new Sender(fetch, requests, other);
     }
 
     @Override
     public Map<Query, Answer> apply(Set<Query> queries) {
-      return send.apply(time, queries);
+      return fetch.ask(requests.apply(time), queries);
+    }
+
+    /** Sends queries that must not use up the time of those that follow. */
+    public Map<Query, Answer> leavingTime(Set<Query> queries) {
+      return fetch.shortened().ask(requests.apply(time), queries);
     }
   }
 
@@ -216,9 +233,7 @@ public final class FailoverFetch {
   /** Sends all queries, after a test query if the server failed recently. */
   private Attempt ask(ServerFetch fetch, Upstream server, Breaker.Pass pass, Set<Query> queries) {
     Instant at = now(server);
-    Sender send =
-        new Sender(
-            at, (time, each) -> fetch.ask(requests.of(server.server(), time, fetch.limit()), each));
+    Sender send = new Sender(fetch, time -> requests.of(server.server(), time, fetch.limit()), at);
     if (pass != Breaker.Pass.ASK) {
       Answer probe = send.apply(Set.of(PROBE)).values().iterator().next();
       if (isMissing(probe)) {

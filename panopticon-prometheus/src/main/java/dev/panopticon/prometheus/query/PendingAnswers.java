@@ -5,6 +5,7 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.prometheus.exchange.MemoryBudget;
 import dev.panopticon.prometheus.merge.MergedQuery;
 import dev.panopticon.prometheus.query.RetryPolicy.Outcome;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,8 @@ final class PendingAnswers {
   private static final Query PROBE = Query.of("1");
 
   private final Set<Query> queries;
+  private final Duration slow;
+  private final LongSupplier nanos;
   private final BiFunction<Query, MemoryBudget, Outcome> send;
   private final Consumer<List<Runnable>> queue;
   private final MemoryBudget memory = MemoryBudget.ofThisProcess();
@@ -85,14 +89,21 @@ final class PendingAnswers {
   /**
    * Creates a collection without answers.
    *
+   * @param slow a request that stays unanswered for this long is not sent again in parts, because
+   *     the server is probably overloaded
+   * @param nanos the steady clock
    * @param send sends one query, with retries, and reads the response within a budget
    * @param queue runs tasks on other threads
    */
   PendingAnswers(
       Set<Query> queries,
+      Duration slow,
+      LongSupplier nanos,
       BiFunction<Query, MemoryBudget, Outcome> send,
       Consumer<List<Runnable>> queue) {
     this.queries = queries;
+    this.slow = slow;
+    this.nanos = nanos;
     this.send = send;
     this.queue = queue;
     if (queries.isEmpty()) {
@@ -114,14 +125,6 @@ final class PendingAnswers {
       }
     }
     queue.accept(requests.stream().<Runnable>map(request -> () -> run(request, parent)).toList());
-  }
-
-  /**
-   * Queues a request of its own for each query that still waits for a merged one, which one slow
-   * member may hold up. The merged requests go on.
-   */
-  void askTheRestAlone() {
-    askAlone(queries);
   }
 
   private void askAlone(Collection<Query> members) {
@@ -156,14 +159,18 @@ final class PendingAnswers {
 
   private void answer(MergedQuery request, @Nullable Halved parent) {
     MemoryBudget part = memory.part();
+    long began = nanos.getAsLong();
     Result result = send(request.query(), part);
+    boolean isOverloaded =
+        FailoverFetch.isMissing(result.values()) && nanos.getAsLong() - began > slow.toNanos();
     if (request.hasUnaskedValue(result.values())
         || result.times().filter(request::hasUnaskedValue).isPresent()) {
       part.giveAllBack();
       askAlone(request.members());
       return;
     }
-    boolean isFinal = !request.isMerged() || result.isClean() || !maySmallerOnesHelp(result);
+    boolean isFinal =
+        !request.isMerged() || result.isClean() || isOverloaded || !maySmallerOnesHelp(result);
     if (isFinal) {
       // Members that have been sent alone in the meantime may still get a better answer.
       split(request, result)

@@ -64,13 +64,18 @@ public final class RetryPolicy {
 
   /** Returns the first answer, or the last failure; an interrupt ends it, and stays set. */
   Outcome ask(Supplier<Outcome> request, long endNanos) {
+    long began = nanos.getAsLong();
     Outcome outcome = request.get();
     for (int count = 0; count < outcome.retry().most(); count++) {
       Duration pause = pause(count, outcome.retry().atLeast());
-      boolean isInTime = pause.compareTo(Duration.ofNanos(endNanos - nanos.getAsLong())) < 0;
+      // A server that needed most of the time to fail would only waste the rest.
+      long needed = outcome.errorStatus() == 0 ? 0 : nanos.getAsLong() - began;
+      boolean isInTime =
+          pause.plusNanos(needed).compareTo(Duration.ofNanos(endNanos - nanos.getAsLong())) < 0;
       if (!isInTime || !sleep(pause)) {
         return outcome;
       }
+      began = nanos.getAsLong();
       outcome = request.get();
     }
     return outcome;

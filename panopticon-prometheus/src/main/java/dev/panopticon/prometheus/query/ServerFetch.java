@@ -61,6 +61,11 @@ final class ServerFetch {
     this.messages = new FailureMessages(upstream.server(), options.access());
   }
 
+  /** Returns a fetch that leaves a fifth of the remaining time to the queries after it. */
+  ServerFetch shortened() {
+    return new ServerFetch(options, client, upstream, endNanos - Math.max(0, left()) / 5, timeout);
+  }
+
   /** Returns the time limit of one request, which is also sent to the server. */
   Duration limit() {
     Duration request = options.requestDeadline();
@@ -96,6 +101,8 @@ final class ServerFetch {
       PendingAnswers answers =
           new PendingAnswers(
               queries,
+              timeout.dividedBy(10),
+              options.retries()::nanos,
               (query, memory) -> options.retries().ask(() -> open.ask(query, memory), endNanos),
               batch::add);
       options.tenant().wakeOnClose(answers.done());
@@ -117,10 +124,7 @@ final class ServerFetch {
         answers.ask(toSend);
       }
       if (!await(answers, Math.min(HEAD_START.toNanos(), left())) && left() > 0) {
-        if (!await(answers, batch, left() / 2)) {
-          answers.askTheRestAlone();
-          boolean unused = await(answers, batch, left());
-        }
+        boolean unused = await(answers, batch, left());
       }
       return options.tenant().isClosed() ? messages.interrupted() : messages.deadline(timeout);
     } catch (InterruptedException e) {

@@ -107,7 +107,8 @@ class SparedQueriesTest {
     PastAnswers past = new PastAnswers();
     for (int second : List.of(0, 599, 600)) {
       assertThat(
-              past.around(this::send, Instant.ofEpochSecond(second)).apply(Set.of(Query.of(query))))
+              past.around(this::send, this::send, Instant.ofEpochSecond(second))
+                  .apply(Set.of(Query.of(query))))
           .containsOnlyKeys(Query.of(query));
     }
 
@@ -118,10 +119,30 @@ class SparedQueriesTest {
   void past_ofAServerThatIsDown_failsToo() {
     PastAnswers past = new PastAnswers();
     Set<Query> both = Set.of(YESTERDAY, EITHER);
-    assertThat(past.around(this::send, Instant.EPOCH).apply(both)).hasSize(2);
+    assertThat(past.around(this::send, this::send, Instant.EPOCH).apply(both)).hasSize(2);
     isDown = true;
 
-    assertThat(past.around(this::send, Instant.EPOCH).apply(both).values())
+    assertThat(past.around(this::send, this::send, Instant.EPOCH).apply(both).values())
         .containsOnly(Answer.failed("down"));
+  }
+
+  @Test
+  void past_thatFails_isRepeatedRarely_andItsLastAnswerStandsInForAWhile() {
+    PastAnswers past = new PastAnswers();
+    List<Integer> asked = new ArrayList<>();
+    for (int minute : List.of(0, 10, 11, 12, 31, 32)) {
+      Function<Set<Query>, Map<Query, Answer>> slow =
+          queries -> {
+            asked.add(minute);
+            return minute == 0 ? send(queries) : Map.of(YESTERDAY, Answer.failed("slow"));
+          };
+
+      assertThat(
+              past.around(this::send, slow, Instant.ofEpochSecond(60L * minute))
+                  .apply(Set.of(YESTERDAY, EITHER)))
+          .containsEntry(EITHER, answer(EITHER))
+          .containsEntry(YESTERDAY, minute < 30 ? answer(YESTERDAY) : Answer.failed("slow"));
+    }
+    assertThat(asked).containsExactly(0, 10, 12, 31);
   }
 }
