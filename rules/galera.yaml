@@ -55,7 +55,7 @@ checks:
     combine: &half { healthy: all, warning: ceil(galera_nodes / 2) }
   reachable:
     title: Exporter connection
-    fault: is down, is out of connections or refuses its exporters
+    fault: is down or refuses connections
     runbook: >-
       First: `mysqladmin ping` on the node, then read its error log. An exporter is also refused if no connection
       is free.

@@ -38,7 +38,7 @@ checks:
     combine: &half { healthy: all, warning: ceil(memcached_servers / 2) }    # half of the cache helps
   reachable:
     title: Exporter connection
-    fault: is down, is out of connections or refuses its exporters
+    fault: is down or refuses connections
     runbook: >-
       First: `systemctl status memcached` on the server. An exporter is also refused if no connection is free.
     exporter: connection

@@ -45,7 +45,7 @@ checks:
     exporter: scrape
   reachable:
     title: Exporter connection
-    fault: is down, is out of connections or refuses its exporters
+    fault: is down or refuses connections
     runbook: >-
       First: `mongosh --eval 'db.hello()'` on the member, then read its log. An exporter is also refused if no
       connection is free.

@@ -59,7 +59,7 @@ checks:
     combine: &any { healthy: all, warning: any }    # the primary alone is enough: writable checks for it
   reachable:
     title: Exporter connection
-    fault: is down, is out of connections or refuses its exporters
+    fault: is down or refuses connections
     runbook: >-
       First: `mysqladmin ping` on the server, then read its error log. An exporter is also refused if no connection
       is free.

@@ -62,7 +62,7 @@ checks:
     combine: &any { healthy: all, warning: any }    # the primary alone is enough: one-primary checks for it
   reachable:
     title: Exporter connection
-    fault: is down, is out of connections or refuses its exporters
+    fault: is down or refuses connections
     runbook: >-
       First: `pg_isready` on the server, then read its log. An exporter is also refused if no connection is free.
     exporter: connection

@@ -39,7 +39,7 @@ checks:
     combine: &half { healthy: all, warning: ceil(redis_cluster_nodes / 2) }
   reachable:
     title: Exporter connection
-    fault: is down, is out of connections or refuses its exporters
+    fault: is down or refuses connections
     runbook: "First: `redis-cli ping` on the node, then read its log. At `maxclients`, the exporter is refused as well."
     exporter: connection
     query: redis_up{job="${redis_cluster_job}"}

@@ -54,7 +54,7 @@ checks:
     combine: { healthy: all, warning: any }   # the master alone is enough: has-master checks for it
   reachable:
     title: Exporter connection
-    fault: is down, is out of connections or refuses its exporters
+    fault: is down or refuses connections
     runbook: "First: `redis-cli ping` on the server, then read its log. At `maxclients`, the exporter is refused as well."
     exporter: connection
     query: redis_up{job="${redis_job}"}

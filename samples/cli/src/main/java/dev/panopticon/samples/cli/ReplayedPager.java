@@ -6,6 +6,7 @@ import dev.panopticon.samples.options.CheckSetting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Prints what the pager would have got in a replay. */
 final class ReplayedPager {
@@ -48,7 +49,9 @@ final class ReplayedPager {
   private static String advice(List<CheckSetting> settings) {
     List<String> parameters =
         settings.stream()
-            .filter(one -> !one.parameter().isEmpty() && !one.key().equals("window"))
+            .filter(
+                one ->
+                    !one.parameter().isEmpty() && !Set.of("window", "voters").contains(one.key()))
             .map(one -> one.parameter() + ": " + one.value())
             .distinct()
             .toList();

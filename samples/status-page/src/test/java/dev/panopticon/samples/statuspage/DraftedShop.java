@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 
 /**
  * A real Prometheus with the samples of a web service and its Redis, and the unedited rules that
- * {@code init} writes for them. The service has a good release, and three minutes later Redis goes
+ * {@code init} writes for them. The service has a good release, and twenty minutes later Redis goes
  * down. Times are in seconds from the start of that outage.
  */
 public final class DraftedShop implements AutoCloseable {
   private static final int BEFORE = 3_600;
-  private static final int RELEASE = -180;
+  private static final int RELEASE = -1_200;
   private static final double STALENESS_MARKER = Double.longBitsToDouble(0x7ff0000000000002L);
 
   /** The requests a second of each instance. The rare route shows its failures last. */
@@ -47,6 +47,7 @@ public final class DraftedShop implements AutoCloseable {
     samples = new RemoteWrite(outage.plusSeconds(end));
     List.of("web1", "web2", "web3").forEach(this::addWeb);
     addRedis();
+    add("up", "job=mailer instance=mail1:8000", at -> 1);
     rules = folder.resolve("cluster.yaml");
     server =
         ServerProcess.startPrometheus(

@@ -142,6 +142,27 @@ public final class RunningPage implements AutoCloseable {
         lab);
   }
 
+  /** Starts it on a shop, and replays its last hour. */
+  public static RunningPage of(DraftedShop shop, Path data) {
+    RuleWatch rules = RuleWatch.builder(shop.rules).start();
+    SampleFeed feed =
+        new SampleFeed(shop.source, Optional.of(shop.server.uri()), Duration.ofMinutes(1));
+    StatusPage page =
+        StatusPage.start(
+            List.of(
+                new LiveCluster.Plan(
+                    shop.rules, rules, feed, Duration.ofSeconds(5), Clock.systemUTC())),
+            new StatusPage.Settings(data, Duration.ofHours(1), Optional.empty(), Optional.empty()),
+            WebServerConfig.ofThisMachine(0));
+    return new RunningPage(
+        page.address(),
+        () -> {
+          page.close();
+          rules.close();
+        },
+        null);
+  }
+
   /** Starts it by its command line, on a free port, and with a short interval by default. */
   static RunningPage command(Path data, Object... arguments) {
     List<Object> all = new ArrayList<>(List.of(arguments));

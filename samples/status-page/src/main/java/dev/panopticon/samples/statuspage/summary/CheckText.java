@@ -4,7 +4,6 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.rating.Combination;
-import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Votes;
 import java.util.Comparator;
 import java.util.List;
@@ -20,27 +19,38 @@ public final class CheckText {
   /** Returns the title with the votes, or with the worst number and its limit. */
   public static String sentence(CheckStatus status) {
     CheckStatus measured = status.measured();
-    return title(status)
-        + ": "
-        + number(measured)
-            .or(() -> ofOnlyVoter(measured))
-            .orElseGet(() -> measured.summary().replaceFirst(", one more loss is \\w+", ""));
+    return number(measured)
+        .map(number -> title(status) + ": " + number)
+        .or(() -> ofOnlyVoter(measured))
+        .orElseGet(
+            () ->
+                title(status)
+                    + ": "
+                    + measured.summary().replaceFirst(", one more loss is \\w+", ""));
   }
 
   /** A count of votes says nothing if there is only one. */
   private static Optional<String> ofOnlyVoter(CheckStatus status) {
-    if (status.rating() != Rating.CRITICAL
+    if (status.rating().isHealthy()
         || status
             .votes()
-            .filter(votes -> votes.expected() == 1 && votes.critical() == 1)
-            .isEmpty()) {
+            .filter(votes -> votes.expected() == 1 && votes.usable() == 1 && votes.healthy() == 0)
+            .isEmpty()
+        || status.voters().size() != 1) {
       return Optional.empty();
     }
-    return status.voters().stream()
-        .findFirst()
-        .map(
-            voter ->
-                status.check().voters().by().isEmpty() ? "fails" : "fails on " + voter.voter());
+    Check check = status.check();
+    VoterStatus voter = status.voters().get(0);
+    boolean isNamed = !check.voters().by().isEmpty();
+    if (isNamed && check.exporter().equals(Optional.of(Check.ExporterSignal.CONNECTION))) {
+      return Optional.of(voter.voter() + " does not answer");
+    }
+    String value = value(check, voter);
+    return Optional.of(
+        title(status)
+            + ": "
+            + (value.isEmpty() ? "the check fails" : value)
+            + (isNamed ? " on " + voter.voter() : ""));
   }
 
   /** Returns the title of a check, or its id. */

@@ -22,8 +22,7 @@ class FirstScreenIT {
   @Test
   void outage_hasOneHeadlineAndLabelledLines(Chromium chromium) throws Exception {
     try (DraftedShop shop = new DraftedShop(temp, Instant.now().minusSeconds(420), 900, 900);
-        RunningPage served =
-            LabPage.serve(temp, shop.rules, "--prometheus", shop.server.uri(), "--interval=5s");
+        RunningPage served = RunningPage.of(shop, temp.resolve("page"));
         Visit visit = chromium.visit(served.origin())) {
       visit.open("/").awaitRating("critical");
 
@@ -31,7 +30,8 @@ class FirstScreenIT {
       assertThat(visit.at(".facts dt")).hasText(new String[] {"Users", "Cause", "Changed"});
       assertThat(visit.at(".facts dd").first()).containsText("of the requests to web fail.");
       assertThat(visit.at(".facts dd").last()).containsText("from 7.0.15 to 7.2.4");
-      assertThat(visit.at(".rows [data-key=redis]")).not().containsText("0 of 1");
+      assertThat(visit.at(".rows [data-key=redis]")).containsText("cache1 does not answer.");
+      assertThat(visit.at(".rows [data-key=web]")).containsText("Failed requests: 9");
       // MARK assertThat(visit.at("#symptom .change")).hasCount(1);
       visit.inspect("first-screen");
       visit.assertQuiet();
