@@ -192,6 +192,9 @@ final class CauseGraph {
     }
     linkAll(measured(certain), fault, false);
     linkAll(certain, fault, false);
+    if (!isChanged && !isExplained(fault)) {
+      linkAll(failedTogether(fault), fault, true);
+    }
     boolean mayGuess = fault.isSymptom() && !isDown(fault) && !isChanged;
     if (mayGuess) {
       linkAll(measured(guesses), fault, true);
@@ -202,6 +205,30 @@ final class CauseGraph {
     if (mayGuess) {
       linkAll(guesses, fault, true);
     }
+  }
+
+  /**
+   * Returns the guesses for a fault that no rating passes on, but that began with the failure of
+   * something that an instance needs in order to run: its machine, or a store that it waits for.
+   */
+  private List<Trouble> failedTogether(Trouble fault) {
+    List<Trouble> found = new ArrayList<>();
+    for (Dependency edge : fault.component().dependencies()) {
+      List<Trouble> needed = byComponent.getOrDefault(cluster.graph().index(edge.on()), List.of());
+      for (Trouble cause : measured(needed)) {
+        if (cause.rating() == Rating.CRITICAL
+            && !cluster.graph().areOnCycle(fault.component().id(), edge.on())
+            && JointFailures.mayExplain(cause, edge.impact(), fault, ownTroubles(fault))
+            && fits(cause, fault)) {
+          found.add(cause);
+        }
+      }
+    }
+    return found;
+  }
+
+  private List<Trouble> ownTroubles(Trouble fault) {
+    return byComponent.getOrDefault(index(fault.component()), List.of());
   }
 
   /** Links troubles to a fault, unless it has a better explanation already. */
@@ -223,16 +250,20 @@ final class CauseGraph {
                 && !Blindness.hasLostExporter(checks(id), nodes.get()));
   }
 
-  /** A service that is down fails whatever its dependencies do, so there is no need to guess. */
+  /**
+   * A service that is down fails whatever its dependencies do, so there is no need to guess, unless
+   * it went down together with one of them.
+   */
   private boolean isDown(Trouble symptom) {
-    return byComponent.getOrDefault(index(symptom.component()), List.of()).stream()
+    return ownTroubles(symptom).stream()
         .anyMatch(
             own ->
                 own.check() != null
                     && own.isOwn()
                     && !own.isSymptom()
                     && own.check().check().isUp()
-                    && !symptom.rating().isWorseThan(own.rating()));
+                    && !symptom.rating().isWorseThan(own.rating())
+                    && failedTogether(own).isEmpty());
   }
 
   /** Returns the troubles along these edges that are bad enough, and fit in time and place. */

@@ -176,11 +176,16 @@ final class Diagnosis {
         .toList();
   }
 
-  /** A warning is in effect too while the same check waits to become critical. */
+  /**
+   * The loss of all instances counts as a symptom. A warning is in effect too while the same check
+   * waits to become critical.
+   */
   private static boolean isSymptomInEffect(Trouble trouble) {
+    CheckStatus check = trouble.check();
     return trouble.isOwn()
-        && trouble.isSymptom()
-        && !Objects.requireNonNull(trouble.check()).rating().isHealthy();
+        && check != null
+        && (trouble.isSymptom() || Signs.isAllDown(check))
+        && !check.rating().isHealthy();
   }
 
   private static boolean isWaiting(Trouble trouble) {

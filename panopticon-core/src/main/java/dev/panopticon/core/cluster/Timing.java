@@ -16,6 +16,8 @@ final class Timing {
    */
   private static final Duration MAX_CAUSE_DELAY = Duration.ofMinutes(2);
 
+  private static final Duration USUAL_SCRAPE_INTERVAL = Duration.ofMinutes(1);
+
   private Timing() {}
 
   /**
@@ -38,7 +40,16 @@ final class Timing {
         || isKnownCause(cause, effect);
   }
 
-  private static boolean isKnownCause(Fault cause, Fault effect) {
+  /** Returns whether a fault was seen to begin within about a scrape of another, or soon after. */
+  static boolean followsAtOnce(Fault cause, Fault effect) {
+    Duration lead = Duration.between(cause.since(), effect.since());
+    return !cause.isFirstSeen()
+        && !effect.isFirstSeen()
+        && lead.compareTo(MAX_CAUSE_DELAY) <= 0
+        && lead.negated().compareTo(USUAL_SCRAPE_INTERVAL) <= 0;
+  }
+
+  static boolean isKnownCause(Fault cause, Fault effect) {
     return effect.causes().stream()
         .anyMatch(
             known ->

@@ -77,6 +77,17 @@ class BlameTest {
       textBlock =
           """
           an ended cause of nothing new   | app for 60: db hard; db | 15 > 195 app/up warning > 15 db/disk critical, app/disk warning > 30 db/disk healthy | 75 app warning > 210 db critical, app warning > 225 app warning
+          all instances wait for a store | app: db maybe; db | 15 > 30 db/up critical > 60 app/up critical, app/errors silent, app/disk silent | 15 db critical
+          and confirm its fault          | app for 30: db maybe; db for 300 | 15 > 60 db/up critical, app/up critical | 45 db critical
+          and return after the repair    | app for 0 recover-for 30: db maybe; db | 15 > 60 db/up critical, app/up critical > 60 db/up healthy, app/up healthy | 15 db critical > 75 db critical recovering > 105 none
+          or are to blame if they do not | app: db maybe; db | 15 > 60 db/up critical, app/up critical > 60 db/up healthy | 15 db critical > 75 app critical
+          they may fail requests first   | app: db maybe; db | 15 > 300 db/up critical, app/errors critical > 60 app/up critical | 15 db critical
+          one instance has crashed       | app: db maybe; db | 15 > 60 db/up critical, app/up@n1 critical | 15 app critical, db critical
+          a later crash is their own     | app: db maybe; db | 15 > 150 db/up critical > 15 app/up critical | 15 db critical > 165 app critical, db critical
+          and so is an earlier one       | app: db maybe; db | 15 > 90 app/up critical > 15 db/up critical | 15 app critical > 105 app critical, db critical
+          nobody waits for an exporter   | app: store maybe; store | 15 > 15 store/up critical, app/up critical, app/errors idle | 15 app critical, store critical
+          a full disk stops a store      | store: host maybe; host | 15 > 60 host/disk@n1 critical, store/login@n1 critical | 15 host critical
+          but not on another machine     | store: host maybe; host | 15 > 60 host/disk@n2 critical, store/login@n1 critical | 15 store critical, host critical
           a cause ten minutes before     | app: db hard; db  | 15 > 600 db/disk critical > 15 app/disk critical | 15 db critical
           an older one is separate       | app: db hard; db  | 15 > 615 db/disk critical > 15 app/disk critical | 15 db critical > 630 app critical, db critical
           a cause two minutes after      | app: db hard; db  | 15 > 120 app/disk critical > 15 db/disk critical | 15 app critical > 135 db critical

@@ -57,8 +57,12 @@ final class ReferenceBlame {
                 own ->
                     own.component().equals(effect.component())
                         && own.check().equals("up")
-                        && !effect.rating().isWorseThan(own.rating()));
-    return !certainCauses(effect).isEmpty() || !effect.isSymptom() || isDown
+                        && !effect.rating().isWorseThan(own.rating())
+                        && brokenMachines(own).isEmpty());
+    if (certainCauses(effect).isEmpty() && !effect.isSymptom()) {
+      return brokenMachines(effect);
+    }
+    return !certainCauses(effect).isEmpty() || isDown
         ? certainCauses(effect)
         : candidates(effect)
             .filter(
@@ -66,6 +70,17 @@ final class ReferenceBlame {
                     isReached(effect, cause, ReferenceBlame::isPossible)
                         && comesFirst(cause, effect))
             .toList();
+  }
+
+  private List<Failure> brokenMachines(Failure effect) {
+    boolean runsThere =
+        cluster.component(effect.component()).orElseThrow().dependencies().stream()
+            .anyMatch(edge -> edge.on().equals("host") && isPossible(edge.impact()));
+    return candidates(effect)
+        .filter(cause -> runsThere && cause.component().equals("host"))
+        .filter(cause -> cause.rating() == Rating.CRITICAL && !cause.check().equals("up"))
+        .filter(cause -> !isReached(cause, effect, ReferenceBlame::isPossible))
+        .toList();
   }
 
   private List<Failure> certainCauses(Failure effect) {

@@ -1,0 +1,57 @@
+package dev.panopticon.core.cluster;
+
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.evidence.Signs;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The two ways in which a dependency stops an instance, although it passes on no such rating. */
+final class JointFailures {
+  private JointFailures() {}
+
+  /**
+   * Returns whether a critical fault of a direct dependency is a guess for another fault.
+   *
+   * @param siblings all troubles of the component that has the fault
+   */
+  static boolean mayExplain(Trouble cause, Impact impact, Trouble fault, List<Trouble> siblings) {
+    CheckStatus broken = cause.check();
+    CheckStatus effect = fault.check();
+    if (broken == null || effect == null || impact.equals(Impact.none())) {
+      return false;
+    }
+    boolean showsOnlyAbsence = Signs.isLiveness(effect.check()) || !Signs.provesFault(effect);
+    if (cause.component().representsMachines()) {
+      // A machine that still runs, but has a full disk or the like. One that is gone is a lost
+      // node.
+      return !Signs.isLiveness(broken.check())
+          && Signs.provesFault(broken)
+          && (showsOnlyAbsence || !fault.isSymptom());
+    }
+    // Nobody has to wait for a dependency that answers with errors.
+    return impact.equals(Impact.maybe())
+        && showsOnlyAbsence
+        && (!cause.isSymptom() || Signs.isProbe(broken.check()))
+        && siblings.stream().anyMatch(own -> waitsFor(cause, own, siblings));
+  }
+
+  /** An application whose threads all wait for a dead store no longer answers scrapes. */
+  private static boolean waitsFor(Trouble cause, Trouble scrapes, List<Trouble> siblings) {
+    CheckStatus up = scrapes.check();
+    Fault before = cause.history();
+    Fault after = scrapes.history();
+    if (up == null
+        || before == null
+        || after == null
+        || !up.check().isUp()
+        || scrapes.isSymptom()) {
+      return false;
+    }
+    boolean wasAffected =
+        siblings.stream()
+            .flatMap(own -> Stream.ofNullable(own.history()))
+            .anyMatch(own -> Timing.isKnownCause(before, own));
+    return Timing.isKnownCause(before, after)
+        || (Signs.isAllDown(up) && (wasAffected || Timing.followsAtOnce(before, after)));
+  }
+}
