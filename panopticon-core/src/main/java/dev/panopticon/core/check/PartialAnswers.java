@@ -1,5 +1,6 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.promql.ExcusedTargets;
 import dev.panopticon.core.promql.TotalQuery;
 import dev.panopticon.core.rating.Combination.Exactly;
 import dev.panopticon.core.rating.Rating;
@@ -210,7 +211,7 @@ final class PartialAnswers {
 
   /** Returns the labels in which series of a voter may differ. */
   private Stream<String> open(Query query, Set<String> known) {
-    Selector selector = Selector.parse(query.text());
+    Selector selector = Selector.parse(ExcusedTargets.withoutFilter(query.text()));
     return snapshot.answer(query) instanceof Answer.Samples answer
         ? answer.samples().stream()
             .flatMap(sample -> sample.labels().asMap().keySet().stream())
@@ -228,7 +229,7 @@ final class PartialAnswers {
 
   private static boolean isPlain(Query query) {
     try {
-      return Selector.parse(query.text()) != null;
+      return Selector.parse(ExcusedTargets.withoutFilter(query.text())) != null;
     } catch (IllegalArgumentException computes) {
       return false;
     }

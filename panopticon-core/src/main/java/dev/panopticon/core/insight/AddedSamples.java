@@ -1,6 +1,7 @@
 package dev.panopticon.core.insight;
 
 import dev.panopticon.core.cluster.Change.Scenario;
+import dev.panopticon.core.promql.ExcusedTargets;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -79,7 +80,7 @@ final class AddedSamples {
 
   private static Optional<Selector> plain(Query query) {
     try {
-      return Optional.of(Selector.parse(query.text()));
+      return Optional.of(Selector.parse(ExcusedTargets.withoutFilter(query.text())));
     } catch (IllegalArgumentException isPromQl) {
       return Optional.empty();
     }

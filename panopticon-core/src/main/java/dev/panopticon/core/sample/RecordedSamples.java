@@ -1,6 +1,7 @@
 package dev.panopticon.core.sample;
 
 import dev.panopticon.core.promql.ComputedQueries;
+import dev.panopticon.core.promql.ExcusedTargets;
 import dev.panopticon.core.text.Text;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -226,7 +227,7 @@ public final class RecordedSamples implements SampleSource {
 
   private Answer answer(Query query) {
     try {
-      Selector selector = Selector.parse(query.text());
+      Selector selector = Selector.parse(ExcusedTargets.withoutFilter(query.text()));
       List<Sample> selected = select(selector);
       List<String> warnings = new ArrayList<>();
       selected.forEach(

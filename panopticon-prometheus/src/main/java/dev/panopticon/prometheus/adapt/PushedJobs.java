@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.adapt;
 
+import dev.panopticon.core.promql.ExcusedTargets;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlExpression.Range;
@@ -65,8 +66,9 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
     }
     Map<Query, Query> replaced = new LinkedHashMap<>();
     for (Query query : queries) {
-      String text = withPresence(query.text());
-      if (!query.isTimed() && !text.equals(query.text())) {
+      String asked = ExcusedTargets.withoutFilter(query.text());
+      String text = withPresence(asked);
+      if (!query.isTimed() && !text.equals(asked)) {
         replaced.put(query, Query.of(text));
       }
     }
@@ -86,7 +88,8 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
           && answers.get(query) instanceof Answer.Samples found
           && found.samples().isEmpty()
           && !found.isPartial()
-          && parts(query.text()).stream().findFirst().orElse(null) instanceof Selector up
+          && parts(ExcusedTargets.withoutFilter(query.text())).stream().findFirst().orElse(null)
+              instanceof Selector up
           && job(matchers(up)).isPresent()) {
         missing.put(query, matchers(up));
       }
@@ -208,7 +211,7 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
     }
     answers.replaceAll(
         (query, answer) -> {
-          List<PromqlExpression> parts = parts(query.text());
+          List<PromqlExpression> parts = parts(ExcusedTargets.withoutFilter(query.text()));
           List<Optional<String>> selected =
               parts.stream()
                   .filter(Selector.class::isInstance)

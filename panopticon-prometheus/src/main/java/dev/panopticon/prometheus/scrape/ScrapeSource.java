@@ -1,6 +1,7 @@
 package dev.panopticon.prometheus.scrape;
 
 import dev.panopticon.core.promql.ComputedQueries;
+import dev.panopticon.core.promql.ExcusedTargets;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -182,7 +183,7 @@ public final class ScrapeSource implements SampleSource, AutoCloseable {
     Map<Query, Selector> selectors = new LinkedHashMap<>();
     for (Query query : new LinkedHashSet<>(List.copyOf(queries))) {
       try {
-        selectors.put(query, Selector.parse(query.text()));
+        selectors.put(query, Selector.parse(ExcusedTargets.withoutFilter(query.text())));
       } catch (IllegalArgumentException notPlain) {
         rejected.put(query, rejected(query, notPlain));
       }

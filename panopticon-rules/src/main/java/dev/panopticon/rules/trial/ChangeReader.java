@@ -8,6 +8,7 @@ import dev.panopticon.core.cluster.Change.Scenario;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.insight.WhatIf;
+import dev.panopticon.core.promql.ExcusedTargets;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -433,7 +434,8 @@ final class ChangeReader {
   }
 
   private void answer(Query query, Scalar samples) {
-    if (Queries.plain(query).isPresent()) {
+    boolean isFiltered = !ExcusedTargets.withoutFilter(query.text()).equals(query.text());
+    if (Queries.plain(query).isPresent() && !isFiltered) {
       problems.add(
           Code.TEST_QUERY,
           samples.place(),

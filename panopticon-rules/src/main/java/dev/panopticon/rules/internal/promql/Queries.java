@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.promql;
 
+import dev.panopticon.core.promql.ExcusedTargets;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
@@ -43,7 +44,7 @@ public final class Queries {
   /** Returns a query as a selector that saved samples can answer, if it is one. */
   public static Optional<Selector> plain(Query query) {
     try {
-      return Optional.of(Selector.parse(query.text()));
+      return Optional.of(Selector.parse(ExcusedTargets.withoutFilter(query.text())));
     } catch (IllegalArgumentException computed) {
       return Optional.empty();
     }
