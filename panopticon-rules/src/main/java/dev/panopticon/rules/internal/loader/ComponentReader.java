@@ -145,17 +145,12 @@ final class ComponentReader {
                 + "'",
             Includes.idNotes(id, entry.key().place()));
       } else if (entry.value() instanceof Mapping check) {
-        Mapping map = around(id);
-        Mapping whole =
-            inherit(inherit(withVoters(check), map, INHERITED), map, List.of("runbook"));
-        new CheckReader(entry.key(), whole, ofChecks, size(check, map))
-            .read()
-            .map(read -> AbsentTargets.excuse(read, cluster, context))
-            .map(read -> mayBeIdle(whole) ? AbsentTargets.idleWithoutTargets(read) : read)
+        CounterParameters.insert(check, context)
+            .flatMap(keys -> check(entry.key(), keys, ofChecks))
             .ifPresent(
                 read -> {
-                  component.check(read);
-                  this.checks.add(new LoadedCheck(read, entry.key(), whole));
+                  component.check(read.check());
+                  this.checks.add(read);
                 });
       } else {
         context.report(
@@ -170,6 +165,16 @@ final class ComponentReader {
     this.checks.stream()
         .filter(check -> check.check().voters().expected() == 0 && !isExporterExpected(check))
         .forEach(check -> requireExporter(check, checks));
+  }
+
+  private Optional<LoadedCheck> check(Scalar id, Mapping check, Context ofChecks) {
+    Mapping map = around(id.text());
+    Mapping whole = inherit(inherit(withVoters(check), map, INHERITED), map, List.of("runbook"));
+    return new CheckReader(id, whole, ofChecks, size(check, map))
+        .read()
+        .map(read -> AbsentTargets.excuse(read, cluster, context))
+        .map(read -> mayBeIdle(whole) ? AbsentTargets.idleWithoutTargets(read) : read)
+        .map(read -> new LoadedCheck(read, id, whole));
   }
 
   /** The voters of a component are its instances, so they say nothing about routes or callers. */

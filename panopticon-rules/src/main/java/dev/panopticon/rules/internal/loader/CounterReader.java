@@ -28,7 +28,7 @@ final class CounterReader {
   private static final int MAX_ITEMS = 20;
 
   /** Matchers without the name of a metric, with or without braces. */
-  private static final Pattern MATCHERS =
+  static final Pattern MATCHERS =
       Pattern.compile("(?s)\\{?\\s*(?!__name__)(\\w+|\"[^\"]+\")\\s*(=~?|![=~])\\s*[\"'`].*");
 
   private final MappingReader fields;
