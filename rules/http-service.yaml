@@ -1,6 +1,6 @@
 # Any HTTP service by its own request metrics. For Micrometer, use jvm-service-trends.yaml. Include it once per service:
 # `{ file: http-service.yaml, as: shop, with: { http_job: shop, http_instances: 3 } }`.
-# If its metrics have other names, only its scrapes are rated. express-prom-bundle needs includePath.
+# If its metrics or the label of its routes have other names, use service.yaml. express-prom-bundle needs includePath.
 panopticon: 1
 component: http-service
 title: HTTP service
@@ -15,7 +15,9 @@ parameters:
   http_errors_healthy: { type: number, default: 0.01, min: 0, max: 1, description: share of requests that may fail }
   http_errors_warning: { type: number, default: 0.05, min: 0, max: 1, description: share above which it is critical }
   http_latency: { type: number, default: 1, min: 0, description: seconds that a request may take on average }
-  http_ignored: { default: [/metrics, /health, /healthz, /livez, /readyz, /ping], description: paths of probes }
+  http_ignored:
+    default: [/metrics, /health, /healthz, /healthcheck, /live, /livez, /liveness, /ready, /readyz, /readiness, /ping, /-/healthy, /-/ready]
+    description: paths of probes
   http_names: { type: list, default: [], description: host names under which other services call this one }
   short_window: { default: 1m, description: at least three scrape intervals }
   requests_hold: { default: 15s, description: how long requests must fail; about one scrape interval }
@@ -54,10 +56,15 @@ checks:
   restarts:
     title: Restarts in 15 minutes
     fault: keeps restarting
-    query: resets((-process_start_time_seconds{job="${http_job}"})[15m:30s])
+    # A crash loop: each instance that is up has gone down three times in 5 minutes, and not only missed scrapes.
+    query: >-
+      label_replace(resets(up{job="${http_job}"}[5m]) >= 3 unless max_over_time(process_start_time_seconds{job="${http_job}"}[5m]) < time() - 300
+      unless on (job) (up{job="${http_job}"} == 1 unless resets(up{job="${http_job}"}[5m]) >= 3), "crashing", "all", "", "")
+      or on (job, instance) resets((-process_start_time_seconds{job="${http_job}"})[15m:30s])
     voters: 0
-    healthy: value < 4
-    else: warning
+    healthy: value < 4 && labels.crashing == ""    # ours: a release, its rollback and a second release are three
+    warning: labels.crashing == ""
+    else: critical
     combine: worst
   requests:
     requests: &requests

@@ -68,10 +68,15 @@ checks:
   restarts:
     title: Restarts in 15 minutes
     fault: keeps restarting
-    query: resets((-process_start_time_seconds{job="${service_job}"})[15m:30s])
+    # A crash loop: each instance that is up has gone down three times in 5 minutes, and not only missed scrapes.
+    query: >-
+      label_replace(resets(up{job="${service_job}"}[5m]) >= 3 unless max_over_time(process_start_time_seconds{job="${service_job}"}[5m]) < time() - 300
+      unless on (job) (up{job="${service_job}"} == 1 unless resets(up{job="${service_job}"}[5m]) >= 3), "crashing", "all", "", "")
+      or on (job, instance) resets((-process_start_time_seconds{job="${service_job}"})[15m:30s])
     voters: 0
-    healthy: value < 4    # ours: a release, its rollback and a second release are three
-    else: warning
+    healthy: value < 4 && labels.crashing == ""    # ours: a release, its rollback and a second release are three
+    warning: labels.crashing == ""
+    else: critical
     combine: worst
   requests:
     # Requests to the management endpoints are no work: probes would hide that all others fail.

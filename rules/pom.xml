@@ -42,6 +42,7 @@
         <includes>
           <include>*.yaml</include>
           <include>packs.txt</include>
+          <include>service.shapes</include>
         </includes>
         <targetPath>META-INF/panopticon</targetPath>
       </resource>

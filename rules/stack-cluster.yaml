@@ -99,6 +99,10 @@ include:
     as: search
     with: { http_job: search, http_instances: 2 }
     bind: { host: host, cache: memcached }
+  - file: service.yaml
+    as: mailer
+    with: { service_job: mailer, service_requests: mails_total, service_failed: mails_failed_total }
+    bind: { host: host }
   - { file: nginx-vts.yaml, bind: { host: host, service: shop } }
   - { file: blackbox.yaml, bind: { service: haproxy } }
 components:

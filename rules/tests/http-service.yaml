@@ -184,3 +184,7 @@ tests:
       - { at: 2m, set: { 'up{job="shop"}': 1 }, expect: { http-service: healthy } }
       - { at: 2m15s, set: { 'up{job="shop",instance="s3:8080"}': 0 } }
       - { at: 3m, set: { 'up{job="shop"}': 1 }, expect: { http-service: healthy } }
+  outage, each instance crashes about once a minute:
+    parameters: *shop
+    answer: { http-service/restarts: 'restarts{instance="s1:8080",crashing="all"} 3' }
+    expect: { http-service/restarts: critical }

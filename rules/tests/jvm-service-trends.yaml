@@ -161,3 +161,7 @@ tests:
     parameters: *shop
     without: [s1, s2]
     expect: { jvm-service-trends/up: healthy }
+  outage, each instance crashes about once a minute:
+    parameters: *shop
+    answer: { jvm-service-trends/restarts: 'restarts{instance="s1:8080",crashing="all"} 3' }
+    expect: { jvm-service-trends/restarts: critical }

@@ -140,6 +140,9 @@ tests:
         n{instance="cart2:8080"} 0
         n{instance="cart3:8080"} 0
     expect: { cart/restarts: warning }
+  outage, each instance crashes about once a minute:
+    answer: { cart/restarts: 'n{instance="cart1:8080",crashing="all"} 3' }
+    expect: { cart/restarts: critical }
   one of three instances is down:
     steps:
       - { at: 0s, expect: { cart/up: healthy } }

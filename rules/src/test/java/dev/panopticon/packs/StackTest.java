@@ -80,6 +80,7 @@ class StackTest {
             kubernetes-workloads: kubernetes warn
             kubernetes: etcd hard
             loki: minio hard
+            mailer: host warn
             memcached: host warn
             mimir-ingester: minio warn
             minio: host warn

@@ -30,9 +30,12 @@ final class Unmeasured {
   String sentence() {
     List<String> uncounted = new ArrayList<>();
     List<String> unchecked = new ArrayList<>();
+    List<String> guessed = new ArrayList<>();
     for (ComponentStatus component : status.components()) {
       if (lacksCounter(component)) {
         uncounted.add(component.component().id());
+      } else if (lacksFailures(component)) {
+        guessed.add(component.component().id());
       } else if (component.own().isHealthy()
           && needsChecks(component.component())
           && component.checks().stream().allMatch(this::isHealthyWithoutData)) {
@@ -42,6 +45,9 @@ final class Unmeasured {
     List<String> clauses = new ArrayList<>();
     if (!uncounted.isEmpty()) {
       clauses.add("the requests of " + names(uncounted) + " have no counter");
+    }
+    if (!guessed.isEmpty()) {
+      clauses.add("the failures of " + names(guessed) + " have no counter so far");
     }
     if (!unchecked.isEmpty()) {
       clauses.add(
@@ -78,6 +84,22 @@ final class Unmeasured {
         all.stream().filter(one -> rule(one.check()).orElseThrow() instanceof FailureRule).toList();
     List<CheckStatus> deciding = isAnyRequired(ofFailures) ? ofFailures : all;
     return isAnyRequired(deciding) && deciding.stream().allMatch(this::isHealthyWithoutData);
+  }
+
+  /** A separate counter of failures without a series may be unused so far, or have another name. */
+  private boolean lacksFailures(ComponentStatus component) {
+    List<CheckStatus> ofFailures =
+        component.checks().stream()
+            .filter(one -> one.check().isSymptom() && one.check().voters().expected() > 0)
+            .filter(one -> rule(one.check()).orElse(null) instanceof FailureRule)
+            .toList();
+    return !ofFailures.isEmpty()
+        && ofFailures.stream()
+            .allMatch(
+                one ->
+                    one.measured().rating().isHealthy()
+                        && !one.isRecorded()
+                        && !hasFailureCounter(one.check()));
   }
 
   private static boolean isAnyRequired(List<CheckStatus> checks) {
@@ -119,7 +141,6 @@ final class Unmeasured {
         .orElseGet(() -> rules.unit().filter(unit -> unit.name().endsWith("seconds")).isEmpty());
   }
 
-  /** A separate counter of failures without a series may be unused so far, or misspelt. */
   private boolean hasFailureCounter(Check check) {
     return check
         .question()

@@ -29,11 +29,20 @@ public record LabelMatcher(String label, List<String> values) {
   /** Returns it as PromQL: {@code cluster="east"} or {@code cluster=~"east|west"}. */
   @Override
   public String toString() {
+    return print("=", "=~");
+  }
+
+  /** Returns the PromQL for all other values, such as {@code cluster!="east"}. */
+  public String negated() {
+    return print("!=", "!~");
+  }
+
+  private String print(String forOne, String forSeveral) {
     String name = Names.label(label);
     return values.size() == 1
-        ? name + "=" + Names.quoted(values.get(0))
+        ? name + forOne + Names.quoted(values.get(0))
         : name
-            + "=~"
+            + forSeveral
             + Names.quoted(
                 values.stream().map(LabelMatcher::literal).collect(Collectors.joining("|")));
   }

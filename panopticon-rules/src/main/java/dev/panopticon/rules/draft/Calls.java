@@ -96,7 +96,7 @@ final class Calls {
   /** The jobs that have the series by which a pack knows the clients of its store. */
   private final Map<String, Set<Job>> clients = new HashMap<>();
 
-  private Calls(Inventory inventory) {
+  Calls(Inventory inventory) {
     this.inventory = inventory;
   }
 
@@ -105,13 +105,23 @@ final class Calls {
       throws DraftException {
     List<Source> sources = new ArrayList<>();
     List<Job> proxies = jobs(components, Kind.PROXY);
-    List<Job> services = jobs(components, Kind.SERVICE);
+    List<Job> services =
+        components.stream()
+            .filter(DraftComponent::isApplication)
+            .flatMap(one -> one.jobs().stream())
+            .toList();
     BACKENDS.forEach((metric, labels) -> sources.add(new Source(List.of(metric), labels, proxies)));
     sources.add(new Source(CLIENT_METRICS, CLIENT_LABELS, services));
     sources.removeIf(source -> source.jobs().isEmpty());
     Map<String, List<Sample>> answers = server.askAll(sources.stream().map(Source::calls).toList());
     Calls calls = new Calls(inventory);
     sources.forEach(source -> calls.add(source, answers.getOrDefault(source.calls(), List.of())));
+    for (Job job : proxies) {
+      calls
+          .names
+          .computeIfAbsent(job, key -> new TreeSet<>())
+          .addAll(Backends.names(inventory, job));
+    }
     for (DraftComponent store : components) {
       String series = clientSeries(store);
       if (!series.isEmpty() && !services.isEmpty() && !calls.clients.containsKey(series)) {
@@ -162,7 +172,7 @@ final class Calls {
   /** Returns the components, where each service knows the other host names that its callers use. */
   List<DraftComponent> withHostNames(List<DraftComponent> components) {
     List<DraftComponent> services =
-        components.stream().filter(one -> one.kind() == Kind.SERVICE).toList();
+        components.stream().filter(DraftComponent::isApplication).toList();
     Map<String, Set<String>> hosts = new HashMap<>();
     Map<String, Set<Job>> callers = new HashMap<>();
     for (DraftComponent caller : services) {
@@ -245,7 +255,7 @@ final class Calls {
     return Target.addressOf(name).matches("[^.]+(\\.[^.]+)*\\.(com|net|org|io|dev)(:[0-9]+)?");
   }
 
-  private boolean hasTarget(DraftComponent component, Predicate<Target> test) {
+  boolean hasTarget(DraftComponent component, Predicate<Target> test) {
     return inventory.targets(component.jobs()).stream().anyMatch(test);
   }
 

@@ -24,10 +24,10 @@ import java.util.stream.Stream;
 /**
  * A generated cluster file for the jobs that a Prometheus server scrapes or receives, meant as a
  * starting point for editing. Each system or service becomes one component, which extends the
- * {@linkplain RulePack packs} that recognize its metrics. Other jobs get a check that their targets
- * are up. The file also has the dependencies that the metrics show, and guesses at others. Services
- * in a service graph or mesh are not listed one by one. They get one template (a family), which
- * generates a component for each service that exists at the time of a poll.
+ * {@linkplain RulePack packs} that recognize its metrics. The request counters of other jobs are
+ * found by their shape. The file also has the dependencies that the metrics show, and guesses at
+ * others. Services in a service graph or mesh are not listed one by one. They get one template (a
+ * family), which generates a component for each service that exists at the time of a poll.
  */
 public final class ClusterDraft {
   private static final int MAX_NAMED = 50;
@@ -88,9 +88,12 @@ public final class ClusterDraft {
     Inventory inventory = Inventory.of(server, packs, !families.hasCalls());
     Sizes sizes = new Sizes(inventory, server);
     List<DraftComponent> known = Joins.of(inventory, PackChoice.of(inventory, sizes, packs));
-    List<DraftComponent> all = new ArrayList<>(ShortWindows.set(server, known));
+    List<DraftComponent> all =
+        new ArrayList<>(
+            ShortWindows.set(server, new UnknownJobs(inventory, server, sizes).addTo(known)));
+    all.replaceAll(inventory.applications()::withCounter);
     all.replaceAll(component -> LogCommands.add(component, inventory));
-    all.addAll(new UnknownJobs(inventory, server, sizes).besides(known));
+    all = Backends.markProxies(inventory, BatchChecks.add(inventory, server, all));
     List<DraftComponent> chosen = families.choose(GatewayChecks.add(inventory, server, all));
     List<DraftComponent> components =
         new Workloads(inventory, server, packs).apply(chosen, families.all());
@@ -162,9 +165,12 @@ public final class ClusterDraft {
         server.source(),
         List.of(),
         loaded.components().stream().flatMap(component -> component.checks().stream()).toList());
+    List<String> withoutCounter =
+        components.stream().filter(DraftComponent::lacksCounter).map(DraftComponent::id).toList();
     List<String> paths = new ArrayList<>();
     for (Component component : loaded.components()) {
       component.checks().stream()
+          .filter(check -> !withoutCounter.contains(component.id()))
           .filter(check -> !dead.blinding(check).isEmpty())
           .forEach(check -> paths.add(component.id() + "/" + check.id()));
     }
@@ -238,8 +244,9 @@ public final class ClusterDraft {
     List<String> packs =
         Stream.concat(families.all().stream(), components.stream())
             .filter(component -> component.kind() != Kind.UNKNOWN && !component.packs().isEmpty())
+            .filter(component -> !component.lacksCounter())
             .filter(component -> inventory.isRated(job, component))
-            .map(component -> packOf(job, component).name())
+            .map(component -> packOf(job, component).name() + counterOf(component))
             .distinct()
             .toList();
     List<Target> targets = inventory.targets(Set.of(job));
@@ -257,6 +264,19 @@ public final class ClusterDraft {
         + (missing.isEmpty() ? "" : ": " + missing);
   }
 
+  private String counterOf(DraftComponent component) {
+    return component.jobs().stream()
+        .filter(job -> component.has(Shapes.PACK))
+        .flatMap(job -> inventory.applications().counter(job).stream())
+        .map(
+            one ->
+                " with "
+                    + one.metric().name()
+                    + (one.fit() == ServiceCounter.Fit.GUESS ? " and a guess at its failures" : ""))
+        .findFirst()
+        .orElse("");
+  }
+
   private Pack packOf(Job job, DraftComponent component) {
     return component.packs().stream()
         .filter(pack -> !pack.hints().joins().isEmpty() && inventory.isKnown(job, pack))
@@ -266,6 +286,9 @@ public final class ClusterDraft {
 
   /** Returns whether a component may serve requests, but has no metrics that a pack can rate. */
   boolean lacksRequests(DraftComponent component) {
+    if (component.has(Shapes.PACK)) {
+      return component.lacksCounter() && !families.ratesRequests(component.id());
+    }
     if (component.kind() == Kind.PROXY) {
       return component.packs().stream().noneMatch(Pack::ratesFailures);
     }

@@ -254,6 +254,12 @@ final class DraftComparison {
 
   /** A service may have gained request metrics since the file was written. */
   private boolean lacksPack(DraftComponent component, LoadedComponent old) {
+    if (component.lacksCounter()) {
+      return false;
+    }
+    if (lacksCounter(old) && !draft.lacksRequests(component)) {
+      return true;
+    }
     List<LoadedComponent> asking = askingAbout(component);
     boolean hasUnratedRequests =
         component.kind() == Kind.SERVICE
@@ -262,6 +268,13 @@ final class DraftComparison {
     return (isOlder || hasUnratedRequests)
         && component.packs().stream()
             .anyMatch(pack -> asking.stream().noneMatch(one -> uses(one, pack)));
+  }
+
+  private boolean lacksCounter(LoadedComponent old) {
+    return draft.inventory().applications().pack().stream()
+        .flatMap(pack -> pack.parameters().stream())
+        .filter(parameter -> parameter.name().equals(Applications.REQUESTS))
+        .anyMatch(one -> one.byDefault().equals(old.parameters().values().get(one.name())));
   }
 
   private List<String> missingEdges(DraftComponent component, Component old) {
@@ -283,14 +296,20 @@ final class DraftComparison {
             ? Math.max(component.size(), draft.inventory().targets(component.jobs()).size())
             : component.size();
     String name =
-        component.packs().isEmpty() || component.scales()
+        component.packs().isEmpty() || (component.scales() && component.kind() != Kind.MACHINES)
             ? "voters of " + old.id()
             : component.packs().get(0).about().voters();
+    // Nothing but their number shows that a machine has vanished.
+    boolean isCounted = component.kind() == Kind.MACHINES && component.size() == size;
     return old.checks().stream()
         .filter(check -> size > 0 && check.id().equals("up"))
         .map(Check::voters)
         .filter(voters -> !voters.by().isEmpty()) // one exporter may report on all members
-        .filter(voters -> voters.mayBeMore() ? voters.expected() > size : voters.expected() != size)
+        .filter(
+            voters ->
+                voters.mayBeMore() && !isCounted
+                    ? voters.expected() > size
+                    : voters.expected() != size)
         .findFirst()
         .map(
             voters ->

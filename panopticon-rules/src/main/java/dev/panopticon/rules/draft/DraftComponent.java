@@ -42,6 +42,16 @@ record DraftComponent(
     return packs.stream().anyMatch(one -> one.name().equals(pack));
   }
 
+  /** Returns whether it is a service, with or without a counter of requests. */
+  boolean isApplication() {
+    return kind == Kind.SERVICE || (kind == Kind.UNKNOWN && has(Shapes.PACK));
+  }
+
+  /** Returns whether it has the pack for any service, but no counter to tell it. */
+  boolean lacksCounter() {
+    return has(Shapes.PACK) && !parameters.containsKey(Applications.REQUESTS);
+  }
+
   boolean isUsedByPods() {
     return packs.stream().anyMatch(pack -> pack.hints().isUsedByPods());
   }
@@ -81,13 +91,22 @@ record DraftComponent(
     return new DraftComponent(id, kind, packs, jobs, size, parameters, more, checks);
   }
 
+  DraftComponent withKind(Kind other) {
+    return new DraftComponent(id, other, packs, jobs, size, parameters, keys, checks);
+  }
+
+  /** Returns a copy with these keys for a check. */
+  DraftComponent withCheck(String check, Map<String, Line> own) {
+    Map<String, Map<String, Line>> more = new LinkedHashMap<>(checks);
+    more.put(check, own);
+    return new DraftComponent(id, kind, packs, jobs, size, parameters, keys, more);
+  }
+
   /** Returns a copy in which a check has another value for one key. */
   DraftComponent withCheckKey(String check, String key, Line value) {
     Map<String, Line> own = new LinkedHashMap<>(checks.getOrDefault(check, Map.of()));
     own.put(key, value);
-    Map<String, Map<String, Line>> more = new LinkedHashMap<>(checks);
-    more.put(check, own);
-    return new DraftComponent(id, kind, packs, jobs, size, parameters, keys, more);
+    return withCheck(check, own);
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints a draft as a cluster file, with comments that say what to change. */
 final class DraftText {
@@ -19,7 +20,7 @@ final class DraftText {
 
   private static final String MAY_BE_DOWN =
       """
-      # The targets that are down on purpose. Checks whose `voters` is a minimum take them for removed.
+      # The targets that may be down, such as new ones. Checks whose `voters` is a minimum take them for removed.
       may-be-down: |-
       """;
 
@@ -54,6 +55,12 @@ final class DraftText {
       #   healthy: value < 100
       """;
 
+  private static final String COUNTER =
+      """
+      # service_requests: my_requests_total   # fill in its counter of requests, jobs or messages
+      # service_failed: code=~"5.."           # and those that failed, or a counter of failures
+      """;
+
   private static final int MAX_WIDTH = 100;
 
   private final StringBuilder text = new StringBuilder();
@@ -76,10 +83,14 @@ final class DraftText {
         + new Line(YamlValues.name(label), "several machines have the same `instance`");
   }
 
-  private void mayBeDown(List<DraftComponent> components) {
+  private void mayBeDown(ClusterDraft draft) {
+    boolean mayGrow =
+        draft.components().stream().anyMatch(DraftComponent::isApplication)
+            || !draft.families().all().isEmpty();
     String query =
-        components.stream()
-            .flatMap(component -> component.packs().stream())
+        Stream.concat(
+                draft.components().stream().flatMap(component -> component.packs().stream()),
+                draft.inventory().applications().pack().filter(pack -> mayGrow).stream())
             .map(pack -> pack.hints().mayBeDown())
             .filter(one -> !one.isEmpty())
             .distinct()
@@ -101,7 +112,7 @@ final class DraftText {
     if (draft.hasServices()) {
       text.append('\n').append(DOWNGRADE);
     }
-    mayBeDown(draft.components());
+    mayBeDown(draft);
     Map<String, Line> shared = sharedParameters(draft.components());
     if (!shared.isEmpty()) {
       text.append('\n');
@@ -126,7 +137,7 @@ final class DraftText {
         line(1, "# No request metrics were found, so failed requests are not noticed.");
       }
       component(component, draft.edges(component), shared);
-      if (component.kind() == Kind.UNKNOWN && !hasExample) {
+      if (component.kind() == Kind.UNKNOWN && !component.isApplication() && !hasExample) {
         EXAMPLE.lines().forEach(line -> line(3, line));
         hasExample = true;
       }
@@ -171,12 +182,15 @@ final class DraftText {
       DraftComponent component, Map<String, Line> edges, Map<String, Line> shared) {
     line(1, component.id() + ":");
     packs(component.packs().stream().map(pack -> "classpath:" + pack.about().file()).toList());
-    if (component.kind() == Kind.SERVICE && component.packs().get(0).kind() == Kind.SERVICE) {
+    if (!component.packs().isEmpty() && component.packs().get(0).kind() == Kind.SERVICE) {
       line(2, "title: " + YamlValues.name(component.id()));
     }
     Map<String, Line> with = new LinkedHashMap<>(component.parameters());
     with.keySet().removeAll(shared.keySet());
     section(2, "with", with);
+    if (component.lacksCounter()) {
+      COUNTER.lines().forEach(line -> line(3, line));
+    }
     component.keys().forEach((key, value) -> line(2, key + ": " + value));
     // Under `depends-on`, the name of a role means the role, so it must be bound to its namesake.
     Map<String, String> bind = new LinkedHashMap<>();

@@ -33,6 +33,10 @@ final class Edges {
   private final Inventory inventory;
   private final Calls calls;
   private final List<DraftComponent> components;
+
+  /** The applications, with or without a counter of requests. */
+  private final List<DraftComponent> services;
+
   private final Map<String, Map<String, Line>> edges = new HashMap<>();
 
   /** The components that users reach first: the backends of proxies, or else those named so. */
@@ -45,15 +49,16 @@ final class Edges {
     this.inventory = inventory;
     this.calls = calls;
     this.components = components;
+    this.services = components.stream().filter(DraftComponent::isApplication).toList();
   }
 
   /** Returns the impact of each dependency, by the ids of the dependent and the dependency. */
   static Map<String, Map<String, Line>> of(
       Inventory inventory, Calls calls, List<DraftComponent> components) {
     Edges found = new Edges(inventory, calls, components);
-    found.all(Kind.PROBE).forEach(found::addProbed);
     found.all(Kind.PROXY).forEach(found::addBackends);
     found.addCalledServices();
+    found.all(Kind.PROBE).forEach(found::addProbed);
     found.addStores();
     components.stream().filter(DraftComponent::isUsedByPods).forEach(found::addUsingPods);
     components.forEach(found::addRoles);
@@ -88,7 +93,6 @@ final class Edges {
    * and, if they are few, the shared ones, or else the shared ones of its namespace.
    */
   private void addStores() {
-    List<DraftComponent> services = all(Kind.SERVICE);
     List<DraftComponent> shared = new ArrayList<>(all(Kind.STORE));
     if (shared.size() > MAX_GUESSED_STORES) {
       for (DraftComponent store : all(Kind.STORE)) {
@@ -117,16 +121,24 @@ final class Edges {
   /** A service would have the metrics of a store's clients if a service with its packs has them. */
   private boolean mayUse(DraftComponent service, DraftComponent store) {
     return calls.isClient(service, store)
+        || libraries(service).isEmpty()
         || !packsOfClients
             .computeIfAbsent(
                 store.id(),
                 id ->
-                    all(Kind.SERVICE).stream()
+                    services.stream()
                         .filter(one -> calls.isClient(one, store))
-                        .map(DraftComponent::packs)
+                        .map(Edges::libraries)
                         .distinct()
                         .toList())
-            .contains(service.packs());
+            .contains(libraries(service));
+  }
+
+  /** Returns the packs that show which libraries a service uses. */
+  private static List<Pack> libraries(DraftComponent service) {
+    return service.packs().stream()
+        .filter(pack -> !pack.name().equals(Shapes.PACK) && !pack.isAddition())
+        .toList();
   }
 
   private String namespace(DraftComponent component) {
@@ -134,25 +146,55 @@ final class Edges {
   }
 
   private void addUsingPods(DraftComponent system) {
-    all(Kind.SERVICE).stream()
+    services.stream()
         .filter(service -> inventory.targets(service.jobs()).stream().anyMatch(Target::isPod))
         .forEach(service -> add(service, system, MAYBE));
   }
 
   private void addProbed(DraftComponent probe) {
-    for (Target target : inventory.targets(probe.jobs())) {
-      List<DraftComponent> found =
-          calls.resolve(target.instance(), all(Kind.PROXY, Kind.SERVICE, Kind.UNKNOWN, Kind.STORE));
-      List<DraftComponent> proxies = found.stream().filter(all(Kind.PROXY)::contains).toList();
-      if (found.isEmpty()) {
-        all(all(Kind.PROXY).isEmpty() ? Kind.SERVICE : Kind.PROXY)
-            .forEach(to -> add(probe, to, MAYBE));
-      } else if (proxies.isEmpty()) {
-        addOneOf(probe, found, new Line("hard", "runs at a probed address"));
-      } else {
-        addOneOf(probe, proxies, new Line("hard", "runs at a probed address"));
+    List<Target> targets = inventory.targets(probe.jobs());
+    if (targets.stream().allMatch(this::mayBeNeeded)) {
+      services.forEach(service -> add(service, probe, MAYBE));
+      for (Target target : targets) {
+        calls.resolve(target.instance(), all(Kind.STORE)).forEach(to -> add(probe, to, MAYBE));
+        calls.resolve(target.instance(), all(Kind.MACHINES)).forEach(to -> add(probe, to, MAYBE));
       }
+    } else {
+      targets.forEach(target -> addProbed(probe, target));
     }
+  }
+
+  /** Only the same host and port prove what a probe reaches. */
+  private void addProbed(DraftComponent probe, Target target) {
+    List<DraftComponent> found =
+        calls.resolve(target.instance(), all(Kind.PROXY, Kind.SERVICE, Kind.UNKNOWN, Kind.STORE));
+    String address = Target.addressOf(target.instance());
+    String usualPort = target.instance().startsWith("https:") ? ":443" : ":80";
+    List<DraftComponent> exact =
+        found.stream()
+            .filter(
+                one ->
+                    calls.hasTarget(
+                        one, own -> List.of(address, address + usualPort).contains(own.instance())))
+            .toList();
+    List<DraftComponent> proxies = found.stream().filter(all(Kind.PROXY)::contains).toList();
+    if (!exact.isEmpty()) {
+      addOneOf(probe, exact, new Line("hard", "runs at a probed address"));
+    } else if (!proxies.isEmpty()) {
+      proxies.forEach(to -> add(probe, to, MAYBE));
+    } else {
+      all(Kind.PROXY).forEach(to -> add(probe, to, MAYBE));
+      (found.isEmpty() && all(Kind.PROXY).isEmpty() ? services : found)
+          .forEach(to -> add(probe, to, MAYBE));
+    }
+  }
+
+  /** A port is taken for that of a proxy on its machine, or of a service with its host's name. */
+  private boolean mayBeNeeded(Target probed) {
+    return ProbedPorts.isUnscraped(probed, inventory.targets())
+        && calls.resolve(probed.instance(), all(Kind.PROXY)).isEmpty()
+        && services.stream()
+            .noneMatch(one -> probed.machine().replaceFirst("-?[0-9]+$", "").equals(one.id()));
   }
 
   private void addBackends(DraftComponent proxy) {
@@ -165,12 +207,12 @@ final class Edges {
     }
     entrances.addAll(named);
     if (named.isEmpty()) {
-      all(Kind.PROXY, all(Kind.SERVICE).isEmpty() ? Kind.UNKNOWN : Kind.SERVICE)
-          .forEach(to -> add(proxy, to, MAYBE));
+      all(Kind.PROXY).forEach(to -> add(proxy, to, MAYBE));
+      (services.isEmpty() ? all(Kind.UNKNOWN) : services).forEach(to -> add(proxy, to, MAYBE));
     } else {
       // A backend may have a name of its own. Behind a service, the others are reached anyway.
-      all(Kind.SERVICE).stream()
-          .filter(service -> all(Kind.SERVICE).stream().noneMatch(one -> named.contains(one.id())))
+      services.stream()
+          .filter(service -> services.stream().noneMatch(one -> named.contains(one.id())))
           .forEach(service -> add(proxy, service, MAYBE));
     }
   }
@@ -182,7 +224,7 @@ final class Edges {
   private void addCalledServices() {
     List<DraftComponent> callees = all(Kind.SERVICE, Kind.UNKNOWN);
     List<DraftComponent> unmeasured = new ArrayList<>();
-    for (DraftComponent service : all(Kind.SERVICE)) {
+    for (DraftComponent service : services) {
       Set<String> names = calls.names(service);
       for (String name : names) {
         List<DraftComponent> found = calls.resolve(name, callees);
@@ -195,6 +237,10 @@ final class Edges {
     }
     if (all(Kind.SERVICE).size() > MAX_GUESSED_SERVICES) {
       return;
+    }
+    if (services.size() > MAX_GUESSED_SERVICES) {
+      unmeasured.removeIf(DraftComponent::lacksCounter);
+      callees = callees.stream().filter(one -> !one.lacksCounter()).toList();
     }
     if (entrances.isEmpty()) {
       callees.stream()
@@ -209,7 +255,9 @@ final class Edges {
         boolean isUpwards =
             known.getOrDefault(other.id(), Set.of()).contains(service.id())
                 || (entrances.contains(other.id()) && !entrances.contains(service.id()));
-        if (!isUpwards && mayBeGuessed(other)) {
+        // Without a symptom of its own to explain, a guess would only close a cycle.
+        boolean isUseless = service.lacksCounter() && other.kind() == Kind.SERVICE;
+        if (!isUpwards && !isUseless && mayBeGuessed(other)) {
           add(service, other, MAYBE);
         }
       }
@@ -218,10 +266,11 @@ final class Edges {
 
   /**
    * The loss of a component that only guesses lead to is a warning, unless its own requests fail.
-   * That is too mild for a job that may have users, but no metrics to show it.
+   * That is too mild for a job that has no check to show that its users are not served.
    */
   private boolean mayBeGuessed(DraftComponent callee) {
     return callee.checks().containsKey(UnknownJobs.CONNECTION)
+        || callee.has(Shapes.PACK)
         || callee.jobs().stream().anyMatch(inventory::hasRequests);
   }
 

@@ -139,6 +139,7 @@ final class Families {
 
   private boolean isMember(DraftComponent component, Pack source) {
     return source.hints().replaces().stream().anyMatch(component::has)
+        && !component.has(Shapes.PACK) // the family would not see its work
         && component.jobs().stream()
             .allMatch(
                 job ->

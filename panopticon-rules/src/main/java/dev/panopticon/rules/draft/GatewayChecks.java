@@ -22,9 +22,9 @@ final class GatewayChecks {
       "max(max_over_time((%1$s - (%1$s offset 5m > 0) > 0)[1d:5m]))";
 
   /** Enough for a daily job that runs late. */
-  private static final Duration UNMEASURED = Duration.ofHours(26);
+  static final Duration UNMEASURED = Duration.ofHours(26);
 
-  private static final Duration MIN_AGE = Duration.ofMinutes(10);
+  static final Duration MIN_AGE = Duration.ofMinutes(10);
 
   private GatewayChecks() {}
 
@@ -40,9 +40,7 @@ final class GatewayChecks {
       Job job = component.jobs().get(0);
       if (job.usesGateway()) {
         Optional<Sample> gap = gaps.getOrDefault(gap(job), List.of()).stream().findFirst();
-        for (Map.Entry<String, Line> key : check(job, gap).entrySet()) {
-          changed = changed.withCheckKey(ID, key.getKey(), key.getValue());
-        }
+        changed = changed.withCheck(ID, check(job, gap));
       }
       all.add(changed);
     }

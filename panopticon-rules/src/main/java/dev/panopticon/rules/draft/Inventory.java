@@ -32,6 +32,7 @@ final class Inventory {
   private final Map<String, String> unrated = new TreeMap<>();
 
   private List<String> warnings = List.of();
+  private Applications applications = Applications.NONE;
 
   /** The jobs by their label alone, or for a part of a shared job, by label and instance. */
   private final Map<List<String>, Job> owners = new HashMap<>();
@@ -79,7 +80,20 @@ final class Inventory {
     }
     inventory.leftOut.retainAll(Job.labels(inventory.jobs()));
     inventory.warnings = RarePushes.warnings(server, inventory.jobs());
+    inventory.applications =
+        Applications.find(server, inventory, packs, inventory.withoutSystems());
     return inventory;
+  }
+
+  private Set<Job> withoutSystems() {
+    Set<Job> others = jobs();
+    others.removeIf(job -> leftOut.contains(job.label()));
+    found.keySet().stream().filter(metrics::isOfSystem).map(this::jobs).forEach(others::removeAll);
+    return others;
+  }
+
+  Applications applications() {
+    return applications;
   }
 
   private static void requireOneCluster(ServerQueries server) throws DraftException {
@@ -125,6 +139,8 @@ final class Inventory {
           JobParts.of(
               server, pack, split, one -> systems.getOrDefault(key(one.labels()), Set.of()));
     }
+    split =
+        ProbedPorts.split(packs, split, one -> systems.getOrDefault(key(one.labels()), Set.of()));
     add(JobParts.withoutSidecars(server, split));
     attribute(now, jobs());
     Set<String> complete = new TreeSet<>(Job.labels(jobs()));
@@ -276,7 +292,11 @@ final class Inventory {
 
   /** Returns whether a job has request metrics that a pack can rate. */
   boolean hasRequests(Job job) {
-    return hasAny(job, metrics.ofRequests());
+    return hasAny(job, metrics.ofRequests())
+        || applications
+            .counter(job)
+            .filter(one -> one.fit() != ServiceCounter.Fit.GUESS)
+            .isPresent();
   }
 
   /** Returns whether a job has series of one of the selectors that packs declare. */

@@ -87,8 +87,7 @@ record Job(String label, String name, Map<String, List<String>> where, String pr
         fitting.add(label);
       }
     }
-    String matcher = fitting.isEmpty() ? "" : "," + new LabelMatcher("job", fitting);
-    return ANY + matcher.replaceFirst("^,job=~", ",job!~").replaceFirst("^,job=", ",job!=");
+    return fitting.isEmpty() ? ANY : ANY + "," + new LabelMatcher("job", fitting).negated();
   }
 
   /** Returns whether its instances push their samples, and so have no {@code up}. */

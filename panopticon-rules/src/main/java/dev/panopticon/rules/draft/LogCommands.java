@@ -1,6 +1,5 @@
 package dev.panopticon.rules.draft;
 
-import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +19,7 @@ final class LogCommands {
 
   /** Returns the component with a runbook, if it is a service whose targets show where it runs. */
   static DraftComponent add(DraftComponent component, Inventory inventory) {
-    if (component.kind() != Kind.SERVICE || component.jobs().size() != 1) {
+    if (!component.isApplication() || component.jobs().size() != 1) {
       return component;
     }
     String job = component.jobs().get(0).name();

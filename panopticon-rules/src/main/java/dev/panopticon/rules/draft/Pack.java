@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param hints the values under its key {@code init}
  * @param selectsJob whether the queries of its checks select a job
  * @param ratesFailures whether one of its checks counts failed requests
+ * @param counters the selectors of its check {@code requests}, for series without a job
  * @param memberLabel for a family, the label that names its members; otherwise empty
  * @param findsCalls whether it is a family that finds the calls between its members
  */
@@ -30,6 +31,7 @@ record Pack(
     InitHints hints,
     boolean selectsJob,
     boolean ratesFailures,
+    List<String> counters,
     String memberLabel,
     boolean findsCalls) {
   private static final String TRENDS = "-trends";

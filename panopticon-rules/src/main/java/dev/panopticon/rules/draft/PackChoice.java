@@ -40,7 +40,9 @@ final class PackChoice {
     }
 
     boolean isVoters(Parameter parameter) {
-      return packs.stream().anyMatch(pack -> pack.about().voters().equals(parameter.name()));
+      return packs.stream()
+          .filter(pack -> !pack.name().equals(Shapes.PACK)) // it only knows how many are needed
+          .anyMatch(pack -> pack.about().voters().equals(parameter.name()));
     }
   }
 
@@ -125,9 +127,28 @@ final class PackChoice {
               .forEach(chosen::add);
         }
       }
+      inventory.applications().pack().ifPresent(pack -> addByShape(pack, job, rating, chosen));
       if (!chosen.isEmpty() && taken.add(job)) {
         add(Ids.of(job.name()), chosen, List.of(job));
       }
+    }
+  }
+
+  /**
+   * Adds the pack that is told its counter, unless another one rates the job's requests rightly.
+   *
+   * @param known the pack that knows a request counter of the job by name
+   */
+  private void addByShape(Pack pack, Job job, Optional<Pack> known, List<Pack> chosen) {
+    Applications applications = inventory.applications();
+    boolean isFound = applications.counter(job).isPresent();
+    // A pack's own counter may appear with the first request, so it does not give way to a guess.
+    boolean isBetter = chosen.isEmpty() ? isFound : inventory.hasRequests(job);
+    if (known.map(one -> applications.countsProbes(one, job)).orElse(isBetter)) {
+      chosen.removeIf(one -> !one.hints().requests().isEmpty());
+      chosen.add(0, pack);
+    } else if (known.filter(one -> applications.worksElsewhere(one, job)).isPresent()) {
+      chosen.add(pack);
     }
   }
 
@@ -251,6 +272,8 @@ final class PackChoice {
     }
     if (choice.parameters().stream().anyMatch(choice::isVoters)) {
       keys.put("voters", atLeast(choice));
+    } else if (choice.base().name().equals(Shapes.PACK)) {
+      keys.put("voters", new Line("{ at-least: %s }".formatted(least.yaml()), least.remark()));
     }
     keys.putAll(TargetKeys.identifying(inventory, targets));
     return new DraftComponent(
@@ -317,7 +340,9 @@ final class PackChoice {
       List<Job> own = List.of(job.part(job.name(), Map.of("job", job.label())));
       keys.put(TargetKeys.WHERE, Line.of(TargetKeys.where(own, targets)));
     }
-    if (scales) {
+    boolean mayGrow =
+        choice.kind() == Kind.MACHINES && voters > 0 && inventory.applications().pack().isPresent();
+    if (scales || mayGrow) {
       keys.put("voters", atLeast(choice));
     }
     if (choice.kind() != Kind.PROBE) {

@@ -157,9 +157,23 @@ public record RulePack(
                     InitHints.read(file, problems),
                     file.get("checks").filter(RulePack::selectsJob).isPresent(),
                     !checksWith(file, keys -> keys.get("failed").isPresent()).isEmpty(),
+                    counters(file),
                     text(map(file, "each").flatMap(each -> each.get("label"))),
                     file.get("calls").isPresent()))
         .filter(pack -> !problems.hasErrors());
+  }
+
+  /** Parameters get their defaults, so the job becomes an empty string. */
+  private static List<String> counters(Mapping file) {
+    List<String> counters = new ArrayList<>();
+    file.section("checks").section("requests").get("requests").stream()
+        .flatMap(Node::scalars)
+        .forEach(counter -> counters.add(counter.text()));
+    for (String name : entries(file, "parameters").keySet()) {
+      List<String> value = names(file.section("parameters").section(name).get("default"));
+      counters.replaceAll(text -> text.replace("${" + name + "}", String.join("|", value)));
+    }
+    return counters;
   }
 
   private static boolean selectsJob(Node node) {

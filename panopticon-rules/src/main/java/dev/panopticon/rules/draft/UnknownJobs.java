@@ -12,9 +12,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** Creates components for the jobs that no pack knows. They only check that the targets run. */
+/**
+ * Creates components for the jobs that have no known metrics. They only check that the targets run.
+ * An application also gets the pack for services, so that a status says that it lacks a counter.
+ */
 final class UnknownJobs {
   /** The id of the check that an exporter reaches its system, which is probably a store. */
   static final String CONNECTION = "answers";
@@ -37,15 +41,20 @@ final class UnknownJobs {
     this.sizes = sizes;
   }
 
-  /** Returns a component for each job that the given components do not rate. */
-  List<DraftComponent> besides(List<DraftComponent> known) throws DraftException {
+  /** Returns the given components, and one more for each job that they do not rate. */
+  List<DraftComponent> addTo(List<DraftComponent> known) throws DraftException {
     List<Job> jobs =
         inventory.jobs().stream()
             .filter(job -> !inventory.leftOut().contains(job.label()))
             .filter(job -> known.stream().noneMatch(one -> inventory.isRated(job, one)))
             .toList();
-    if (jobs.isEmpty()) {
-      return List.of();
+    List<Job> withCounters =
+        known.stream()
+            .filter(one -> one.has(Shapes.PACK))
+            .flatMap(one -> one.jobs().stream())
+            .toList();
+    if (jobs.isEmpty() && withCounters.isEmpty()) {
+      return known;
     }
     sizes.ask(
         jobs.stream()
@@ -53,15 +62,55 @@ final class UnknownJobs {
             .filter(job -> !sizes.arePods(job))
             .map(sizes::countOf)
             .toList());
-    Map<Job, String> connections = connectionMetrics(jobs);
+    Map<Job, String> connections =
+        connectionMetrics(Stream.concat(jobs.stream(), withCounters.stream()).toList());
     List<String> ids = new ArrayList<>(known.stream().map(DraftComponent::id).toList());
-    List<DraftComponent> components = new ArrayList<>();
+    List<DraftComponent> components = new ArrayList<>(known);
+    components.replaceAll(one -> one.has(Shapes.PACK) ? withConnection(one, connections) : one);
     for (Job job : jobs) {
       String id = Ids.free(Ids.ofUnknownJob(job.name()), ids);
       ids.add(id);
-      components.add(component(id, job, checks(job, connections.getOrDefault(job, ""))));
+      DraftComponent component = withConnection(component(id, job, checks(job)), connections);
+      boolean isApplication =
+          !job.pushes()
+              && !connections.containsKey(job)
+              && inventory.applications().mayBeApplication(job);
+      components.add(isApplication ? asApplication(component) : component);
     }
     return components;
+  }
+
+  private static DraftComponent withConnection(DraftComponent component, Map<Job, String> metrics) {
+    Job job = component.jobs().get(0);
+    String metric = metrics.get(job);
+    if (metric == null) {
+      return component;
+    }
+    String query = of(job, Names.selector(metric));
+    DraftComponent changed =
+        component.withCheck(CONNECTION, check("Connection from the exporter", query, ANY));
+    return component.keys().containsKey("for")
+        ? changed
+        : changed.withCheckKey(CONNECTION, "for", Line.of("1m"));
+  }
+
+  private DraftComponent asApplication(DraftComponent plain) {
+    Map<String, Line> keys = new LinkedHashMap<>(plain.keys());
+    keys.keySet().removeAll(Set.of("jobs", "for"));
+    keys.computeIfPresent(
+        "voters",
+        (key, count) -> new Line("{ at-least: %d }".formatted(plain.size()), count.remark()));
+    Line job = Line.of(YamlValues.name(plain.jobs().get(0).label()));
+    List<Pack> packs = inventory.applications().pack().stream().toList();
+    return new DraftComponent(
+        plain.id(),
+        Kind.UNKNOWN,
+        packs,
+        plain.jobs(),
+        plain.size(),
+        Map.of(Applications.JOB, job),
+        keys,
+        Map.of());
   }
 
   private DraftComponent component(String id, Job job, Map<String, Map<String, Line>> checks) {
@@ -93,10 +142,8 @@ final class UnknownJobs {
     return new DraftComponent(id, Kind.UNKNOWN, List.of(), jobs, size, Map.of(), keys, checks);
   }
 
-  /**
-   * Returns the check of presence and, if there is a metric for it, of the exporter's connection.
-   */
-  private Map<String, Map<String, Line>> checks(Job job, String metric) {
+  /** Returns the check that its instances are there. */
+  private Map<String, Map<String, Line>> checks(Job job) {
     Map<String, Map<String, Line>> checks = new LinkedHashMap<>();
     Line combine = new Line(ANY.yaml(), "one instance is enough to serve");
     if (hasUp(job)) {
@@ -105,10 +152,6 @@ final class UnknownJobs {
       String by = inventory.machineLabel().map(label -> ", " + Names.label(label)).orElse("");
       String query = "group by (job, instance%s) (%s)".formatted(by, of(job, job.presence()));
       checks.put("up", check("Pushes", query, combine));
-    }
-    if (!metric.isEmpty()) {
-      String query = of(job, Names.selector(metric));
-      checks.put(CONNECTION, check("Connection from the exporter", query, ANY));
     }
     return checks;
   }
@@ -120,11 +163,11 @@ final class UnknownJobs {
             && inventory.targets(List.of(job)).stream().noneMatch(one -> one.instance().isEmpty()));
   }
 
-  private static String of(Job job, String series) {
+  static String of(Job job, String series) {
     return MatcherInserter.insert(List.of(new LabelMatcher("job", List.of(job.label()))), series);
   }
 
-  private static Map<String, Line> check(String title, String query, Line combine) {
+  static Map<String, Line> check(String title, String query, Line combine) {
     Map<String, Line> check = new LinkedHashMap<>();
     check.put("title", Line.of(title));
     check.put("query", Line.of(YamlValues.restOfLine(query)));
@@ -141,9 +184,11 @@ final class UnknownJobs {
     for (Sample sample : found.isPresent() ? found.get() : likelyConnections(jobs)) {
       inventory
           .jobOf(sample.labels())
+          .filter(job -> !Backends.isHealth(inventory, sample.labels().metric()))
           .ifPresent(
               job -> up.merge(job, sample.labels().metric(), (a, b) -> a.equals(b) ? a : ""));
     }
+    up.values().removeIf(String::isEmpty);
     return up;
   }
 

@@ -153,7 +153,7 @@ final class Workloads {
     if (component.kind() != Kind.SERVICE && component.kind() != Kind.UNKNOWN) {
       return joined; // others need a proxy or a name server, even if it was scaled to zero
     }
-    if (component.kind() == Kind.UNKNOWN) {
+    if (component.kind() == Kind.UNKNOWN && !component.isApplication()) {
       joined = joined.withKey("title", Line.of(YamlValues.name(component.id())));
     }
     return joined.withKey(VOTERS, new Line("{ at-least: 0 }", "its deployment says how many"));

@@ -52,7 +52,8 @@ public final class Packs {
     return FOLDER + name;
   }
 
-  static Optional<InputStream> open(String name) {
+  /** Opens a pack, or a file that is shipped with the packs. */
+  public static Optional<InputStream> open(String name) {
     return ClassPath.open(resource(name));
   }
 

@@ -1,0 +1,95 @@
+package dev.panopticon.rules.draft;
+
+import dev.panopticon.rules.internal.loader.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Recognizes a proxy that no pack knows, by the labels that name its backends. */
+final class Backends {
+  private Backends() {}
+
+  /** Returns whether a metric says which backends of a proxy work. */
+  static boolean isHealth(Inventory inventory, String metric) {
+    return inventory
+        .applications()
+        .shapes()
+        .filter(all -> all.matches("backend-health", metric))
+        .isPresent();
+  }
+
+  /**
+   * Returns what a job may call its backends: the values of such labels, and the addresses in its
+   * request counter and in its metrics about backends.
+   */
+  static Set<String> names(Inventory inventory, Job job) {
+    Applications applications = inventory.applications();
+    List<String> labels = labels(inventory);
+    Optional<Metric> counter = applications.counter(job).map(ServiceCounter::metric);
+    Set<String> names = new TreeSet<>();
+    for (Metric metric : applications.metrics(job)) {
+      boolean isOfBackends = labels.stream().anyMatch(metric.name()::contains);
+      for (String label : metric.labels()) {
+        for (String value : metric.values(label)) {
+          boolean isAddress = Target.addressOf(value).matches("[^/ ]+:[0-9]+|[0-9]+([.][0-9]+){3}");
+          // The host of a request is the address that the caller used.
+          boolean isServed = counter.equals(Optional.of(metric)) && !label.contains("host");
+          if (!metric.name().contains("client")
+              && (labels.contains(label) || (isAddress && (isOfBackends || isServed)))) {
+            names.add(value);
+          }
+        }
+      }
+    }
+    return names;
+  }
+
+  private static List<String> labels(Inventory inventory) {
+    return inventory
+        .applications()
+        .shapes()
+        .map(all -> all.list("backend-labels"))
+        .orElse(List.of());
+  }
+
+  /** Returns the components, with the kind and the check of a proxy where their labels show one. */
+  static List<DraftComponent> markProxies(Inventory inventory, List<DraftComponent> components) {
+    Calls calls = new Calls(inventory);
+    List<DraftComponent> marked = new ArrayList<>();
+    for (DraftComponent one : components) {
+      boolean isProxy =
+          (one.kind() == Kind.UNKNOWN || one.has(Shapes.PACK))
+              && names(inventory, one.jobs().get(0)).stream()
+                  .map(name -> calls.resolve(name, components))
+                  .anyMatch(
+                      found ->
+                          !found.contains(one)
+                              && found.stream().anyMatch(DraftComponent::isApplication));
+      marked.add(withHealth(inventory, isProxy ? one.withKind(Kind.PROXY) : one));
+    }
+    return marked;
+  }
+
+  private static DraftComponent withHealth(Inventory inventory, DraftComponent component) {
+    Job job = component.jobs().get(0);
+    for (Metric metric : inventory.applications().metrics(job)) {
+      List<String> by = labels(inventory).stream().filter(metric.labels()::contains).toList();
+      if (isHealth(inventory, metric.name()) && !by.isEmpty() && !job.pushes()) {
+        Map<String, Line> check =
+            UnknownJobs.check("Backends", UnknownJobs.of(job, metric.name()), UnknownJobs.ANY);
+        check.put("healthy", Line.of("value >= 1"));
+        check.put("fault", Line.of("cannot reach its backends"));
+        check.put("symptom", Line.of("true"));
+        check.put(TargetKeys.BY, Line.of(by.get(0)));
+        check.put("fold", Line.of("max"));
+        check.put("voters", Line.of("any"));
+        check.put("for", Line.of("1m"));
+        return component.withCheck("backends", check);
+      }
+    }
+    return component;
+  }
+}

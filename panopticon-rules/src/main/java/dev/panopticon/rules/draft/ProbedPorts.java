@@ -1,0 +1,67 @@
+package dev.panopticon.rules.draft;
+
+import dev.panopticon.rules.internal.loader.Kind;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Tells the probes of ports that services may need, such as that of a mail server, from the probes
+ * of what users reach. One component for both would depend on the services that depend on it.
+ */
+final class ProbedPorts {
+  /** A host with any port but those of SSH and the web. */
+  private static final Pattern INNER = Pattern.compile("[^/]+:(?!(22|80|443|8080|8443)$)[0-9]+");
+
+  private static final int MAX_PARTS = 10;
+
+  private ProbedPorts() {}
+
+  /** Returns whether a probe goes to an inner port that is the address of no other job's target. */
+  static boolean isUnscraped(Target probe, List<Target> all) {
+    return INNER.matcher(probe.instance()).matches()
+        && all.stream()
+            .noneMatch(
+                one -> one.instance().equals(probe.instance()) && !one.job().equals(probe.job()));
+  }
+
+  /**
+   * Returns the targets, where those ports are parts of their own in a job that has both kinds.
+   *
+   * @param selectors returns the selectors of packs that find series of a target
+   */
+  static List<Target> split(
+      Collection<Pack> packs, List<Target> all, Function<Target, Set<String>> selectors) {
+    List<String> ofProbes =
+        packs.stream()
+            .filter(pack -> pack.kind() == Kind.PROBE)
+            .flatMap(pack -> pack.parameters().stream())
+            .map(RulePack.Parameter::foundBy)
+            .toList();
+    List<Target> split = new ArrayList<>();
+    for (List<Target> ofJob : SharedJobs.byJob(all)) {
+      boolean areProbes =
+          ofJob.stream().anyMatch(one -> !Collections.disjoint(selectors.apply(one), ofProbes));
+      List<Target> ports =
+          ofJob.stream().filter(one -> areProbes && isUnscraped(one, all)).toList();
+      if (ports.isEmpty() || ports.size() == ofJob.size() || ports.size() > MAX_PARTS) {
+        split.addAll(ofJob);
+        continue;
+      }
+      Job job = ofJob.get(0).job();
+      List<Target> others = ofJob.stream().filter(one -> !ports.contains(one)).toList();
+      Job rest =
+          job.selecting(
+              job.name(), Map.of("instance", others.stream().map(Target::instance).toList()));
+      others.forEach(one -> split.add(one.in(rest)));
+      ports.forEach(
+          one -> split.add(one.in(job.part(one.instance(), Map.of("instance", one.instance())))));
+    }
+    return split;
+  }
+}

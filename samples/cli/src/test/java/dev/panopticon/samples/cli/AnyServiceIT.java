@@ -1,0 +1,199 @@
+package dev.panopticon.samples.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.TrackerState;
+import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.rules.draft.ClusterDraft;
+import dev.panopticon.rules.draft.DraftException;
+import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.testing.Backfill;
+import dev.panopticon.testing.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The rules of {@code init} for programs that no pack knows, on a real Prometheus. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class AnyServiceIT {
+  private static final Path SCENES = Path.of("src/test/resources/any-service.txt");
+  private static final int INTERVAL_SECONDS = 20;
+  private static final int HISTORY_SECONDS = 1800;
+
+  private final long end = Instant.now().getEpochSecond() - 60;
+  private ServerProcess prometheus;
+
+  private record Scene(String name, String verdict, int changeSeconds, List<String> lines) {
+    static Scene parse(String text) {
+      List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();
+      String[] head = lines.get(0).split(" \\| ", -1);
+      int minutes = head.length > 2 ? Integer.parseInt(head[2]) : 4;
+      return new Scene(head[0], head[1], 60 * minutes, lines.subList(1, lines.size()));
+    }
+
+    /** Returns the values before and after the change, by series. */
+    Map<String, List<String>> series() {
+      Map<String, List<String>> series = new LinkedHashMap<>();
+      List<String> job = List.of();
+      for (String line : lines.stream().filter(one -> !one.startsWith("?")).toList()) {
+        if (line.startsWith("[")) {
+          job = List.of(line.substring(1, line.length() - 1).split(" ", -1));
+        }
+        String[] parts = (line.startsWith("[") ? "up{} 1" : line).split(" ", -1);
+        for (String instance : job.subList(1, job.size())) {
+          String labels =
+              "{cluster=\"%s\",job=\"%s\",instance=\"%s\",".formatted(name, job.get(0), instance);
+          series.put(
+              parts[0].replace("{", labels).replace(",}", "}"),
+              List.of(parts[1], parts[parts.length - 1]));
+        }
+      }
+      return series;
+    }
+
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  static Stream<Scene> scenes() throws IOException {
+    return Stream.of(Files.readString(SCENES).split("(?m)^=== ", -1)).skip(1).map(Scene::parse);
+  }
+
+  @BeforeAll
+  void start(@TempDir Path data) throws IOException, InterruptedException {
+    Path program = Programs.require("prometheus", "prometheus");
+    List<String> samples = new ArrayList<>();
+    scenes()
+        .forEach(
+            scene ->
+                scene
+                    .series()
+                    .forEach(
+                        (series, values) ->
+                            samples.addAll(samples(series, values, end - scene.changeSeconds()))));
+    Backfill.write(samples, data);
+    prometheus = ServerProcess.startPrometheus(program, "", data);
+  }
+
+  @AfterAll
+  void stop() {
+    if (prometheus != null) {
+      prometheus.close();
+    }
+  }
+
+  private List<String> samples(String series, List<String> values, long change) {
+    List<String> samples = new ArrayList<>();
+    double value = 0;
+    for (long time = end - HISTORY_SECONDS; time <= end; time += INTERVAL_SECONDS) {
+      String rule = values.get(time <= change ? 0 : 1);
+      if (!rule.equals("-")) {
+        value =
+            switch (rule.charAt(0)) {
+              case '+' -> value + Double.parseDouble(rule) * INTERVAL_SECONDS;
+              case '@' -> time - time % Long.parseLong(rule.substring(1));
+              case '~' -> (end - time) % 60 == INTERVAL_SECONDS ? 0 : 1;
+              default -> Double.parseDouble(rule);
+            };
+        samples.add(series + " " + value + " " + time);
+      }
+    }
+    return samples;
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("scenes")
+  void init_beforeAChange_givesTheRightVerdictAfterIt(Scene scene, @TempDir Path folder)
+      throws IOException, DraftException {
+    Instant calm = Instant.ofEpochSecond(end - scene.changeSeconds());
+    try (PrometheusSource source = source()) {
+      SampleSource before = queries -> fetch(source, queries, calm);
+      ClusterDraft draft = ClusterDraft.of("test", before, Map.of("cluster", scene.name()));
+      Path file = Files.writeString(folder.resolve("cluster.yaml"), draft.text());
+      Cluster first = RuleFiles.load(file);
+      String text = draft.fittedTo(first, before.fetch(first.queries())).text();
+      Cluster cluster = RuleFiles.load(Files.writeString(file, text));
+
+      assertThat(scene.lines())
+          .filteredOn(line -> line.startsWith("?"))
+          .allSatisfy(line -> assertThat(text).contains(line.substring(2)));
+      assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH)).isEmpty();
+      List<String> verdicts = new ArrayList<>();
+      TrackerState state = TrackerState.empty();
+      for (int i = 0; i <= 4; i++) {
+        Instant at = calm.plusSeconds((long) i * scene.changeSeconds() / 4);
+        Round round = state.step(cluster, fetch(source, cluster.queries(), at)).orElseThrow();
+        state = round.state();
+        verdicts.add(verdict(round.status()));
+      }
+      assertThat(verdicts).as(text).startsWith("healthy").endsWith(scene.verdict());
+    }
+  }
+
+  @Test
+  void init_serverRefusesTheSearch_saysSo() throws DraftException {
+    try (PrometheusSource source = source()) {
+      SampleSource refusing =
+          queries -> {
+            Snapshot real = fetch(source, queries, Instant.ofEpochSecond(end));
+            Map<Query, Answer> answers = new HashMap<>(real.answers());
+            answers.replaceAll(
+                (query, answer) ->
+                    query.text().contains("__name__=~") ? Answer.rejected("no") : answer);
+            return new Snapshot(real.at(), answers);
+          };
+
+      ClusterDraft draft = ClusterDraft.of("test", refusing, Map.of("cluster", "outcome"));
+
+      assertThat(draft.text()).contains("jobs: mailer").doesNotContain("service.yaml");
+      assertThat(draft.summary()).anyMatch(line -> line.startsWith("left out: request counters"));
+    }
+  }
+
+  private PrometheusSource source() {
+    return PrometheusSource.at(prometheus.uri()).withDeadline(Duration.ofMinutes(1));
+  }
+
+  private static Snapshot fetch(PrometheusSource source, Collection<Query> queries, Instant at) {
+    return source
+        .history(new LinkedHashSet<>(queries), at, at, Duration.ofMinutes(1))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static String verdict(ClusterStatus status) {
+    return Stream.concat(
+            Stream.of(status.rating().word()), status.rootCauses().stream().map(RootCause::id))
+        .collect(Collectors.joining(" "));
+  }
+}
