@@ -28,6 +28,20 @@ import java.util.stream.Collectors;
  * which silences are in effect. Get one from {@link Silences#reconciler}, and call {@link
  * #reconcile} after each poll. Your application does not have to store the ids of silences.
  * Thread-safe.
+ *
+ * <p>To acknowledge a fault, record what the person saw with {@code AcknowledgedFaults.of}, and
+ * describe a silence with its components and severity. Then do these steps after each round, on a
+ * thread that may block:
+ *
+ * <ol>
+ *   <li>Pass the round and the acknowledgements to the {@link AlertDelivery}, which must not also
+ *       be a listener of the watch.
+ *   <li>Remove the acknowledgements that are exceeded or over, or whose time is up.
+ *   <li>Reconcile the silences of the remaining ones.
+ * </ol>
+ *
+ * <p>So that a crash loses no notification, store exceeded acknowledgements until they are over.
+ * After a start, pass each of them to the delivery in the first round that exceeds it.
  */
 public final class SilenceReconciler {
   private final List<AlertmanagerApi> clients;

@@ -10,6 +10,13 @@ import java.util.Set;
  * check stays healthy if all other instances are healthy and there are enough of them to keep the
  * service working.
  *
+ * <p>With the combination {@code worst}, the other instances decide if they are a majority. A check
+ * with {@code any} is unchanged, and one with {@code exactly} ignores the node if it is silent. A
+ * value that counts nodes may be lower by the number of nodes in maintenance.
+ *
+ * <p>A cluster applies the window to all names of the machine: letter case is ignored, and {@code
+ * db1} matches {@code db1.example.org} unless several hosts begin that way.
+ *
  * @param node the name of the node without a port, such as {@code db1} for {@code
  *     instance="db1:9187"}
  * @param from the start, inclusive
@@ -40,7 +47,8 @@ public record NodeMaintenance(String node, Instant from, Instant to, String comm
   }
 
   /**
-   * Returns whether an instance runs on the node that this maintenance window is for.
+   * Returns whether an instance runs on the node that this maintenance window is for. Only the
+   * exact name counts here.
    *
    * @param check the check that rated the instance
    * @param voter the result of that check for the instance

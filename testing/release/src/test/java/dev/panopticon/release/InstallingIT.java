@@ -123,7 +123,9 @@ class InstallingIT {
 
   private static OutsideProject withReadmeProgram(String name) throws IOException {
     OutsideProject project = new OutsideProject(folder.resolve(name));
-    String program = Checkout.block("README.md", "public class Health");
+    String program =
+        Checkout.block("README.md", "public class Health")
+            .replace("println(status)", "println(status.explain())");
     project.write(
         "src/main/java/shop/Health.java",
         "package shop;\n" + program.replace("http://localhost:9090", url()));
