@@ -154,7 +154,7 @@ class ClusterPropertiesTest {
   @Property(tries = 1000)
   void explain_anything_namesEveryTroubleAndNothingFine(@ForAll long seed) {
     ClusterStatus status = evaluate(new RandomClusters(seed));
-    String text = status.explain().replaceAll("(?m)^remark: .*\n", "");
+    String text = status.explain().replaceAll("(?m)^(remark|Not measured): .*\n", "");
 
     assertThat(text).startsWith(status.rating().word() + ": random\n");
     for (ComponentStatus component : status.components()) {
