@@ -32,7 +32,7 @@ class ModularHostIT {
   void host_asAModule_compilesWithoutOurBuildTimeDependencies() throws IOException {
     Files.writeString(
         folder.resolve("module-info.java"),
-        "module host { requires dev.panopticon.rules; requires dev.panopticon.prometheus; }");
+        "module host { requires dev.panopticon.rules; requires dev.panopticon.prometheus; requires java.logging; }");
     Files.createDirectories(folder.resolve("host"));
     Files.writeString(
         folder.resolve("host/Host.java"),
