@@ -71,6 +71,18 @@ class ProxyTest {
   }
 
   @Test
+  void userOfTheProxy_winsOverANameInTheRequest() throws Exception {
+    try (RunningPage page = start("--proxy=127.0.0.1", "--user-header=X-User")) {
+      page.signIn("X-User", "ann@example.org");
+      page.awaitRating("critical");
+
+      assertThat(
+              page.post("/api/v1/acknowledgements", "{\"cause\":\"consul\",\"by\":\"bob\"}").text())
+          .contains("\"by\":\"ann@example.org\"");
+    }
+  }
+
+  @Test
   void requestThatBypassesTheProxy_cannotClaimAUser() throws Exception {
     try (RunningPage page = behind("192.0.2.1", "127.0.0.1")) {
       String forwarded = "X-Forwarded-For: 192.0.2.1\r\nForwarded: for=192.0.2.1";

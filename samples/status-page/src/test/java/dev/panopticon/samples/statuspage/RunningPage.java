@@ -210,6 +210,11 @@ public final class RunningPage implements AutoCloseable {
             "Authorization", "Basic " + Base64.getEncoder().encodeToString(user.getBytes(UTF_8)));
   }
 
+  /** Names a user in all further requests, as a proxy does. */
+  void signIn(String header, String user) {
+    login = List.of(header, user);
+  }
+
   private HttpRequest.Builder request(String path) {
     HttpRequest.Builder request = HttpRequest.newBuilder(uri(path));
     return login.isEmpty() ? request : request.header(login.get(0), login.get(1));

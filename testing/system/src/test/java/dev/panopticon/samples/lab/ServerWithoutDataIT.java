@@ -106,7 +106,7 @@ class ServerWithoutDataIT {
   }
 
   @Test
-  void seriesEndedAnHourAgo_isCriticalSince_andUnknownBefore() throws Exception {
+  void seriesBrokeOffAnHourAgo_areLateSince_andUnknownBefore() throws Exception {
     Instant end = Instant.now().minus(Duration.ofHours(1));
     Instant first = end.minus(Duration.ofHours(1));
     List<String> samples = new ArrayList<>();
@@ -115,7 +115,7 @@ class ServerWithoutDataIT {
     }
     Backfill.write(samples, temp);
     try (ServerProcess server = ServerProcess.startPrometheus(program, NOTHING, temp)) {
-      assertThat(await(server, status -> true).rating()).isEqualTo(Rating.CRITICAL);
+      assertThat(await(server, status -> true).explain()).contains("samples are late");
 
       List<Rating> before =
           PrometheusSource.at(server.uri())

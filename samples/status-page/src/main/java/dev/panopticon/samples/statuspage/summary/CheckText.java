@@ -45,6 +45,9 @@ public final class CheckText {
     if (isNamed && check.exporter().equals(Optional.of(Check.ExporterSignal.CONNECTION))) {
       return Optional.of(voter.voter() + " does not answer");
     }
+    if (!isNamed && voter.finding().isPresent()) {
+      return voter.finding().map(text -> Words.capital(text.replaceFirst(" \\(.*\\)$", "")));
+    }
     String value = value(check, voter);
     return Optional.of(
         title(status)

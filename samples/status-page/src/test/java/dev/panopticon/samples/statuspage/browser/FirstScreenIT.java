@@ -31,7 +31,7 @@ class FirstScreenIT {
       assertThat(visit.at(".facts dd").first()).containsText("of the requests to web fail.");
       assertThat(visit.at(".facts dd").last()).containsText("from 7.0.15 to 7.2.4");
       assertThat(visit.at(".rows [data-key=redis]")).containsText("cache1 does not answer.");
-      assertThat(visit.at(".rows [data-key=web]")).containsText("Failed requests: 9");
+      assertThat(visit.at(".rows [data-key=web]")).containsText("90 % of the requests fail.");
       // MARK assertThat(visit.at("#symptom .change")).hasCount(1);
       visit.inspect("first-screen");
       visit.assertQuiet();
