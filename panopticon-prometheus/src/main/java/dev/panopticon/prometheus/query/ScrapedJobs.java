@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.query;
 
+import dev.panopticon.core.promql.ExcusedTargets;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression.Selector;
 import dev.panopticon.core.promql.PromqlParser;
@@ -40,7 +41,8 @@ final class ScrapedJobs {
     this.queries = queries;
     for (Query query : queries) {
       if (query.text().startsWith("up{")) {
-        selectors(query).stream().filter(up -> isWhole(up, query)).forEach(up -> add(matchers(up)));
+        Query plain = Query.of(ExcusedTargets.withoutFilter(query.text()));
+        selectors(plain).stream().filter(up -> isWhole(up, plain)).forEach(up -> add(matchers(up)));
       }
     }
     hasUpQueries = !all.isEmpty();

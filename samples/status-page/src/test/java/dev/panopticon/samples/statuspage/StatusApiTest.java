@@ -212,6 +212,7 @@ class StatusApiTest {
             "rating",
             "state",
             "sentence",
+            "unmeasured",
             "at",
             "now",
             "staleAfter",
