@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.RequestCheck;
 import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
@@ -99,6 +100,15 @@ class JavadocExamplesTest {
         String fault = summary.fault(cause); // PostgreSQL has no primary: db1 does not answer.
         String step = summary.firstStep(cause); // First: `pg_isready`, then read the log.
         String effects = summary.effects(cause); // This explains the failed requests of shop.
+      }
+    }
+
+    void log(String line);
+
+    default void listingCauses(ClusterStatus status) {
+      for (Cause cause : status.causes()) {
+        log(cause.sentence()); // node3 is gone, with an instance of web, db.
+        log(cause.firstStep()); // First: `ssh node3 uptime`. If it does not respond, ...
       }
     }
 
