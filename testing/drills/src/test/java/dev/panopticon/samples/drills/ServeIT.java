@@ -109,7 +109,7 @@ class ServeIT {
 
   @Test
   void ownPack_fromTheManual_isFoundByInitAndServed() throws Exception {
-    String manual = Files.readString(ROOT.resolve("docs/start/init.md"));
+    String manual = Files.readString(ROOT.resolve("docs/reference/init.md"));
     Path packs = Files.createDirectories(temp.resolve("packs/META-INF/panopticon"));
     Files.writeString(
         packs.resolve("mailer.yaml"),
