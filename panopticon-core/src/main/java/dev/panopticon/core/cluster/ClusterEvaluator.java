@@ -71,7 +71,8 @@ final class ClusterEvaluator {
   /** Returns whether somebody changed a component itself just before this fault of it began. */
   private boolean followsOwnChange(Fault fault) {
     return change(fault.component(), fault.since())
-        .filter(change -> change.isDeliberate() && change.component().equals(fault.component()))
+        .filter(change -> change.isDeliberate() && !change.isHarmless())
+        .filter(change -> change.component().equals(fault.component()))
         .isPresent();
   }
 

@@ -2,7 +2,6 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.evidence.Signs;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -17,8 +16,6 @@ import java.util.function.Predicate;
  * component that depends on them has a failing symptom.
  */
 final class Witnesses {
-  /** A dead instance hurts within this time or not at all, unlike a full disk. */
-  private static final Duration HARMLESS_AFTER = Duration.ofMinutes(1);
 
   /** The components that a component with a bad symptom depends on, directly or indirectly. */
   private final Set<String> suspects;
@@ -65,7 +62,7 @@ final class Witnesses {
     Witnesses witnesses = new Witnesses(status.cluster(), one -> checks(status, one.id()));
     Predicate<Fault> isHarmless =
         fault ->
-            !fault.since().isAfter(status.at().minus(HARMLESS_AFTER))
+            !fault.since().isAfter(status.at().minus(Signs.HARMLESS_AFTER))
                 && witnesses.of(fault.component(), edge -> !edge.equals(Impact.none())).isPresent()
                 && checks(status, fault.component()).stream()
                     .anyMatch(one -> one.check().id().equals(fault.check()) && isOutage(one));

@@ -12,9 +12,16 @@ import java.util.Locale;
  * @param hosts the hosts on which it was seen, as far as the series name them
  * @param from the old version; empty for other kinds
  * @param to the new version; empty for other kinds
+ * @param isHarmless whether the component was seen working for a while afterwards
  */
 public record RecentChange(
-    Kind kind, String component, Instant at, List<String> hosts, String from, String to) {
+    Kind kind,
+    String component,
+    Instant at,
+    List<String> hosts,
+    String from,
+    String to,
+    boolean isHarmless) {
   /** A change may be seen this much later than its effect, as another target may show it. */
   public static final Duration MAX_DELAY = Duration.ofSeconds(30);
 
@@ -23,11 +30,22 @@ public record RecentChange(
 
   private static final int MAX_NAME = 40;
 
+  /** Creates a change of which it is not known that it was harmless. */
+  public RecentChange(
+      Kind kind, String component, Instant at, List<String> hosts, String from, String to) {
+    this(kind, component, at, hosts, from, to, /* isHarmless= */ false);
+  }
+
+  /** Returns this change as one after which its component was seen working. */
+  public RecentChange asHarmless() {
+    return new RecentChange(kind, component, at, hosts, from, to, /* isHarmless= */ true);
+  }
+
   /** The kinds of change, the most telling first. */
   public enum Kind {
     /** A label shows a new version. */
     VERSION,
-    /** The generation of a deployment rose. */
+    /** A deployment started other pods. */
     ROLLOUT,
     /** The time at which the configuration was last loaded moved. */
     RELOAD,

@@ -13,6 +13,9 @@ import java.util.List;
 
 /** Tells a measured fault from a dead instance, a silent exporter and a failed query. */
 public final class Signs {
+  /** A dead instance or a release hurts within this time or not at all, unlike a full disk. */
+  public static final Duration HARMLESS_AFTER = Duration.ofMinutes(1);
+
   private Signs() {}
 
   /** Returns whether a check's rating is the component's own, and not due to a failed source. */

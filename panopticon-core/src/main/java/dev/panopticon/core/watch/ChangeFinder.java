@@ -1,5 +1,8 @@
 package dev.panopticon.core.watch;
 
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
@@ -12,12 +15,14 @@ import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.traffic.SteadyRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +87,19 @@ final class ChangeFinder {
         List<Component> searched = searched(status.cluster(), suspect);
         if (!searched.isEmpty() && lookups++ < MAX_LOOKUPS && !isLate.getAsBoolean()) {
           List<RecentChange> all = read(status, searched, start, past);
-          lookup = new Lookup(start, status.at(), choose(status, suspect, start, all));
+          Optional<RecentChange> change =
+              choose(status, suspect, start, all)
+                  .map(
+                      one ->
+                          workedAfter(
+                                  one,
+                                  suspect.component(),
+                                  status.cluster().hostLabel(),
+                                  start,
+                                  past)
+                              ? one.asHarmless()
+                              : one);
+          lookup = new Lookup(start, status.at(), change);
         }
       }
       if (lookup != null) {
@@ -138,19 +155,80 @@ final class ChangeFinder {
     Duration step = Duration.ofSeconds(before.toSeconds() / MAX_STEPS + 1);
     Instant to = Collections.min(List.of(status.at(), start.plus(RecentChange.MAX_DELAY)));
     Instant from = start.minus(step.multipliedBy(before.dividedBy(step)));
-    List<Snapshot> snapshots;
-    try {
-      snapshots = past.snapshots(queries, from, to, step).toList();
-    } catch (RuntimeException failed) {
-      return List.of(); // the status is right without it
-    }
+    List<Snapshot> snapshots = snapshots(past, queries, from, to, step);
     String hostLabel = status.cluster().hostLabel();
     return searched.stream()
-        .flatMap(component -> ChangeReader.read(component, hostLabel, snapshots).stream())
+        .flatMap(
+            component ->
+                ChangeReader.read(component, hostLabel, namespaces(status, component), snapshots)
+                    .stream())
         .toList();
   }
 
-  /** Returns the most telling change. */
+  /**
+   * Returns whether a component still served its requests a minute or more after its own change.
+   */
+  private static boolean workedAfter(
+      RecentChange change, Component changed, String hostLabel, Instant start, Past past) {
+    Instant before = start.minus(RecentChange.MAX_DELAY);
+    List<Check> symptoms =
+        changed.checks().stream()
+            .filter(check -> check.isSymptom() && check.idle().isPresent())
+            .filter(check -> !check.question().names().contains(SteadyRule.USUAL))
+            .toList();
+    if (symptoms.isEmpty()
+        || !change.isDeliberate()
+        || !change.component().equals(changed.id())
+        || before.isBefore(change.at().plus(Signs.HARMLESS_AFTER))) {
+      return false;
+    }
+    Set<Query> queries = new LinkedHashSet<>();
+    symptoms.forEach(check -> queries.addAll(check.queries()));
+    List<CheckStatus> rated =
+        snapshots(past, queries, before, before, PAUSE).stream()
+            .flatMap(snapshot -> symptoms.stream().map(check -> check.rate(snapshot, hostLabel)))
+            .toList();
+    return rated.stream().allMatch(check -> check.rating().isHealthy())
+        && rated.stream()
+            .flatMap(check -> check.voters().stream())
+            .anyMatch(VoterStatus::provesWork);
+  }
+
+  private static List<Snapshot> snapshots(
+      Past past, Set<Query> queries, Instant from, Instant to, Duration step) {
+    try {
+      return past.snapshots(queries, from, to, step).toList();
+    } catch (RuntimeException failed) {
+      return List.of(); // the status is right without it
+    }
+  }
+
+  /** Returns the namespaces of a component's failing voters, if its checks tell them apart. */
+  private static Set<String> namespaces(ClusterStatus status, Component component) {
+    Set<String> failing = new HashSet<>();
+    for (CheckStatus check : status.component(component.id()).orElseThrow().troubled()) {
+      int index = check.check().voters().by().indexOf("namespace");
+      check.voters().stream()
+          .filter(
+              voter ->
+                  index >= 0 && voter.vote() != Vote.HEALTHY && index < voter.identity().size())
+          .forEach(voter -> failing.add(voter.identity().get(index)));
+    }
+    return failing;
+  }
+
+  /** A rollout that brings a new version is one change, and the version says more. */
+  private static boolean bringsVersion(RecentChange rollout, List<RecentChange> all) {
+    return rollout.kind() == RecentChange.Kind.ROLLOUT
+        && all.stream()
+            .filter(
+                one ->
+                    one.kind() == RecentChange.Kind.VERSION
+                        && one.component().equals(rollout.component()))
+            .anyMatch(version -> version.at().isAfter(rollout.at().minus(PAUSE)));
+  }
+
+  /** Returns the latest change. One that somebody made to the suspect itself comes first. */
   private static Optional<RecentChange> choose(
       ClusterStatus status, ComponentStatus suspect, Instant start, List<RecentChange> all) {
     List<RecentChange> fitting =
@@ -159,12 +237,13 @@ final class ChangeFinder {
             .filter(change -> change.isDeliberate() || isInPlace(status, suspect, change))
             .toList();
     return fitting.stream()
+        .filter(change -> !bringsVersion(change, fitting))
         .min(
             Comparator.<RecentChange, Boolean>comparing(change -> !change.isDeliberate())
                 .thenComparing(change -> !change.component().equals(suspect.component().id()))
-                .thenComparing(RecentChange::kind)
                 .thenComparing(change -> change.at().isAfter(start))
-                .thenComparing(change -> Duration.between(change.at(), start).abs()))
+                .thenComparing(change -> Duration.between(change.at(), start).abs())
+                .thenComparing(RecentChange::kind))
         .map(best -> merged(best, fitting));
   }
 

@@ -37,10 +37,15 @@ final class ChangeReader {
     this.hostLabel = hostLabel;
   }
 
-  /** Returns the changes that the snapshots show, which must be in the order of time. */
-  static List<RecentChange> read(Component component, String hostLabel, List<Snapshot> past) {
+  /**
+   * Returns the changes that the snapshots show, which must be in the order of time.
+   *
+   * @param namespaces those that count; empty for all
+   */
+  static List<RecentChange> read(
+      Component component, String hostLabel, Set<String> namespaces, List<Snapshot> past) {
     ChangeReader reader = new ChangeReader(component.id(), hostLabel);
-    component.changes().forEach((kind, query) -> reader.read(kind, steps(query, past)));
+    component.changes().forEach((kind, query) -> reader.read(kind, steps(query, namespaces, past)));
     return reader.found.stream().filter(change -> !reader.isPartOfStart(change)).toList();
   }
 
@@ -58,13 +63,15 @@ final class ChangeReader {
   }
 
   /** Returns nothing if an answer is incomplete, because its gaps would look like changes. */
-  private static Map<Instant, List<Sample>> steps(Query query, List<Snapshot> past) {
+  private static Map<Instant, List<Sample>> steps(
+      Query query, Set<String> namespaces, List<Snapshot> past) {
     Map<Instant, List<Sample>> steps = new LinkedHashMap<>();
     for (Snapshot snapshot : past) {
       if (!(snapshot.answer(query) instanceof Answer.Samples all) || all.isPartial()) {
         return Map.of();
       }
-      steps.put(snapshot.at(), all.samples());
+      steps.put(
+          snapshot.at(), all.samples().stream().filter(one -> isIn(namespaces, one)).toList());
     }
     return steps;
   }
@@ -117,6 +124,11 @@ final class ChangeReader {
           }
           samples.forEach(sample -> last.put(sample.labels(), sample.value()));
         });
+  }
+
+  private static boolean isIn(Set<String> namespaces, Sample sample) {
+    String own = sample.labels().value("namespace");
+    return namespaces.isEmpty() || own.isEmpty() || namespaces.contains(own);
   }
 
   private boolean isPartOfStart(RecentChange change) {

@@ -109,6 +109,35 @@ class ChangeFinderTest {
         .status();
   }
 
+  @ParameterizedTest
+  @CsvSource({"-480, false, cache", "-480, true, web cache", "-60, false, web cache"})
+  void release_afterWhichTheServiceWorked_losesToADependency(
+      int release, boolean wasIdle, String causes) {
+    Check errors = check("web errors").symptom().idle(Condition.equalTo(wasIdle ? 1 : 2)).build();
+    Component web =
+        Component.builder("web")
+            .check(errors)
+            .changes(Map.of(Kind.VERSION, Query.of("web version")))
+            .dependsOn("cache", Impact.maybe())
+            .build();
+    Cluster cluster = Cluster.of("shop", web, component("cache").build());
+    events.addAll(
+        List.of(
+            "web errors a 0",
+            "web errors b 0",
+            "cache errors a 0",
+            "cache errors b 0",
+            "web version a " + release));
+
+    tracker.track(cluster, snapshot(cluster.queries(), START.minusSeconds(15)));
+    ClusterStatus status =
+        tracker.track(cluster, snapshot(cluster.queries(), START)).orElseThrow().status();
+
+    assertThat(finder.addTo(status, this::past, () -> false).causes())
+        .extracting(Cause::id)
+        .containsExactly(causes.split(" ", -1));
+  }
+
   private ClusterStatus round(int seconds) {
     return finder.addTo(track(seconds), this::past, () -> false);
   }
@@ -140,6 +169,8 @@ class ChangeFinderTest {
           web version a -9000, web version c -40  | ''
           web version a -90, web restart a -10    | web was updated from 1.0 to 1.1, 90 s earlier.
           web rollout a -40                       | web was redeployed, 40 s earlier.
+          web version a -400, web reload a -40    | web reloaded its configuration, 40 s earlier.
+          web version a -50, web rollout a -40    | web was updated from 1.0 to 1.1, 50 s earlier.
           web reload a -40                        | web reloaded its configuration, 40 s earlier.
           web reload a -300, web restart a -301   | ''
           web restart a -42                       | web was restarted on a, 42 s earlier.

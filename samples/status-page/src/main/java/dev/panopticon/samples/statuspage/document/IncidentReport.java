@@ -158,7 +158,7 @@ public final class IncidentReport {
             .item(
                 "What changed",
                 story
-                    .map(one -> one.changed().isEmpty() ? "No change was found." : one.changed())
+                    .map(one -> one.changed().isEmpty() ? "Not known." : one.changed())
                     .orElse(NOT_RECORDED))
             .item("Alert", alert(story, IncidentMarkdown::time));
     if (!events.isEmpty()) {
