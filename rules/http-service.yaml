@@ -44,7 +44,7 @@ needs:
   exporter: the service itself, through Prometheus
   versions: OpenTelemetry 1.23 or newer, prometheus-net 8, FastAPI instrumentator 8, express-prom-bundle 8, Flask exporter 0.23
 changes:
-  version: '{__name__=~"(.+_)?build_info|target_info",job="${http_job}"}'
+  version: '{__name__=~"(.+_)?build_info|target_info",__name__!~".*(exporter|agent|otelcol|alloy)_build_info",job="${http_job}"}'
   restart: process_start_time_seconds{job="${http_job}"}
 checks:
   up:
@@ -88,6 +88,7 @@ checks:
     healthy: http_errors_healthy
     warning: http_errors_warning
     for: requests_hold
+    critical-from: 10     # failures
   errors:
     title: Failed requests by instance
     fault: answers requests with errors
@@ -98,6 +99,7 @@ checks:
     warning: http_errors_warning
     combine: *needed
     for: 2m
+    critical-from: 10     # failures
   routes:
     title: Failed requests by route
     requests: *requests
@@ -128,6 +130,7 @@ checks:
     healthy: http_errors_healthy
     warning: http_errors_warning
     for: short_window
+    critical-from: 10     # failures
   latency:
     runbook: "First: `top` on an instance shows whether it is busy or waits. Then look for slow queries."
     durations:            # without WebSockets and event streams
@@ -139,11 +142,13 @@ checks:
     window: short_window
     healthy: http_latency
     else: warning
+    outliers: 2%          # a few streams or long polls
   traffic:
     steady: *requests
     by: whole-cluster
     targets: *any
     unless: count(kube_deployment_spec_replicas{deployment="${http_job}"} == 0)
+    critical-from: 1      # requests a second in its quietest hours
   hanging:
     title: Completed requests
     fault: lets its requests hang

@@ -81,6 +81,7 @@ checks:
     healthy: ingress_latency
     else: warning
     for: 2m
+    outliers: 2%          # a few streams or long polls
   traffic:
     steady: *requests
     relabel: *namespace

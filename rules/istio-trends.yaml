@@ -102,6 +102,7 @@ checks:
     healthy: istio_latency
     else: warning
     for: 2m
+    outliers: 2%          # a few streams or long polls
   traffic:
     title: Incoming requests by service
     runbook: "First: find out whether the callers of the service that is named still run, and still get requests themselves."

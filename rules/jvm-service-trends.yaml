@@ -57,7 +57,7 @@ needs:
   exporter: Micrometer, through Prometheus
   versions: 1.1 to 1.17
 changes:
-  version: '{__name__=~"(.+_)?build_info|target_info",job="${service_job}"}'
+  version: '{__name__=~"(.+_)?build_info|target_info",__name__!~".*(exporter|agent|otelcol|alloy)_build_info",job="${service_job}"}'
   restart: process_start_time_seconds{job="${service_job}"}
 checks:
   up:
@@ -88,6 +88,7 @@ checks:
     healthy: service_errors_healthy
     warning: service_errors_warning
     for: requests_hold
+    critical-from: 10     # failures
   errors:
     title: Failed requests by instance
     fault: answers requests with errors
@@ -99,6 +100,7 @@ checks:
     warning: service_errors_warning
     combine: { healthy: all, warning: service_needed }
     for: 2m               # as in jvm-service.yaml
+    critical-from: 10     # failures
   routes:
     title: Failed requests by route
     requests: *requests
@@ -133,6 +135,7 @@ checks:
     healthy: service_errors_healthy
     warning: service_errors_warning
     for: short_window     # a brief gap leaves the window before it counts
+    critical-from: 10     # failures
   latency:
     runbook: &threads >-
       First: `jstack PID` on an instance shows what its request threads wait for. Then look at the last release of the
@@ -144,11 +147,13 @@ checks:
     window: short_window
     healthy: service_latency
     else: warning
+    outliers: 2%          # a few streams or long polls
   traffic:
     steady: *requests
     by: whole-cluster
     targets: *any
     unless: count(kube_deployment_spec_replicas{deployment="${service_job}"} == 0)
+    critical-from: 1      # requests a second in its quietest hours
   hanging:
     title: Completed requests
     fault: lets its requests hang

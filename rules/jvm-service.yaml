@@ -48,7 +48,7 @@ needs:
   versions: Micrometer 1.1 to 1.17, client 0.6 to 1.8
 jobs: ${service_job}
 changes:
-  version: '{__name__=~"(.+_)?build_info|target_info",job="${service_job}"}'
+  version: '{__name__=~"(.+_)?build_info|target_info",__name__!~".*(exporter|agent|otelcol|alloy)_build_info",job="${service_job}"}'
   restart: process_start_time_seconds{job="${service_job}"}
 checks:
   up:
@@ -106,6 +106,7 @@ checks:
     else: warning
     combine: worst
     for: 5m
+    hover: 6h
   files-left:
     title: Exhausted file descriptors
     fault: has hardly any file descriptors left

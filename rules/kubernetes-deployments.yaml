@@ -25,9 +25,11 @@ each:
   query: kube_deployment_spec_replicas{namespace!~"${kubernetes_ignored}"} > 0
   label: deployment
 changes:
-  rollout: >-             # scaling raises the generation too
-    kube_deployment_metadata_generation{deployment="${name}",namespace!~"${kubernetes_ignored}"}
-    unless kube_deployment_spec_replicas{deployment="${name}"} != kube_deployment_spec_replicas{deployment="${name}"} offset 30s
+  rollout: >-             # rises when another replica set gets pods, unless the deployment had none
+    (1 + count by (namespace) (kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+",namespace!~"${kubernetes_ignored}"} > 0
+      unless on (namespace, replicaset) kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+",namespace!~"${kubernetes_ignored}"} offset 1m > 0
+      unless on (namespace) kube_deployment_spec_replicas{deployment="${name}"} offset 1m == 0)
+    or group by (namespace) (kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+",namespace!~"${kubernetes_ignored}"}))
 checks:
   pods:
     title: Available pods

@@ -59,9 +59,13 @@ calls:
   from: deployment
   to: dst_deployment
 changes:
-  rollout: >-             # scaling raises the generation too
-    kube_deployment_metadata_generation{deployment="${name}"}
-    unless kube_deployment_spec_replicas{deployment="${name}"} != kube_deployment_spec_replicas{deployment="${name}"} offset 30s
+  rollout: >-             # rises when another replica set gets pods, unless the deployment had none
+    (1 + count by (namespace) (kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+"} > 0
+      unless on (namespace, replicaset) kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+"} offset 1m > 0
+      unless on (namespace) kube_deployment_spec_replicas{deployment="${name}"} offset 1m == 0)
+    or group by (namespace) (kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+"}))
+    and on (namespace) (response_total{deployment="${name}"}
+      or label_replace(group by (dst_namespace) (response_total{dst_deployment="${name}"}), "namespace", "$1", "dst_namespace", "(.+)"))
 checks:
   calls:
     title: Failed calls by caller
@@ -78,6 +82,7 @@ checks:
     window: short_window
     healthy: calls_errors_healthy
     warning: calls_errors_warning
+    critical-from: 10     # failures
   endpoints:
     title: Calls without an endpoint
     fault: has no pod that takes calls

@@ -46,6 +46,7 @@ checks:
     else: warning
     combine: worst
     for: 10m              # as in the catalogue
+    hover: 6h
   waiting:
     title: CPU time lost to I/O wait or steal
     fault: have processors that wait
@@ -55,6 +56,7 @@ checks:
     else: warning
     combine: worst
     for: 10m              # ours
+    hover: 6h
   network:
     title: Packets with errors (share)
     fault: have packets with errors

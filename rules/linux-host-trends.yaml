@@ -52,6 +52,7 @@ checks:
     warning: value < load_warning
     combine: worst
     for: 2m               # as in host.yaml
+    hover: 6h
   filling:
     title: File system growth
     fault: will soon have a full file system

@@ -106,6 +106,7 @@ checks:
     warning: value >= memory_warning
     combine: worst
     for: 2m               # as in the catalogue of awesome-prometheus-alerts
+    hover: 6h
   space:
     title: Free disk space
     fault: run out of disk space
@@ -147,6 +148,7 @@ checks:
     else: warning
     combine: worst
     for: 2m               # as in the catalogue of awesome-prometheus-alerts
+    hover: 6h
   space-left:
     title: Full file systems
     fault: have a full file system
@@ -288,6 +290,7 @@ checks:
     warning: value <= files_warning
     combine: worst
     for: 15m              # as in the exporter's mixin
+    hover: 6h
   raid:
     title: Software RAID disks
     fault: have a degraded RAID

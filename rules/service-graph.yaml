@@ -56,7 +56,7 @@ calls:
   from: client
   to: server
 changes:
-  version: target_info{job=~"(.+/)?${name}"}
+  version: target_info{job=~"(.+/)?${name}"} or traces_target_info{job=~"(.+/)?${name}"}
 checks:
   calls:
     title: Failed calls by caller
@@ -70,6 +70,7 @@ checks:
     window: graph_window
     healthy: calls_errors_healthy
     warning: calls_errors_warning
+    critical-from: 10     # failures
   call-latency:
     title: Mean response time by caller
     # "user" has no span of its own, so the time of the server counts. Nobody waits for the consumer of a message.

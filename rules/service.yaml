@@ -40,7 +40,7 @@ needs:
   exporter: the service itself, through Prometheus
   versions: any
 changes:
-  version: '{__name__=~"(.+_)?build_info|target_info",job="${service_job}"}'
+  version: '{__name__=~"(.+_)?build_info|target_info",__name__!~".*(exporter|agent|otelcol|alloy)_build_info",job="${service_job}"}'
   restart: process_start_time_seconds{job="${service_job}"}
 checks:
   up:
@@ -71,6 +71,7 @@ checks:
     healthy: service_errors_healthy
     warning: service_errors_warning
     for: requests_hold
+    critical-from: 10     # failures
   errors:
     title: Failed requests by instance
     fault: answers requests with errors
@@ -82,6 +83,7 @@ checks:
     warning: service_errors_warning
     combine: *needed
     for: 1m
+    critical-from: 10     # failures
   routes:
     title: Failed requests by route
     requests: *requests
@@ -117,6 +119,7 @@ checks:
     healthy: service_errors_healthy
     warning: service_errors_warning
     for: short_window     # a brief gap leaves the window before it counts
+    critical-from: 10     # failures
   latency:
     runbook: "First: `top` on an instance shows whether it is busy or waits. Then look for slow queries."
     durations: ${service_durations}{job="${service_job}",${service_route}!~"${service_ignored}|.*/(events|sse|stream)",code!="101",status!="101",status_code!="101"}
@@ -125,11 +128,13 @@ checks:
     window: short_window
     healthy: service_latency
     else: warning
+    outliers: 2%          # a few streams or long polls
   traffic:
     steady: *requests
     by: whole-cluster
     targets: *any
     unless: count(kube_deployment_spec_replicas{deployment="${service_job}"} == 0)
+    critical-from: 1      # requests a second in its quietest hours
   hanging:
     title: Completed requests
     fault: lets its requests hang

@@ -64,7 +64,7 @@ calls:
 voters: any               # a removed target is a scale-down, but one must be left
 jobs: ${name}
 changes:
-  version: '{__name__=~"(.+_)?build_info|target_info",job="${name}"}'
+  version: '{__name__=~"(.+_)?build_info|target_info",__name__!~".*(exporter|agent|otelcol|alloy)_build_info",job="${name}"}'
   restart: process_start_time_seconds{job="${name}"}
 checks:
   up:
@@ -94,6 +94,7 @@ checks:
     window: short_window
     healthy: calls_errors_healthy
     warning: calls_errors_warning
+    critical-from: 10     # failures
   routes:
     title: Failed requests by route
     requests: *requests
@@ -113,6 +114,7 @@ checks:
     window: short_window
     healthy: calls_latency
     else: warning
+    outliers: 2%          # a few streams or long polls
   calls:
     title: Failed calls by caller
     fault: fails calls
@@ -127,6 +129,7 @@ checks:
     window: short_window
     healthy: calls_errors_healthy
     warning: calls_errors_warning
+    critical-from: 10     # failures
   call-latency:
     title: Mean response time by caller
     durations: http_client_requests_seconds{client_name="${name}${spring_domain}"}
@@ -156,6 +159,7 @@ checks:
           (max_over_time(sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*"}[5m]))[4h:30m]) >= ${calls_steady}
           or sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*"}[5m] offset 1d)) >= ${calls_steady})
           unless sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*"}[3m])) > 0))
+    critical-from: 1      # requests a second in its quietest hours
   hanging:
     title: Completed requests
     fault: lets its requests hang

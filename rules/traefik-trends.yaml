@@ -132,6 +132,7 @@ checks:
     healthy: traefik_latency
     else: warning
     for: 2m
+    outliers: 2%          # a few streams or long polls
   traffic:
     steady: *requests
     relabel: *service

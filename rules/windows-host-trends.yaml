@@ -39,6 +39,7 @@ checks:
     else: warning
     combine: worst
     for: 15m              # ours: updates and scans take minutes
+    hover: 6h
   filling:
     title: Volume growth
     fault: will soon have a full volume

@@ -91,6 +91,7 @@ checks:
     else: warning         # what runs out is rated by `commit`
     combine: worst
     for: 5m               # ours
+    hover: 6h
   commit:
     title: Committed memory
     fault: run out of memory
@@ -109,6 +110,7 @@ checks:
     warning: used <= windows_commit_warning * most
     combine: worst
     for: 5m               # as in `memory`; Windows enlarges its page file first
+    hover: 6h
   space:
     title: Free disk space
     fault: run out of disk space

@@ -165,3 +165,17 @@ tests:
     parameters: *shop
     answer: { jvm-service-trends/restarts: 'restarts{instance="s1:8080",crashing="all"} 3' }
     expect: { jvm-service-trends/restarts: critical }
+  outage, a busy service loses most of its requests:
+    parameters: *shop
+    traffic: { jvm-service-trends: "4 a second, 60 a second yesterday" }
+    answer: { jvm-service-trends/traffic/quietest: rate 20 }
+    expect: { jvm-service-trends/traffic: critical }
+  everyday event, a holiday is as quiet as a night:
+    parameters: *shop
+    traffic: { jvm-service-trends: "6 a second, 60 a second yesterday" }
+    answer: { jvm-service-trends/traffic/quietest: rate 20 }
+    expect: { jvm-service-trends/traffic: healthy }
+  a handful of failures among successes:
+    parameters: *shop
+    traffic: { jvm-service-trends: "1 a minute, 25 % fail" }
+    expect: { jvm-service-trends/requests: warning }

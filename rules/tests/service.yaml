@@ -188,3 +188,17 @@ tests:
     parameters: *shop
     answer: { service/restarts: 'restarts{instance="s1:8080",crashing="all"} 3' }
     expect: { service/restarts: critical }
+  outage, a busy service loses most of its requests:
+    parameters: *shop
+    traffic: { service: "4 a second, 60 a second yesterday" }
+    answer: { service/traffic/quietest: rate 20 }
+    expect: { service/traffic: critical }
+  everyday event, a holiday is as quiet as a night:
+    parameters: *shop
+    traffic: { service: "6 a second, 60 a second yesterday" }
+    answer: { service/traffic/quietest: rate 20 }
+    expect: { service/traffic: healthy }
+  a handful of failures among successes:
+    parameters: *shop
+    traffic: { service: "1 a minute, 25 % fail" }
+    expect: { service/requests: warning }

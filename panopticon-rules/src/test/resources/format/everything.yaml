@@ -61,6 +61,7 @@ components:
         expect: value < 1
         symptom: true
         idle: all < 0.01
+        hover: 6h
         undercount: value == 0
         witness: true
         combine: { healthy: all, warning: 50% }
@@ -91,8 +92,9 @@ components:
         targets: web_routes
         retried: web_retries
         proves-health: false
+        critical-from: 10
         healthy: 1%
-      times: { durations: web_seconds, healthy: 1s, warning: 2 }
+      times: { durations: web_seconds, healthy: 1s, warning: 2, outliers: 2% }
       traffic: { steady: web_requests_total, unless: web_paused }
       leader: { query: web_leads, healthy: value == 1, combine: { exactly: 1 } }
   plain:

@@ -10,6 +10,7 @@ import dev.panopticon.prometheus.access.Access;
 import dev.panopticon.prometheus.access.AccessException;
 import dev.panopticon.prometheus.access.ClientFile;
 import dev.panopticon.prometheus.adapt.HistogramQueries;
+import dev.panopticon.prometheus.adapt.LowTrafficAnswers;
 import dev.panopticon.prometheus.adapt.PastAnswers;
 import dev.panopticon.prometheus.adapt.PushedJobs;
 import dev.panopticon.prometheus.adapt.UnusedAlternatives;
@@ -482,7 +483,8 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
 
   /** Spares the server the work whose result is known from earlier fetches. */
   private Function<Set<Query>, Map<Query, Answer>> sparing(FailoverFetch.Sender send) {
-    return past.around(alternatives.around(send), send::leavingTime, options.clock().instant());
+    return new LowTrafficAnswers(
+        past.around(alternatives.around(send), send::leavingTime, options.clock().instant()));
   }
 
   private FailoverFetch.Plan adapted(

@@ -7,6 +7,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +41,7 @@ public final class Check {
   private final boolean isSymptom;
   private final boolean isWitness;
   private final Optional<Condition> idle;
+  private final Duration hover;
   private final Optional<ExporterSignal> exporter;
   private final Optional<Condition> undercount;
   private final String unknownBecause;
@@ -62,6 +64,7 @@ public final class Check {
     isSymptom = builder.isSymptom;
     isWitness = builder.isWitness;
     idle = builder.idle;
+    hover = builder.hover;
     exporter = builder.exporter;
     undercount = builder.undercount;
     unknownBecause = builder.unknownBecause;
@@ -212,6 +215,11 @@ public final class Check {
    */
   public Optional<Condition> idle() {
     return idle;
+  }
+
+  /** Returns the period set by {@link Builder#hover}; zero if there is none. */
+  public Duration hover() {
+    return hover;
   }
 
   /**
@@ -396,6 +404,7 @@ public final class Check {
     private boolean isSymptom;
     private boolean isWitness;
     private Optional<Condition> idle = Optional.empty();
+    private Duration hover = Duration.ZERO;
     private Optional<ExporterSignal> exporter = Optional.empty();
     private Optional<Condition> undercount = Optional.empty();
     private String unknownBecause = "";
@@ -513,6 +522,19 @@ public final class Check {
     }
 
     /**
+     * Makes one warning of a value that hovers around its limit. In a watch, a warning does not end
+     * while the value has crossed the limit twice within this period. This has no effect if the
+     * hold times detect flapping.
+     */
+    public Builder hover(Duration period) {
+      if (period.isNegative()) {
+        throw new IllegalArgumentException("the period must be 0 or more, was " + period);
+      }
+      hover = period;
+      return this;
+    }
+
+    /**
      * Declares that the check rates an exporter, not the system behind it. Use this for exporters
      * that run as a separate process, such as the PostgreSQL exporter. It keeps a failed exporter
      * from being reported as an outage.
@@ -599,6 +621,7 @@ public final class Check {
       isSymptom = other.isSymptom;
       isWitness = other.isWitness;
       idle = other.idle;
+      hover = other.hover;
       exporter = other.exporter;
       undercount = other.undercount;
       unknownBecause = other.unknownBecause;

@@ -22,6 +22,7 @@ import dev.panopticon.core.traffic.Limits;
 import dev.panopticon.core.traffic.SteadyRule;
 import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.core.traffic.Window;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -61,6 +62,8 @@ public final class RequestCheck {
   private String hostLabel = "instance";
   private boolean isSymptom = true;
   private boolean provesHealth = true;
+  private double criticalFrom;
+  private double outliers;
 
   /**
    * The counters of one library.
@@ -220,6 +223,32 @@ public final class RequestCheck {
   }
 
   /**
+   * Sets the amount from which a fault is critical. For {@link #failures}, fewer failures in half
+   * an hour are only a warning while other requests succeed. For {@link #steady}, a service with
+   * this many requests a second in its quietest hours is critical below a quarter of them. The
+   * default of 0 switches both rules off.
+   */
+  public RequestCheck criticalFrom(double amount) {
+    if (!(amount >= 0)) {
+      throw new IllegalArgumentException("the amount must be 0 or more, was " + amount);
+    }
+    criticalFrom = amount;
+    return this;
+  }
+
+  /**
+   * Sets the share of the requests that may take any time, such as streams. It applies while a
+   * bucket of the {@link #histogram} shows that the others are within the healthy limit.
+   */
+  public RequestCheck outliers(double share) {
+    if (!(share >= 0 && share < 1)) {
+      throw new IllegalArgumentException("the share must be from 0% to below 100%, such as 2%");
+    }
+    outliers = share;
+    return this;
+  }
+
+  /**
    * Returns a check on failed requests. It is unknown if it could not see a failure, for example
    * because the counter lacks the label that {@link #failedIf} names.
    *
@@ -231,7 +260,7 @@ public final class RequestCheck {
     inputs.add(Input.of(FailureRule.FAILING, queries(FAILED).pace(recent)));
     retried.ifPresent(query -> inputs.add(Input.of(FailureRule.RETRIED, query)));
     Limits limits = limits(healthy, 1, Rating.CRITICAL);
-    return check(new FailureRule(recent, limits, provesHealth), inputs, "ratio")
+    return check(new FailureRule(recent, limits, provesHealth, criticalFrom), inputs, "ratio")
         .about(About.titled("Failed requests"))
         .fault("answers with errors")
         .holdTimes(holdTimes(15, 30));
@@ -246,7 +275,14 @@ public final class RequestCheck {
     Duration recent = window.orElse(Duration.ofMinutes(1));
     List<Input> inputs = counts(SECONDS, List.of(MEDIUM, Window.recent(recent)));
     Limits limits = limits(healthy, Double.MAX_VALUE, Rating.CRITICAL);
-    return check(new LatencyRule(recent, limits), inputs, "seconds")
+    Optional<BigDecimal> bound = LatencyRule.boundWithin(healthy);
+    if (outliers > 0 && bound.isPresent()) {
+      alternatives.forEach(
+          one -> one.counters().put(LatencyRule.QUICK, one.counter(REQUESTS).bucket(bound.get())));
+      Window in = Window.recent(recent);
+      inputs.add(Input.of(in.name(LatencyRule.QUICK), queries(LatencyRule.QUICK).increase(in)));
+    }
+    return check(new LatencyRule(recent, limits, outliers), inputs, "seconds")
         .about(About.titled("Mean response time"))
         .fault("answers slowly")
         .holdTimes(holdTimes(60, 0));
@@ -273,7 +309,11 @@ public final class RequestCheck {
       throw new IllegalArgumentException("steady traffic has one limit; remove that of warnings");
     }
     Limits limits = limits(perSecond, Double.MAX_VALUE, Rating.WARNING);
-    return check(new SteadyRule(recent.length(), limits), inputs, "requests a second")
+    double busyFrom = limits.otherwise() == Rating.WARNING ? criticalFrom : 0;
+    if (busyFrom > 0) {
+      inputs.add(Input.of(SteadyRule.QUIETEST, requests.quietest(recent)));
+    }
+    return check(new SteadyRule(recent.length(), limits, busyFrom), inputs, "requests a second")
         .about(About.titled("Incoming requests"))
         .fault("no longer gets requests")
         .holdTimes(holdTimes(60, 0));
@@ -365,16 +405,21 @@ public final class RequestCheck {
   private Bands bands(TrafficFormula formula) {
     TrafficRule rule = formula.rule();
     Limits limits = rule.limits();
+    boolean mayCollapse = rule instanceof SteadyRule steady && steady.criticalFrom() > 0;
+    String tolerated =
+        mayCollapse
+            ? "no loss of busy traffic"
+            : retried.isPresent() ? "retries" : "a handful of failures";
     Bands bands =
         Bands.healthy(
                 formula.condition(
                     rule.requirement(limits.healthy()), numbers -> rule.rate(numbers).isHealthy()))
-            .withOtherwise(limits.otherwise());
-    if (warning.isPresent() || retried.isPresent()) {
+            .withOtherwise(mayCollapse ? Rating.CRITICAL : limits.otherwise());
+    if (warning.isPresent() || retried.isPresent() || criticalFrom > 0) {
       bands =
           bands.withWarning(
               formula.condition(
-                  warning.isPresent() ? rule.requirement(warning.getAsDouble()) : "retries",
+                  warning.isPresent() ? rule.requirement(warning.getAsDouble()) : tolerated,
                   numbers -> !rule.rate(numbers).isWorseThan(Rating.WARNING)));
     }
     return targets.isEmpty()

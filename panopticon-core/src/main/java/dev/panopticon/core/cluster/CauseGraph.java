@@ -195,6 +195,9 @@ final class CauseGraph {
     if (!isChanged && !isExplained(fault)) {
       linkAll(failedTogether(fault), fault, true);
     }
+    if (JointFailures.isLostTraffic(fault)) {
+      linkAll(ofCallers(fault), fault, true);
+    }
     boolean mayGuess = fault.isSymptom() && !isDown(fault) && !isChanged;
     if (mayGuess) {
       linkAll(measured(guesses), fault, true);
@@ -225,6 +228,23 @@ final class CauseGraph {
       }
     }
     return found;
+  }
+
+  /** Returns the critical faults that may keep requests from reaching a component. */
+  private List<Trouble> ofCallers(Trouble lost) {
+    String id = lost.component().id();
+    return measured(troubles).stream()
+        .filter(one -> one.rating() == Rating.CRITICAL && !one.isHarmless())
+        .filter(
+            one ->
+                one.component().dependencies().stream()
+                    .anyMatch(edge -> edge.on().equals(id) && !edge.impact().equals(Impact.none())))
+        .filter(
+            one ->
+                !JointFailures.isLostTraffic(one)
+                    || !cluster.graph().areOnCycle(id, one.component().id()))
+        .filter(one -> Timing.fits(one, lost, cluster.together()))
+        .toList();
   }
 
   private List<Trouble> ownTroubles(Trouble fault) {
@@ -300,7 +320,8 @@ final class CauseGraph {
     }
     boolean isBlind =
         trouble.rating() == Rating.UNKNOWN && Blindness.isBlind(trouble.component(), cause);
-    if (isBlind || !Timing.fits(trouble, fault, cluster.together())) {
+    boolean isEffect = JointFailures.isLostTraffic(trouble) && fault.rating() == Rating.CRITICAL;
+    if (isBlind || isEffect || !Timing.fits(trouble, fault, cluster.together())) {
       return false;
     }
     if (!trouble.component().representsMachines()) {

@@ -2,10 +2,12 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.traffic.SteadyRule;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The two ways in which a dependency stops an instance, although it passes on no such rating. */
+/** The faults that come together although no dependency passes on their rating. */
 final class JointFailures {
   private JointFailures() {}
 
@@ -33,6 +35,14 @@ final class JointFailures {
         && showsOnlyAbsence
         && (!cause.isSymptom() || Signs.isProbe(broken.check()))
         && siblings.stream().anyMatch(own -> waitsFor(cause, own, siblings));
+  }
+
+  /** Returns whether a fault is a busy service's loss of requests, which its callers may cause. */
+  static boolean isLostTraffic(Trouble fault) {
+    CheckStatus status = fault.check();
+    return status != null
+        && fault.rating() == Rating.CRITICAL
+        && status.check().question().names().contains(SteadyRule.QUIETEST);
   }
 
   /** An application whose threads all wait for a dead store no longer answers scrapes. */

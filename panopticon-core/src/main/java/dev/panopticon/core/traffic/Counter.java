@@ -8,6 +8,7 @@ import dev.panopticon.core.promql.PromqlExpression.Selector;
 import dev.panopticon.core.promql.PromqlExpression.Shifted;
 import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.text.Names;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -69,6 +70,19 @@ public record Counter(String text) {
                 selector.matches("(?s)[^{]*_(milliseconds|ms)_sum(\\W.*)?")
                     ? "(" + selector + " / 1000)"
                     : selector));
+  }
+
+  /** Returns the observations that took at most some seconds, if this is a histogram's count. */
+  public Counter bucket(BigDecimal seconds) {
+    return new Counter(
+        eachSelector(
+            selector -> {
+              boolean isInMillis = selector.matches("(?s)[^{]*_(milliseconds|ms)_count(\\W.*)?");
+              String bound = seconds.movePointRight(isInMillis ? 3 : 0).toPlainString();
+              String matcher = bound.contains(".") ? "le=\"%s\"" : "le=~\"%1$s|%1$s[.]0\"";
+              return MatcherInserter.insert(
+                  matcher.formatted(bound), selector.replaceFirst("_count\\b", "_bucket"));
+            }));
   }
 
   private Counter withSuffix(String suffix) {

@@ -60,6 +60,23 @@ public record CounterQueries(List<Counter> alternatives, List<String> labels, St
     return Query.of("max_over_time((%s)[3h:10m] offset 10m)".formatted(lowest(3, "")));
   }
 
+  /**
+   * Returns the query for the lowest decile of the rates of a day. That day ended six hours ago, so
+   * that it lacks a loss that goes on. There is no result unless traffic is far below that of
+   * yesterday, and none if it fell like that a week ago too.
+   */
+  public Query quietest(Window recent) {
+    String decile =
+        ("quantile_over_time(0.1, (%1$s)[24h:10m] offset 6h) unless 2 * max_over_time((%1$s)[20m:10m] offset 167h40m)"
+                + " < min_over_time((%1$s)[20m:10m] offset 191h40m)")
+            .formatted(sum("rate", Duration.ofMinutes(10), labels));
+    double factor = SteadyRule.COLLAPSED * recent.length().toSeconds();
+    return Query.of(
+        new LowTrafficQuery(
+                decile, Names.labels(labels), increase(recent).text(), factor, yesterday().text())
+            .text());
+  }
+
   /** Returns the lowest rate of some steps of ten minutes. A step without a series counts as 0. */
   private String lowest(int steps, String offset) {
     String rates =

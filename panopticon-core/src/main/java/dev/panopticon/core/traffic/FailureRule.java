@@ -19,9 +19,11 @@ import java.util.Optional;
  * </ol>
  *
  * @param limits shares of failed requests, from 0 to 1
+ * @param criticalFrom the failures in half an hour below which those among successes only warn
  * @param successesProveWork false if the counter includes probes, or has failures of other kinds
  */
-public record FailureRule(Duration window, Limits limits, boolean successesProveWork)
+public record FailureRule(
+    Duration window, Limits limits, boolean successesProveWork, double criticalFrom)
     implements TrafficRule {
   /** The name of the query for the failures a second between the last two scrapes. */
   public static final String FAILING = "failing";
@@ -41,6 +43,9 @@ public record FailureRule(Duration window, Limits limits, boolean successesProve
   /** A count below this is a rounding error, and no request. */
   public static final double NOTHING = 0.001;
 
+  /** A margin for extrapolated counts: half a request, or half of the usual pace. */
+  public static final double HALF = 0.5;
+
   /** The share of the usual requests that must succeed to prove that a service works. */
   private static final double FAIR_SHARE = 0.25;
 
@@ -51,7 +56,7 @@ public record FailureRule(Duration window, Limits limits, boolean successesProve
 
   @Override
   public Rating rate(Numbers numbers) {
-    return unlessRetried(limits.rate(limit -> proof(limit, numbers).isPresent()), numbers);
+    return softened(limits.rate(limit -> proof(limit, numbers).isPresent()), numbers);
   }
 
   /** Returns the window that proves a limit to be exceeded. */
@@ -77,11 +82,26 @@ public record FailureRule(Duration window, Limits limits, boolean successesProve
     return in.failed(numbers) > allowed + DEVIATIONS * deviation + tolerated * (1 - limit);
   }
 
-  /** Retries only help while some of them succeed. */
-  private Rating unlessRetried(Rating rating, Numbers numbers) {
-    return numbers.get(RETRIED) > 0 && succeeded(Window.recent(window), numbers) > NOTHING
-        ? Rating.best(rating, Rating.WARNING)
-        : rating;
+  /** Failures that are retried, or only a handful, are a warning while other requests succeed. */
+  private Rating softened(Rating rating, Numbers numbers) {
+    boolean isRetried =
+        numbers.get(RETRIED) > 0 && succeeded(Window.recent(window), numbers) > NOTHING;
+    boolean isHandful =
+        numbers.get(LONG.name(Window.FAILED)) < criticalFrom && !mayBeTotalOutage(numbers);
+    return isRetried || isHandful ? Rating.best(rating, Rating.WARNING) : rating;
+  }
+
+  /** In a total outage no success follows a failure, and failures come as fast as requests. */
+  private boolean mayBeTotalOutage(Numbers numbers) {
+    Window recent = Window.recent(window);
+    boolean hasSucceededSince =
+        succeeded(MEDIUM, numbers) > NOTHING
+            && numbers.get(LONG.name(Window.FAILED))
+                > numbers.get(MEDIUM.name(Window.FAILED)) + HALF;
+    boolean failsNow =
+        succeeded(recent, numbers) <= NOTHING
+            || numbers.get(FAILING) * window.toSeconds() > HALF * recent.requests(numbers);
+    return failsNow && !hasSucceededSince;
   }
 
   @Override
@@ -93,7 +113,7 @@ public record FailureRule(Duration window, Limits limits, boolean successesProve
     if (!isNew(FailureRule::succeeded, Window::failed, numbers)) {
       return last;
     }
-    Rating possible = unlessRetried(limits.rate(limit -> !isClearlyMet(limit, numbers)), numbers);
+    Rating possible = softened(limits.rate(limit -> !isClearlyMet(limit, numbers)), numbers);
     return Rating.best(last, Rating.worst(proved, possible));
   }
 

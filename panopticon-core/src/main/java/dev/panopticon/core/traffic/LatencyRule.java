@@ -3,7 +3,10 @@ package dev.panopticon.core.traffic;
 import static dev.panopticon.core.traffic.Window.MEDIUM;
 
 import dev.panopticon.core.rating.Rating;
+import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The rule for latency. It rates the mean, which needs no buckets: many services lack them, or end
@@ -11,10 +14,18 @@ import java.time.Duration;
  * minutes do, if they have enough. Only new requests change a rating.
  *
  * @param limits mean durations in seconds
+ * @param outliers the share of the requests that may take any time, if a bucket shows the others to
+ *     be quick
  */
-public record LatencyRule(Duration window, Limits limits) implements TrafficRule {
+public record LatencyRule(Duration window, Limits limits, double outliers) implements TrafficRule {
   /** The number of requests from which the short window decides. */
   public static final int FEW = 5;
+
+  /** The name of the optional count of requests that are within the healthy limit. */
+  public static final String QUICK = "quick";
+
+  /** One slow request is always an outlier. Prometheus may extrapolate it to this many. */
+  public static final double ONE_REQUEST = 1.6;
 
   @Override
   public Rating rate(Numbers numbers) {
@@ -23,12 +34,26 @@ public record LatencyRule(Duration window, Limits limits) implements TrafficRule
   }
 
   private Rating rate(Window in, Numbers numbers) {
+    Window recent = Window.recent(window);
+    double quick = numbers.get(recent.name(QUICK));
+    double requests = recent.requests(numbers);
+    if (quick >= FEW && (quick + ONE_REQUEST >= requests || quick >= (1 - outliers) * requests)) {
+      return Rating.HEALTHY;
+    }
     return limits.rate(limit -> in.seconds(numbers) > limit * in.requests(numbers));
   }
 
   private Window latest(Numbers numbers) {
     Window recent = Window.recent(window);
     return recent.requests(numbers) >= FEW ? recent : MEDIUM;
+  }
+
+  /** Returns the largest of the usual bounds of buckets that is within a limit. */
+  public static Optional<BigDecimal> boundWithin(double seconds) {
+    return Stream.of("10", "5", "1", "0.5", "0.1")
+        .map(BigDecimal::new)
+        .filter(bound -> bound.doubleValue() <= seconds)
+        .findFirst();
   }
 
   @Override

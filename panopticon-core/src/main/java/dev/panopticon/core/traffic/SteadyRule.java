@@ -8,8 +8,11 @@ import java.time.Duration;
  * yesterday or, without samples of yesterday, in the last hours. The fault lasts until they return.
  *
  * @param limits the healthy limit is the number of requests a second from which traffic is steady
+ * @param criticalFrom the requests a second in its quietest hours from which a service is busy, so
+ *     that losing most of them is critical
  */
-public record SteadyRule(Duration window, Limits limits) implements TrafficRule {
+public record SteadyRule(Duration window, Limits limits, double criticalFrom)
+    implements TrafficRule {
   /** The name of the query for the expected requests a second. */
   public static final String USUAL = "usual";
 
@@ -22,6 +25,12 @@ public record SteadyRule(Duration window, Limits limits) implements TrafficRule 
   /** The name of the optional query for voters that are meant to get no requests. */
   public static final String UNLESS = "unless";
 
+  /** The name of the optional query for the requests a second in the last day's quietest hours. */
+  public static final String QUIETEST = "quietest";
+
+  /** Traffic has collapsed below this share of both the usual and the quietest. */
+  public static final double COLLAPSED = 0.25;
+
   /** Traffic has stopped below this share of the usual. Health checks may still arrive. */
   public static final double STOPPED = 0.02;
 
@@ -30,13 +39,22 @@ public record SteadyRule(Duration window, Limits limits) implements TrafficRule 
     double usual = numbers.get(USUAL);
     boolean isDayOff = numbers.get(EARLIER) < limits.healthy() && numbers.get(QUIET_LAST_WEEK) > 0;
     boolean isExpected = usual >= limits.healthy() && !isDayOff && !(numbers.get(UNLESS) > 0);
+    double floor = Math.min(usual, numbers.get(QUIETEST));
+    if (isExpected && floor >= criticalFrom && value(numbers) < COLLAPSED * floor) {
+      return Rating.CRITICAL;
+    }
     return isExpected && value(numbers) < STOPPED * usual ? limits.otherwise() : Rating.HEALTHY;
   }
 
   @Override
   public Rating next(Rating last, Numbers numbers) {
     double usual = Math.max(numbers.get(USUAL), numbers.get(EARLIER));
-    boolean hasEnded = value(numbers) > STOPPED * usual || numbers.get(UNLESS) > 0;
+    // A long loss becomes the quietest time of its day, so that cannot show a recovery.
+    boolean isStillLow =
+        last == Rating.CRITICAL
+            && criticalFrom > 0
+            && value(numbers) < COLLAPSED * numbers.get(USUAL);
+    boolean hasEnded = (value(numbers) > STOPPED * usual && !isStillLow) || numbers.get(UNLESS) > 0;
     return hasEnded ? rate(numbers) : Rating.worst(last, rate(numbers));
   }
 

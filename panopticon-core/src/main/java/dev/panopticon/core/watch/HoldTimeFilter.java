@@ -6,6 +6,7 @@ import dev.panopticon.core.check.CheckStatus.Evidence;
 import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.text.Durations;
 import dev.panopticon.core.watch.TrackerState.Changes;
@@ -13,6 +14,7 @@ import dev.panopticon.core.watch.TrackerState.CheckMemory;
 import dev.panopticon.core.watch.TrackerState.Known;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -72,7 +74,15 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
         inEffect.isWorseThan(measured)
             ? standIn.isPresent()
             : measured != inEffect && !times.worse().isZero() && (isAftermath || raw.isFading());
-    Rating now = mustWait ? inEffect : reached(inEffect, standing, at, times);
+    boolean mayHover = times.flapping().isZero() && !raw.check().hover().isZero();
+    Changes changes =
+        mayHover
+            ? crossings(before, raw, at)
+            : FlappingDetector.next(
+                before.changes(), measured != before.measured(), at, times.flapping());
+    boolean hovers =
+        mayHover && inEffect == Rating.WARNING && measured.isHealthy() && changes.at().size() > 1;
+    Rating now = mustWait || hovers ? inEffect : reached(inEffect, standing, at, times);
     Waits waits =
         Waits.next(
             before,
@@ -87,8 +97,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
             isHeld ? before.evidence() : evidence,
             raw.isAnswered() ? known(raw, at) : standIn,
             waits.standing(),
-            FlappingDetector.next(
-                before.changes(), measured != before.measured(), at, times.flapping()),
+            changes,
             voters(before.voters(), raw),
             LastVotes.of(raw, before.votes()),
             waits.failing(),
@@ -96,8 +105,26 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     CheckStatus shown =
         now == measured && standIn.isEmpty()
             ? raw
-            : raw.held(now, memory.evidence(), why(now, memory, standIn, raw, at));
+            : raw.held(
+                now,
+                memory.evidence(),
+                hovers ? hovering(changes, raw) : why(now, memory, standIn, raw, at));
     return new HoldTimeFilter(shown, memory).remarkOnFlapping(at, times.flapping());
+  }
+
+  /** Returns the last two times at which a value crossed its limit. A missing one crosses none. */
+  private static Changes crossings(CheckMemory before, CheckStatus raw, Instant at) {
+    List<Instant> times = new ArrayList<>(before.changes().at());
+    if (before.measured().isHealthy() && !raw.rating().isHealthy() && Signs.provesFault(raw)) {
+      times.add(at);
+    }
+    times.removeIf(time -> time.isBefore(at.minus(raw.check().hover())));
+    return new Changes(times.subList(Math.max(0, times.size() - 2), times.size()), false);
+  }
+
+  private static String hovering(Changes crossings, CheckStatus raw) {
+    return "held at warning until %s, because it keeps crossing its limit"
+        .formatted(crossings.at().get(0).plus(raw.check().hover()));
   }
 
   private static Optional<Known> known(CheckStatus raw, Instant at) {

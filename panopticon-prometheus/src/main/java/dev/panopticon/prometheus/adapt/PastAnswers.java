@@ -127,7 +127,8 @@ public final class PastAnswers {
         part instanceof NumberLiteral
             || part instanceof Binary
             || part instanceof Parentheses
-            || (part instanceof Call call && call.name().matches("(min|max|count)_over_time"));
+            || (part instanceof Call call
+                && call.name().matches("(min|max|count|quantile)_over_time"));
     return isPure && part.operands().stream().allMatch(operand -> isConstant(operand, query));
   }
 

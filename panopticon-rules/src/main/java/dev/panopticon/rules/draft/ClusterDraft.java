@@ -118,7 +118,7 @@ public final class ClusterDraft {
    *
    * <p>The copy disables checks that need a metric the server has not had during the last day. If
    * all checks of a rule file named {@code *-trends.yaml} lack their metrics, the copy omits that
-   * file.
+   * file. It raises the latency limit of a service that was slower than that on the last day.
    *
    * @param loaded the cluster loaded from the text of this draft
    * @param snapshot the server's results for the queries of that cluster
@@ -130,7 +130,7 @@ public final class ClusterDraft {
     List<String> unproved = new ArrayList<>(blindChecks(loaded, snapshot));
     unproved.removeAll(unseen.keySet());
     List<DraftComponent> fitted = new ArrayList<>();
-    for (DraftComponent component : components) {
+    for (DraftComponent component : LatencyLimits.set(server, components, loaded, snapshot)) {
       String prefix = component.id() + "/";
       Map<String, String> own = new LinkedHashMap<>();
       unseen.forEach(

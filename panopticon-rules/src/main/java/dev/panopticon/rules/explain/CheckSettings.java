@@ -65,7 +65,7 @@ final class CheckSettings {
     orBuiltIn("else", check.bands().otherwise().word());
     expression("expect");
     expression("undercount");
-    keys.add("symptom", "exporter", "witness");
+    keys.add("symptom", "exporter", "witness", "hover");
     bands.ifPresent(this::bands);
     voters();
     by(hostLabel);
@@ -140,7 +140,7 @@ final class CheckSettings {
     }
     keys.add(Setting.group("queries", queries));
     time("window");
-    keys.add("proves-health");
+    keys.add("proves-health", "critical-from", "outliers");
   }
 
   /** Parameters are in their places; of several the first that has a sample counts. */

@@ -33,6 +33,7 @@ import dev.panopticon.rules.internal.expression.Operation;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /**
  * Writes {@link TrafficRule#rate} as compiled conditions, which have a translation to PromQL. Each
@@ -50,8 +51,11 @@ record RequestConditions(TrafficRule rule, List<String> names) {
     if (rule == null) {
       return check;
     }
+    boolean needsPace = rule instanceof FailureRule failures && failures.criticalFrom() > 0;
     List<Input> inputs =
-        question.inputs().stream().filter(one -> !one.name().equals(FailureRule.FAILING)).toList();
+        question.inputs().stream()
+            .filter(one -> needsPace || !one.name().equals(FailureRule.FAILING))
+            .toList();
     Question counts =
         new Question(
             inputs, Optional.empty(), question.joinOn(), question.fold(), question.absent());
@@ -69,7 +73,9 @@ record RequestConditions(TrafficRule rule, List<String> names) {
     return new Bands(
         written.valid().map(valid -> tested(valid, isSet(TrafficRule.TARGETS))),
         tested(written.healthy(), new Not(exceeds(rule.limits().healthy()))),
-        written.warning().map(words -> tested(words, any(isWarning, isRetried()))),
+        written
+            .warning()
+            .map(words -> tested(words, any(isWarning, isRetried(), isBelowCritical()))),
         written.otherwise(),
         Optional.empty());
   }
@@ -82,7 +88,9 @@ record RequestConditions(TrafficRule rule, List<String> names) {
     if (rule instanceof FailureRule) {
       return fails(limit);
     }
-    return rule instanceof LatencyRule ? isSlow(limit) : hasStopped(limit);
+    return rule instanceof LatencyRule
+        ? all(isSlow(limit), new Not(hasOnlyOutliers()))
+        : hasStopped(limit);
   }
 
   private Test fails(double limit) {
@@ -122,6 +130,59 @@ record RequestConditions(TrafficRule rule, List<String> names) {
         comparison(">", requests, plus(count(recent().name(FAILED)), NOTHING)));
   }
 
+  /** Returns the test that {@code critical-from} makes a fault only a warning. */
+  private Test isBelowCritical() {
+    if (rule instanceof SteadyRule steady && steady.criticalFrom() > 0) {
+      return new Not(all(hasCollapsed(), isExpected(rule.limits().healthy())));
+    }
+    if (!(rule instanceof FailureRule failures) || failures.criticalFrom() == 0) {
+      return NEVER;
+    }
+    Numeric failed = count(LONG.name(FAILED));
+    Numeric pace = times((double) rule.window().toSeconds(), count(FailureRule.FAILING));
+    return all(
+        comparison("<", failed, new Constant(failures.criticalFrom())),
+        any(
+            all(
+                hasSuccess(MEDIUM),
+                comparison(">", failed, plus(count(MEDIUM.name(FAILED)), FailureRule.HALF))),
+            all(
+                hasSuccess(recent()),
+                comparison("<=", pace, times(FailureRule.HALF, count(recent().name(REQUESTS)))))));
+  }
+
+  private Test hasSuccess(Window in) {
+    return comparison(">", count(in.name(REQUESTS)), plus(count(in.name(FAILED)), NOTHING));
+  }
+
+  private Test hasCollapsed() {
+    if (!(rule instanceof SteadyRule steady) || steady.criticalFrom() == 0) {
+      return NEVER;
+    }
+    double share = SteadyRule.COLLAPSED * rule.window().toMillis() / 1000;
+    return all(
+        Stream.of(count(SteadyRule.QUIETEST), count(SteadyRule.USUAL))
+            .map(
+                rate ->
+                    all(
+                        comparison(">=", rate, new Constant(steady.criticalFrom())),
+                        comparison("<", count(recent().name(REQUESTS)), times(share, rate))))
+            .toArray(Test[]::new));
+  }
+
+  private Test hasOnlyOutliers() {
+    String name = recent().name(LatencyRule.QUICK);
+    if (!(rule instanceof LatencyRule latency) || !names.contains(name)) {
+      return NEVER;
+    }
+    Numeric requests = count(recent().name(REQUESTS));
+    return all(
+        comparison(">=", count(name), new Constant(LatencyRule.FEW)),
+        any(
+            comparison(">=", plus(count(name), LatencyRule.ONE_REQUEST), requests),
+            comparison(">=", count(name), times(1 - latency.outliers(), requests))));
+  }
+
   private Test isSlow(double limit) {
     Test isRecent = has(recent(), LatencyRule.FEW);
     return any(
@@ -130,14 +191,19 @@ record RequestConditions(TrafficRule rule, List<String> names) {
   }
 
   private Test hasStopped(double limit) {
+    double share = SteadyRule.STOPPED * rule.window().toMillis() / 1000;
+    Test isSilent =
+        comparison("<", count(recent().name(REQUESTS)), times(share, count(SteadyRule.USUAL)));
+    return all(any(isSilent, hasCollapsed()), isExpected(limit));
+  }
+
+  private Test isExpected(double limit) {
     Numeric usual = count(SteadyRule.USUAL);
     Test isDayOff =
         all(
             isSet(SteadyRule.QUIET_LAST_WEEK),
             comparison("<", count(SteadyRule.EARLIER), new Constant(limit)));
-    double share = SteadyRule.STOPPED * rule.window().toMillis() / 1000;
     return all(
-        comparison("<", count(recent().name(REQUESTS)), times(share, usual)),
         comparison(">=", usual, new Constant(limit)),
         new Not(isDayOff),
         new Not(isSet(SteadyRule.UNLESS)));

@@ -17,6 +17,7 @@ import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Code;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -131,7 +132,9 @@ final class CheckReader {
     boolean isWitness = fields.flag("witness", false);
     Optional<Condition> idle = scope.flatMap(names -> condition("idle", names));
     Optional<Condition> undercount = scope.flatMap(names -> condition("undercount", names));
+    Optional<Duration> hover = new CommonKeysReader(fields, context).duration("hover");
     return check -> {
+      hover.ifPresent(check::hover);
       if (isSymptom) {
         check.symptom();
       }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
 import java.util.regex.Pattern;
 
 /** Reads a check on failed requests, latency or steady traffic: its kind, limits and options. */
@@ -70,6 +71,8 @@ final class RequestReader {
     query("retried", counters, check::retried);
     query("unless", counters, check::unless);
     fields.oneOf("else", Choices.ELSE).ifPresent(check::otherwise);
+    amount("critical-from", counters, check::criticalFrom);
+    amount("outliers", counters, check::outliers);
     Optional<Double> healthy = healthy();
     Optional<Double> warning = limit("warning");
     warning.ifPresent(check::warning);
@@ -88,7 +91,19 @@ final class RequestReader {
     fields.scalar(key).flatMap(counters::query).ifPresent(set);
   }
 
+  private void amount(String key, CounterReader counters, DoubleConsumer set) {
+    fields
+        .scalar(key)
+        .flatMap(text -> Quantities.share(text.text().strip()).or(() -> context.constant(text)))
+        .ifPresent(value -> counters.attempt(fields.keyPlace(key), () -> set.accept(value)));
+  }
+
   private void refuseKeysOfOtherKinds() {
+    if (kind.equals(DURATIONS)) {
+      refuse(List.of("critical-from"), "it is for a check on failed requests or steady traffic");
+    } else {
+      refuse(List.of("outliers"), "it is for a check with 'durations'");
+    }
     refuse(Level.OF_FORMULAS, "'%s' writes the queries and conditions itself".formatted(kind));
     if (kind.equals(STEADY)) {
       refuse(List.of(REQUESTS, DURATIONS, "warning"), "'steady' takes one counter and one limit");

@@ -97,6 +97,12 @@ final class CheckKeys {
                 + "When it fails, any dependency with a fault that is at least as bad can be "
                 + "named as the cause."),
         Key.optional(
+            "hover",
+            Notation.DURATION,
+            "Makes one warning of a value that hovers around its limit: in a watch, a warning does "
+                + "not end while the value has crossed the limit twice within this time. It has "
+                + "no effect together with `flapping`."),
+        Key.optional(
             "idle",
             Notation.CONDITION,
             "The condition under which there is nothing to measure, such as `requests < 0.01`. "

@@ -86,12 +86,22 @@ public enum Level {
           "valid",
           "expect",
           "idle",
+          "hover",
           "undercount",
           "witness");
 
   /** The keys that only a request check can have, besides its counter. */
   public static final List<String> OF_COUNTERS =
-      List.of("failed", "relabel", "window", "targets", "retried", "unless", "proves-health");
+      List.of(
+          "failed",
+          "relabel",
+          "window",
+          "targets",
+          "retried",
+          "unless",
+          "proves-health",
+          "critical-from",
+          "outliers");
 
   /** The keys that say what a file is and which files it is made of. No override changes them. */
   public static final Set<String> OF_FILES =

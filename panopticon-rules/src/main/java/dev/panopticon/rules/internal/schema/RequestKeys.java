@@ -53,6 +53,17 @@ final class RequestKeys {
             Notation.PROMQL,
             "A query that is above 0 for voters whose steady traffic is meant to stop."),
         Key.optional(
+            "critical-from",
+            Notation.EXPRESSION,
+            "With `requests`, fewer failures than this in half an hour are only a warning while "
+                + "other requests succeed. With `steady`, a service with this many requests a "
+                + "second in its quietest hours is critical below a quarter of them."),
+        Key.optional(
+            "outliers",
+            Either.of(Notation.EXPRESSION, Notation.LIMIT),
+            "The share of the requests that may take any time, such as `2%`, if a bucket of "
+                + "`durations` shows that the others are within the healthy limit."),
+        Key.optional(
             "proves-health",
             Notation.BOOLEAN,
             "`true`",

@@ -121,11 +121,15 @@ final class InitCommand implements Callable<Integer> {
     }
     Cluster written = load(draft);
     ClusterStatus status =
-        written.discovery().isPresent() ? written.evaluate(source) : written.evaluate(snapshot);
+        written.discovery().isPresent()
+                || !snapshot.answers().keySet().containsAll(written.queries())
+            ? written.evaluate(source)
+            : written.evaluate(snapshot);
     shell.out().println(VisibleText.of(source + ":"));
     draft.summary().forEach(line -> shell.out().println("  " + VisibleText.of(line)));
     Files.writeString(file, draft.text(), UTF_8);
     shell.out().println(wrote(folder));
+    shell.out().println("before you connect a pager, try 'panopticon replay --from 7d --step 15s'");
     shell.out().println("");
     StringBuilder text = new StringBuilder(StatusText.brief(status, Colours.of(shell)));
     overrideHints(status).forEach(line -> text.append(line).append('\n'));

@@ -12,6 +12,7 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.prometheus.adapt.LowTrafficAnswers;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.rules.draft.DraftException;
@@ -31,6 +32,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -47,6 +50,7 @@ class AnyServiceIT {
   private static final Path SCENES = Path.of("src/test/resources/any-service.txt");
   private static final int INTERVAL_SECONDS = 20;
   private static final int HISTORY_SECONDS = 1800;
+  private static final int LONG_HISTORY_SECONDS = 26 * 3600;
 
   private final long end = Instant.now().getEpochSecond() - 60;
   private ServerProcess prometheus;
@@ -115,7 +119,8 @@ class AnyServiceIT {
   private List<String> samples(String series, List<String> values, long change) {
     List<String> samples = new ArrayList<>();
     double value = 0;
-    for (long time = end - HISTORY_SECONDS; time <= end; time += INTERVAL_SECONDS) {
+    int history = series.contains("after-a-day") ? LONG_HISTORY_SECONDS : HISTORY_SECONDS;
+    for (long time = end - history; time <= end; time += INTERVAL_SECONDS) {
       String rule = values.get(time <= change ? 0 : 1);
       if (!rule.equals("-")) {
         value =
@@ -157,7 +162,19 @@ class AnyServiceIT {
         verdicts.add(verdict(round.status()));
       }
       assertThat(verdicts).as(text).startsWith("healthy").endsWith(scene.verdict());
+      assertSameAnswersWithoutExpensiveQueries(source, cluster);
     }
+  }
+
+  private void assertSameAnswersWithoutExpensiveQueries(PrometheusSource source, Cluster cluster) {
+    Function<Set<Query>, Map<Query, Answer>> send =
+        queries -> fetch(source, queries, Instant.ofEpochSecond(end)).answers();
+    Set<Query> ofTraffic = new LinkedHashSet<>();
+    cluster.components().stream()
+        .flatMap(component -> component.checks().stream())
+        .filter(check -> check.id().equals("traffic"))
+        .forEach(check -> ofTraffic.addAll(check.queries()));
+    assertThat(new LowTrafficAnswers(send).apply(ofTraffic)).isEqualTo(send.apply(ofTraffic));
   }
 
   @Test

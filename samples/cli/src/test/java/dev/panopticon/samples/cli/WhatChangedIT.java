@@ -73,7 +73,7 @@ class WhatChangedIT {
   private static Path service(String job, String event, int when, int fault) throws Exception {
     Instant now = Instant.now();
     RemoteWrite write = new RemoteWrite(now);
-    Map<String, String> pod = Map.of("job", job, "instance", "web1:8080");
+    Map<String, String> pod = Map.of("job", job, "instance", "web1:8080", "namespace", "shop");
     IntToDoubleFunction step = age -> age > when ? 1 : 2;
     write.add("up", pod, OLDEST, 0, age -> 1);
     write.add("http_requests_total", with(pod, "code", "200"), OLDEST, 0, age -> 9e4 - 9 * age);
@@ -106,7 +106,23 @@ class WhatChangedIT {
         deployment,
         OLDEST,
         0,
-        event.matches("rollout|scaling") ? step : age -> 1);
+        event.matches("rollout|scaling|annotation") ? step : age -> 1);
+    Map<String, String> state =
+        Map.of("job", "state", "namespace", event.equals("namesake") ? "test" : "shop");
+    write.add(
+        "kube_replicaset_spec_replicas",
+        with(state, "replicaset", job + "-5d8"),
+        OLDEST,
+        0,
+        replicas);
+    if (event.matches("rollout|namesake")) {
+      write.add(
+          "kube_replicaset_spec_replicas",
+          with(state, "replicaset", job + "-7c9"),
+          when,
+          0,
+          replicas);
+    }
     write.sendTo(prometheus.uri());
     return Files.writeString(
         folder.resolve(job + ".yaml"),
@@ -141,6 +157,8 @@ class WhatChangedIT {
           rollout | 225         | web was redeployed
           restart | 210         | web was restarted on web1
           scaling | 225         | ''
+          annotation | 225      | ''
+          namesake | 225        | ''
           restart | 600         | ''
           restart | 90          | ''
           release | 1500        | ''
