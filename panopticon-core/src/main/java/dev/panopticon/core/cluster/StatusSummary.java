@@ -235,6 +235,12 @@ public final class StatusSummary {
       one.troubled().stream()
           .filter(check -> check.check().isSymptom() && check.isAnswered())
           .filter(check -> check.rating() != Rating.UNKNOWN)
+          // Without a counter, a missing instance says nothing about what users get.
+          .filter(
+              check ->
+                  check.rating() == Rating.CRITICAL
+                      || Signs.provesFault(check)
+                      || !new Unmeasured(status).hasNoSeries(check.check()))
           .forEach(check -> symptoms.add(new Symptom(one, check)));
     }
     Comparator<Symptom> order =

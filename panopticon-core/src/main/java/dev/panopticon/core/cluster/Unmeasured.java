@@ -114,7 +114,7 @@ final class Unmeasured {
   }
 
   /** Returns whether this is a request check, and no window has a series of its counter. */
-  private boolean hasNoSeries(Check check) {
+  boolean hasNoSeries(Check check) {
     TrafficRule rule = rule(check).orElse(null);
     if (rule == null) {
       return false;

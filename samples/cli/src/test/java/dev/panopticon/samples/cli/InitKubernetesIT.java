@@ -205,7 +205,8 @@ class InitKubernetesIT {
     awaitScrapeInterval("edited");
     assertThat(init(folder, "edited").exitCode()).isZero();
     Path file = folder.resolve("cluster.yaml");
-    Files.writeString(file, Files.readString(file) + "override:\n  coredns: { enabled: false }\n");
+    Files.writeString(
+        file, Files.readString(file) + "override:\n  prometheus: { enabled: false }\n");
 
     assertThat(init(folder, "edited").out()).startsWith("cluster.yaml is up to date");
   }

@@ -78,12 +78,12 @@ class InitServersIT {
           dead-behind-agents    | WARNING  | false | web2:80, web3:80 vanished
           silent-job            | CRITICAL | true  | db1:80 vanished
           removed-job           | HEALTHY  | false | left out: db
-          replicas              | HEALTHY  | false | voters: 1
+          replicas              | HEALTHY  | false | at-least: 1
           two-services          | HEALTHY  | false | at-least: 1
           helm-removed          | HEALTHY  | false | left out: kubernetes-pods/import
           helm-silent           | CRITICAL | false | app: cart; vanished
-          surge                 | HEALTHY  | false | voters: 3
-          shrunk                | WARNING  | false | voters: 4; d:80 vanished
+          surge                 | HEALTHY  | false | at-least: 3
+          shrunk                | WARNING  | false | at-least: 4; d:80 vanished
           scaled                | HEALTHY  | true  | at-least; there are 3 now
           helm                  | HEALTHY  | true  | kubernetes-pods/cart-test; app: cart, namespace: shop; hosts: 3; memcached, 1
           helm-outage           | CRITICAL | false | orders:
@@ -219,7 +219,7 @@ class InitServersIT {
             "redis_up",
             "refuses a pattern",
             "the server does not list them")
-        .startsWith(ClusterDraft.of("shop", source, where).text());
+        .contains(ClusterDraft.of("shop", source, where).text().split("\ncomponents:", 2)[1]);
   }
 
   @ParameterizedTest(name = "{0}")

@@ -111,7 +111,10 @@ class InitStacksIT {
                 samples("apart", 60, MYSQL + MEMCACHED),
                 samples("failing", 60, FRONT.replace("200", "500")),
                 samples("spring", 60, ORDERS.replace("200", "500")),
-                samples("statusless", 60, FRONT.replace("status=", "result=")),
+                samples(
+                    "statusless",
+                    60,
+                    FRONT.replace("http_requests", "visits").replace("status=", "shelf=")),
                 samples("unused", 60, FRONT + DEAD_CACHE),
                 samples("unproved", 60, FRONT.replace("+2", "7") + DEAD_CACHE))
             .flatMap(List::stream)
@@ -181,15 +184,15 @@ class InitStacksIT {
       delimiter = '|',
       textBlock =
           """
-          known   | '_names: [api1]'      | blackbox hard traefik, traefik soft front, front maybe orders, \
+          known   | '_names: [api1]'      | blackbox maybe traefik, traefik soft front, front maybe orders, \
           front maybe mysql, orders maybe mysql
-          tiers   | 'short_window: 45s'   | blackbox hard traefik, traefik soft front, front maybe orders, \
+          tiers   | 'short_window: 45s'   | blackbox maybe traefik, traefik soft front, front maybe orders, \
           front maybe memcached, orders maybe memcached
           guessed | 'short_window: 3m'    | blackbox maybe nginx, nginx maybe front, nginx maybe orders, \
           front maybe orders
           peers   | 'http_job: search'    | search maybe orders, orders maybe search
           quiet   | 'for: 1m'             | front maybe cache
-          billing | 'jobs: billing'       | front none billing
+          billing | '_job: billing'       | front maybe billing
           mixed   | 'jvm-service.yaml'    | front maybe mysql
           hosts   | 'http_instances: 1'   | front soft linux-host
           apart   | 'mysql_servers: 1'    | memcached none mysql
