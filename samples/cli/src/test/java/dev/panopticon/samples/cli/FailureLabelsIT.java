@@ -31,7 +31,7 @@ class FailureLabelsIT {
     calls_total{code="OK"} +5
     calls_total{code="DeadlineExceeded"} +5
     plain_total +5
-      loki_total{status_code="success"} +5
+    loki_total{status_code="success"} +5
     unused_total 0
     """;
 
