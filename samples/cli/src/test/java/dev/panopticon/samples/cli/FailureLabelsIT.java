@@ -21,19 +21,19 @@ class FailureLabelsIT {
 
   private static final String SERIES =
       """
-    = shop
-    [job=web,instance=@ a:80]
-    up 1
-    good_total{code="200"} +5
-    bad_total{code="200"} +5
-    bad_total{code="503"} +5
-    classes_total{code="2xx"} +5
-    calls_total{code="OK"} +5
-    calls_total{code="DeadlineExceeded"} +5
-    plain_total +5
-    loki_total{status_code="success"} +5
-    unused_total 0
-    """;
+      = shop
+      [job=web,instance=@ a:80]
+      up 1
+      good_total{code="200"} +5
+      bad_total{code="200"} +5
+      bad_total{code="503"} +5
+      classes_total{code="2xx"} +5
+      calls_total{code="OK"} +5
+      calls_total{code="DeadlineExceeded"} +5
+      plain_total +5
+      loki_total{status_code="success"} +5
+      unused_total 0
+      """;
 
   private static final String RULES =
       """

@@ -230,7 +230,7 @@ class FamiliesIT {
           istio.formatted(toReviews.formatted("reviews-v1", 200, "-")), 10, Life.STALLED);
       samples.counter(istio.formatted(toReviews.formatted("unknown", 503, "UH")), 10, Life.ALIVE);
       samples.counter(
-          "response_total{direction='outbound',deployment='web',dst_namespace='shop',dst_service='reviews',dst_deployment='reviews-v1'}",
+          "response_total{direction='outbound',classification='success',deployment='web',dst_namespace='shop',dst_service='reviews',dst_deployment='reviews-v1'}",
           10,
           Life.STALLED);
       samples.counter(
@@ -258,7 +258,7 @@ class FamiliesIT {
     for (String name : List.of("cart", "mail")) {
       samples.counter(
           istio.formatted(
-              "reporter='source',source_workload='web',destination_workload='%s',destination_service='%1$s.shop.svc.cluster.local'"
+              "reporter='source',response_code='200',source_workload='web',destination_workload='%s',destination_service='%1$s.shop.svc.cluster.local'"
                   .formatted(name)),
           10,
           Life.STALLED);
