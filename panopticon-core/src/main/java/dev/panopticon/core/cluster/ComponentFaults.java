@@ -149,7 +149,9 @@ final class ComponentFaults {
     Optional<RecentChange> change = status.change().filter(RecentChange::isDeliberate);
     if (change.isPresent()) {
       boolean isOwn = change.get().component().equals(status.component().id());
-      return isOwn ? where + "; suspect the service itself" : where;
+      return (isOwn && status.explainedBy().isEmpty())
+          ? where + "; suspect the service itself"
+          : where;
     }
     return needed.isEmpty() || !status.explainedBy().isEmpty()
         ? where

@@ -1,5 +1,6 @@
 package dev.panopticon.core.traffic;
 
+import dev.panopticon.core.promql.LowTrafficQuery;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.text.Durations;

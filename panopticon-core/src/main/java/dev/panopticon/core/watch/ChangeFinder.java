@@ -170,7 +170,9 @@ final class ChangeFinder {
    */
   private static boolean workedAfter(
       RecentChange change, Component changed, String hostLabel, Instant start, Past past) {
-    Instant before = start.minus(RecentChange.MAX_DELAY);
+    Instant before =
+        Collections.max(
+            List.of(start.minus(RecentChange.MAX_DELAY), change.at().plus(Signs.HARMLESS_AFTER)));
     List<Check> symptoms =
         changed.checks().stream()
             .filter(check -> check.isSymptom() && check.idle().isPresent())
@@ -179,7 +181,7 @@ final class ChangeFinder {
     if (symptoms.isEmpty()
         || !change.isDeliberate()
         || !change.component().equals(changed.id())
-        || before.isBefore(change.at().plus(Signs.HARMLESS_AFTER))) {
+        || !before.isBefore(start)) {
       return false;
     }
     Set<Query> queries = new LinkedHashSet<>();

@@ -110,7 +110,7 @@ class ChangeFinderTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"-480, false, cache", "-480, true, web cache", "-60, false, web cache"})
+  @CsvSource({"-480, false, cache", "-480, true, web cache", "-45, false, web cache"})
   void release_afterWhichTheServiceWorked_losesToADependency(
       int release, boolean wasIdle, String causes) {
     Check errors = check("web errors").symptom().idle(Condition.equalTo(wasIdle ? 1 : 2)).build();

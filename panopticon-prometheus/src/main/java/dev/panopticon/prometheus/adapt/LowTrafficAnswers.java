@@ -1,10 +1,10 @@
 package dev.panopticon.prometheus.adapt;
 
+import dev.panopticon.core.promql.LowTrafficQuery;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
-import dev.panopticon.core.traffic.LowTrafficQuery;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -307,7 +307,7 @@ final class DraftComparison {
         .filter(voters -> !voters.by().isEmpty()) // one exporter may report on all members
         .filter(
             voters ->
-                voters.mayBeMore() && !isCounted
+                (voters.mayBeMore() && !isCounted)
                     ? voters.expected() > size
                     : voters.expected() != size)
         .findFirst()

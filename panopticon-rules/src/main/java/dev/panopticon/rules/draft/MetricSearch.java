@@ -137,10 +137,10 @@ final class MetricSearch {
           List<Metric> all = new ArrayList<>();
           for (Metric metric : own) {
             Double count = falls.get(List.of(job.label(), metric.name()));
-            boolean isCounter =
-                metric.name().endsWith("_total") || isOfHistogram(metric.name(), own)
-                    ? count == null || count < FALLS_OF_GAUGE
-                    : count != null && count <= 1;
+            boolean isNamedSo =
+                metric.name().endsWith("_total") || isOfHistogram(metric.name(), own);
+            int maxFalls = isNamedSo ? FALLS_OF_GAUGE - 1 : 1;
+            boolean isCounter = count == null ? isNamedSo : count <= maxFalls;
             all.add(new Metric(metric.name(), metric.series(), isCounter));
           }
           typed.put(job, all);

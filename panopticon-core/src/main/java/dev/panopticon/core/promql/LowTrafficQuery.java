@@ -1,4 +1,4 @@
-package dev.panopticon.core.traffic;
+package dev.panopticon.core.promql;
 
 import java.util.Optional;
 import java.util.regex.Matcher;
