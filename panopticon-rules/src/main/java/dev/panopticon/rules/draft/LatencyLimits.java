@@ -28,7 +28,7 @@ final class LatencyLimits {
   /** The default does not fit a service that usually takes this share of it. */
   private static final double TIGHT = 0.8;
 
-  private static final double MARGIN = 1.5;
+  private static final double MARGIN = 2;
 
   /** Reading a day is expensive, so only those that are slowest now are looked at. */
   private static final int MAX_SERVICES = 20;
