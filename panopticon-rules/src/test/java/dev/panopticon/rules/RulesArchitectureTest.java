@@ -135,7 +135,7 @@ class RulesArchitectureTest {
         .whereLayer("export")
         .mayOnlyAccessLayers("problem", "yaml", "expression", "source", "loader", "entry")
         .whereLayer("draft")
-        .mayOnlyAccessLayers("problem", "yaml", "source", "loader", "probe")
+        .mayOnlyAccessLayers("promql", "parameter", "problem", "yaml", "source", "loader", "probe")
         .whereLayer("property")
         .mayOnlyAccessLayers("probe", "problem", "yaml", "expression", "promql")
         .ensureAllClassesAreContainedInArchitectureIgnoring(ROOT + ".internal.resource")

@@ -132,7 +132,7 @@ final class BatchChecks {
     if (component.kind() == Kind.UNKNOWN) {
       check.put("silent", Line.of("critical"));
     } else {
-      check.put("else", new Line("warning", "this is not its main work"));
+      check.put("else", new Line("warning", "write critical if somebody must act at once"));
     }
     return check;
   }

@@ -33,7 +33,6 @@ import dev.panopticon.rules.internal.expression.Operation;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.stream.Stream;
 
 /**
  * Writes {@link TrafficRule#rate} as compiled conditions, which have a translation to PromQL. Each
@@ -55,6 +54,8 @@ record RequestConditions(TrafficRule rule, List<String> names) {
     List<Input> inputs =
         question.inputs().stream()
             .filter(one -> needsPace || !one.name().equals(FailureRule.FAILING))
+            // A ruler would read a whole day at each evaluation.
+            .filter(one -> !one.name().equals(SteadyRule.QUIETEST))
             .toList();
     Question counts =
         new Question(
@@ -133,7 +134,7 @@ record RequestConditions(TrafficRule rule, List<String> names) {
   /** Returns the test that {@code critical-from} makes a fault only a warning. */
   private Test isBelowCritical() {
     if (rule instanceof SteadyRule steady && steady.criticalFrom() > 0) {
-      return new Not(all(hasCollapsed(), isExpected(rule.limits().healthy())));
+      return new Fixed(Truth.HOLDS);
     }
     if (!(rule instanceof FailureRule failures) || failures.criticalFrom() == 0) {
       return NEVER;
@@ -153,21 +154,6 @@ record RequestConditions(TrafficRule rule, List<String> names) {
 
   private Test hasSuccess(Window in) {
     return comparison(">", count(in.name(REQUESTS)), plus(count(in.name(FAILED)), NOTHING));
-  }
-
-  private Test hasCollapsed() {
-    if (!(rule instanceof SteadyRule steady) || steady.criticalFrom() == 0) {
-      return NEVER;
-    }
-    double share = SteadyRule.COLLAPSED * rule.window().toMillis() / 1000;
-    return all(
-        Stream.of(count(SteadyRule.QUIETEST), count(SteadyRule.USUAL))
-            .map(
-                rate ->
-                    all(
-                        comparison(">=", rate, new Constant(steady.criticalFrom())),
-                        comparison("<", count(recent().name(REQUESTS)), times(share, rate))))
-            .toArray(Test[]::new));
   }
 
   private Test hasOnlyOutliers() {
@@ -194,7 +180,7 @@ record RequestConditions(TrafficRule rule, List<String> names) {
     double share = SteadyRule.STOPPED * rule.window().toMillis() / 1000;
     Test isSilent =
         comparison("<", count(recent().name(REQUESTS)), times(share, count(SteadyRule.USUAL)));
-    return all(any(isSilent, hasCollapsed()), isExpected(limit));
+    return all(isSilent, isExpected(limit));
   }
 
   private Test isExpected(double limit) {

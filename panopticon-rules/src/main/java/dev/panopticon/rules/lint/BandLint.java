@@ -139,7 +139,10 @@ final class BandLint implements CheckLint {
     Set<String> sizes =
         check.voters().stream().flatMap(ExpressionNode::names).collect(Collectors.toSet());
     return check.check().voters().expected() <= 2
-        && check.term(WARNING).stream().flatMap(ExpressionNode::names).anyMatch(sizes::contains);
+        && (check.map().text(WARNING).contains("quorum(")
+            || check.term(WARNING).stream()
+                .flatMap(ExpressionNode::names)
+                .anyMatch(sizes::contains));
   }
 
   /** Returns whether the thresholds are in the right order, and one operator is reversed. */

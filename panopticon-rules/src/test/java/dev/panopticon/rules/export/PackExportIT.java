@@ -3,6 +3,7 @@ package dev.panopticon.rules.export;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.promql.LowTrafficQuery;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.sample.Answer;
@@ -195,7 +196,17 @@ class PackExportIT {
     return tests.stream()
         .map(test -> test.snapshot(cluster))
         .filter(snapshot -> snapshot.answers().values().stream().noneMatch(PackExportIT::isOutage))
+        .filter(
+            snapshot ->
+                snapshot.answers().entrySet().stream().noneMatch(PackExportIT::isOfLostTraffic))
         .map(PackExportIT::answered);
+  }
+
+  /** Exported rules do not ask for the quietest hours. */
+  private static boolean isOfLostTraffic(Map.Entry<Query, Answer> one) {
+    return LowTrafficQuery.parse(one.getKey().text()).isPresent()
+        && one.getValue() instanceof Answer.Samples found
+        && !found.samples().isEmpty();
   }
 
   private static Differences compare(

@@ -161,11 +161,11 @@ class RulePropertiesTest {
             # no samples
             its explanation:
             critical: test
-            root cause: source is unknown
-              no query returned a usable sample
             root cause: a is critical
               critical: a/c: 0 of 3 healthy, 1 needed
                 3 silent: no sample
+            root cause: source is unknown
+              no query returned a usable sample
             """);
   }
 
@@ -269,11 +269,11 @@ class RulePropertiesTest {
             # no samples
             its explanation:
             critical: test
-            root cause: source is unknown
-              no query returned a usable sample
             root cause: a is critical
               critical: a/c: 0 of 3 healthy, 2 needed
                 3 silent: no sample
+            root cause: source is unknown
+              no query returned a usable sample
             """);
   }
 

@@ -15,7 +15,10 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.text.Names;
+import dev.panopticon.core.traffic.LatencyRule;
+import dev.panopticon.core.traffic.Window;
 import dev.panopticon.rules.internal.promql.Queries;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -62,6 +65,10 @@ public final class DeadSelectors {
       return query.text().substring(expression.start(), expression.end());
     }
   }
+
+  /** Latency is rated without it, only more strictly. */
+  private static final String OPTIONAL_BUCKET =
+      Window.recent(Duration.ZERO).name(LatencyRule.QUICK);
 
   private final Snapshot snapshot;
   private final Predicate<String> isScope;
@@ -134,6 +141,7 @@ public final class DeadSelectors {
   private List<Input> measuring(Check check) {
     return check.question().inputs().stream()
         .filter(input -> !alternatives(input).isEmpty())
+        .filter(input -> !input.name().equals(OPTIONAL_BUCKET))
         .toList();
   }
 

@@ -267,7 +267,14 @@ public final class Summary {
         round.state().maintenance().stream().filter(one -> one.isActive(status.at())).toList();
     return cause.isNodes()
         ? cause.nodes().stream()
-            .allMatch(node -> active.stream().anyMatch(one -> one.nodes().contains(node)))
+            .allMatch(
+                node ->
+                    active.stream()
+                        .anyMatch(
+                            one ->
+                                one.nodes().stream()
+                                    .map(status::nodeName)
+                                    .anyMatch(node::equalsIgnoreCase)))
         : active.stream().anyMatch(one -> one.components().contains(cause.id()));
   }
 
