@@ -59,10 +59,7 @@ class ReleasedPageTest {
       page.awaitRating("critical");
       page.awaitJson("incidents", json -> !json.path("incidents").isEmpty());
       List<String> changes = acknowledgeAndMaintain(page);
-      for (String path : List.of("/api/v1/acknowledgements/1", "/api/v1/maintenance/1")) {
-        changes.add("DELETE " + path + " answers " + page.delete(path).code());
-      }
-      changes.addAll(acknowledgeAndMaintain(page));
+
       Polling.await()
           .untilAsserted(
               () -> {
@@ -79,9 +76,17 @@ class ReleasedPageTest {
         "{\"node\":\"node2\",\"by\":\"ann\",\"comment\":\"x\",\"from\":\"%s\",\"to\":\"%s\"}"
             .formatted(Instant.now(), Instant.now().plusSeconds(600));
     List<String> items = new ArrayList<>();
-    add(items, "POST /api/v1/acknowledgements", page.post("/api/v1/acknowledgements", care));
-    add(items, "POST /api/v1/maintenance", page.post("/api/v1/maintenance", window));
+    // An acknowledgement during the window would not cover node2, and would end with the window.
+    addDeleteAndAdd(items, page, "/api/v1/acknowledgements", care);
+    addDeleteAndAdd(items, page, "/api/v1/maintenance", window);
     return items;
+  }
+
+  private static void addDeleteAndAdd(
+      List<String> items, RunningPage page, String path, String body) throws Exception {
+    add(items, "POST " + path, page.post(path, body));
+    items.add("DELETE " + path + "/1 answers " + page.delete(path + "/1").code());
+    add(items, "POST " + path, page.post(path, body));
   }
 
   private static List<String> readAll(RunningPage page) throws Exception {

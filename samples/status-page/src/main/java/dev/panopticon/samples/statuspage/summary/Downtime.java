@@ -1,5 +1,6 @@
 package dev.panopticon.samples.statuspage.summary;
 
+import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
@@ -7,7 +8,6 @@ import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.cluster.ServiceState;
-import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Subject;
 import java.util.HashSet;
@@ -66,15 +66,20 @@ public final class Downtime {
     return served;
   }
 
+  /** A query that the server rejects is a fault of the rules, and not of the source. */
+  private static boolean hasVerdict(CheckStatus check) {
+    return check.isAnswered() || check.isRejected();
+  }
+
   /** Returns the cluster and the components of which nothing is known because the source fails. */
   public static Set<Subject> withoutSamples(ClusterStatus status) {
     Set<Subject> subjects = new HashSet<>();
     if (Summary.checks(status)
-        .allMatch(check -> Signs.isOwn(check) && Signs.isOwn(check.measured()))) {
+        .allMatch(check -> hasVerdict(check) && hasVerdict(check.measured()))) {
       return subjects;
     }
     // Hold times keep the last ratings for a while, but nothing supports them.
-    boolean isAway = Summary.checks(status).noneMatch(check -> Signs.isOwn(check.measured()));
+    boolean isAway = Summary.checks(status).noneMatch(check -> hasVerdict(check.measured()));
     Set<String> affected = new HashSet<>();
     status.rootCauses().stream()
         .filter(cause -> cause.id().equals(RootCause.SOURCE))
