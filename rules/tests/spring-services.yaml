@@ -143,6 +143,10 @@ tests:
   outage, each instance crashes about once a minute:
     answer: { cart/restarts: 'n{instance="cart1:8080",crashing="all"} 3' }
     expect: { cart/restarts: critical }
+  outage, a busy service loses most of its requests:
+    traffic: { cart/traffic: "4 a second, 60 a second yesterday" }
+    answer: { cart/traffic/quietest: rate 20 }
+    expect: { cart/traffic: critical }
   one of three instances is down:
     steps:
       - { at: 0s, expect: { cart/up: healthy } }

@@ -41,7 +41,8 @@ public final class Lint {
           Code.FOREIGN_VARIABLE,
           Code.WRONG_UNIT,
           Code.UNCOUNTED_FAILURES,
-          Code.RELEASED_FORMULA);
+          Code.RELEASED_FORMULA,
+          Code.WRONG_QUANTITY);
 
   private Lint() {}
 
@@ -60,6 +61,7 @@ public final class Lint {
     try {
       for (LintedCheck check : cluster.checks()) {
         new VariableLint().inspect(check);
+        new WrongQuantityLint().inspect(check);
         if (check.loaded().isRequestCheck()) {
           new RequestLint().inspect(check);
         } else if (!check.isAsShipped()) {
@@ -159,6 +161,7 @@ public final class Lint {
     return List.of(
         new QuorumLint(),
         new RequestLint(),
+        new WrongQuantityLint(),
         new QueryLint(cluster.cluster().hostLabel()),
         new VariableLint(),
         new ExporterLint(),

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the checks for which {@code absent} or a fallback query hides that a metric is missing. */
 final class UnmeasuredChecks {
@@ -51,7 +52,8 @@ final class UnmeasuredChecks {
               .map(LoadedCheck::check)
               .filter(Check::isSymptom)
               .toList();
-      if (!symptoms.isEmpty() && !dead.blinding(symptoms.get(0)).isEmpty()) {
+      if (!symptoms.isEmpty()
+          && dead.blinding(symptoms.get(0)).stream().anyMatch(UnmeasuredChecks::isNamed)) {
         ofUnmeasuredRequests.addAll(symptoms);
       }
     }
@@ -67,10 +69,19 @@ final class UnmeasuredChecks {
     }
     for (Dead one : isOfPack(check) ? dead.blinding(check.check()) : dead.in(check.check())) {
       QueryLocation.of(check).stream()
-          .filter(at -> at.input().equals(one.input()) && at.query().equals(one.query()))
+          .filter(
+              at ->
+                  isNamed(one) && at.input().equals(one.input()) && at.query().equals(one.query()))
           .findFirst()
           .ifPresent(location -> missing.addDead(location, one.selector(), findings));
     }
+  }
+
+  /**
+   * A metric that a pack was never told is no mistake, and each status says what is not measured.
+   */
+  private static boolean isNamed(Dead metric) {
+    return !metric.selector().startsWith("unnamed_");
   }
 
   /** Returns whether a check may be rated although one of its selectors matches nothing. */
@@ -81,6 +92,12 @@ final class UnmeasuredChecks {
   }
 
   static boolean isOfPack(LoadedCheck check) {
-    return QueryLocation.of(check).stream().allMatch(query -> Packs.contain(query.place()));
+    // A counter from a parameter stands in the user's file, but its key is still in the pack.
+    return check.isRequestCheck()
+        ? Stream.of("requests", "durations", "steady", "targets", "retried", "unless")
+            .filter(check.map()::has)
+            .map(check.map()::keyPlace)
+            .allMatch(Packs::contain)
+        : QueryLocation.of(check).stream().allMatch(query -> Packs.contain(query.place()));
   }
 }

@@ -282,7 +282,10 @@ public enum Code {
   UNCOUNTED_FAILURES(102, Severity.WARNING),
 
   /** An override replaces a request check of a pack with the formula of an earlier release. */
-  RELEASED_FORMULA(103, Severity.WARNING);
+  RELEASED_FORMULA(103, Severity.WARNING),
+
+  /** A query is valid, but seems to measure something else than was meant. */
+  WRONG_QUANTITY(104, Severity.WARNING);
 
   private static final Set<Code> OF_SOURCE =
       EnumSet.of(

@@ -1,0 +1,185 @@
+package dev.panopticon.rules.lint;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.promql.PromqlExpression;
+import dev.panopticon.core.promql.PromqlExpression.Binary;
+import dev.panopticon.core.promql.PromqlExpression.Call;
+import dev.panopticon.core.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.promql.PromqlExpression.Range;
+import dev.panopticon.core.promql.PromqlExpression.Selector;
+import dev.panopticon.core.promql.PromqlExpression.Shifted;
+import dev.panopticon.core.text.Names;
+import dev.panopticon.core.traffic.Window;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
+import dev.panopticon.rules.internal.loader.QueryLocation;
+import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.rules.lint.Lint.CheckLint;
+import dev.panopticon.rules.problem.Code;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds valid queries that measure something else than was meant, and so stay healthy. */
+final class WrongQuantityLint implements CheckLint {
+  private static final Pattern REGEX =
+      Pattern.compile("[1-5][0-9.]\\.|[0-9]+(\\|[0-9]+)+|.*\\.[*+]");
+  private static final Pattern PROBE = Pattern.compile("/(healthz?|readyz?|livez?|metrics)");
+
+  @Override
+  public void inspect(LintedCheck check) {
+    if (check.loaded().isRequestCheck()) {
+      counter(check.loaded())
+          .filter(query -> !Packs.contain(query.place()))
+          .ifPresent(
+              query -> report(check, query, selectors(query).map(one -> ofCounter(one, check))));
+      return;
+    }
+    for (QueryLocation query : QueryLocation.of(check.loaded())) {
+      if (Packs.contain(query.place())) {
+        continue;
+      }
+      String text = query.query().text();
+      report(
+          check,
+          query,
+          Queries.parse(text).stream()
+              .flatMap(whole -> whole.all().stream())
+              .map(part -> ofPart(part, text)));
+    }
+  }
+
+  private static void report(LintedCheck check, QueryLocation query, Stream<String> messages) {
+    messages
+        .filter(one -> !one.isEmpty())
+        .findFirst()
+        .ifPresent(one -> check.report(Code.WRONG_QUANTITY, query.place(), one));
+  }
+
+  private static String ofPart(PromqlExpression part, String query) {
+    if (part instanceof Selector selector) {
+      return equalTo(selector, REGEX)
+          .map(
+              one ->
+                  "%1$s=%2$s compares the value as a string; write %1$s=~%2$s"
+                      .formatted(one.label(), one.value()))
+          .orElse("");
+    }
+    return (part instanceof Binary ratio && ratio.operator().equals("/"))
+        ? ofRatio(ratio, query)
+        : "";
+  }
+
+  private static String ofRatio(Binary ratio, String query) {
+    String above = metric(ratio.left());
+    String below = metric(ratio.right());
+    if (above.isEmpty() || has(Shifted.class, ratio)) {
+      return "";
+    }
+    if (above.endsWith("seconds_count") && below.equals(above.replaceFirst("_count$", "_sum"))) {
+      return "this falls as requests get slower; divide _sum by _count, or use 'durations'";
+    }
+    if (above.endsWith("_sum")
+        && below.equals(above.replaceFirst("_sum$", "_count"))
+        && !has(Range.class, ratio)) {
+      return "this is the mean since the process started, which hardly moves; use 'durations'";
+    }
+    if (!above.equals(below) || !above.matches(".*_(total|count)")) {
+      return "";
+    }
+    if (has(Range.class, ratio.left()) && !has(Range.class, ratio.right())) {
+      return "this divides a rate by all that was ever counted; use 'requests' and 'failed'";
+    }
+    boolean isBySeries =
+        ratio.matching().isEmpty()
+            && ratio.all().stream()
+                .noneMatch(one -> one instanceof Call call && call.isAggregation());
+    return (isBySeries
+            && withoutSelector(ratio.left(), query).equals(withoutSelector(ratio.right(), query)))
+        ? "this divides each series by itself, which gives 1; use 'requests' and 'failed'"
+        : "";
+  }
+
+  /** Returns the name in the only selector of an expression, or else an empty string. */
+  private static String metric(PromqlExpression side) {
+    List<Selector> all = Queries.selectors(side);
+    return all.size() == 1 ? all.get(0).name().orElse("") : "";
+  }
+
+  private static boolean has(Class<? extends PromqlExpression> kind, PromqlExpression whole) {
+    return whole.all().stream().anyMatch(kind::isInstance);
+  }
+
+  private static String withoutSelector(PromqlExpression side, String query) {
+    Selector selector = Queries.selectors(side).get(0);
+    return query.substring(side.start(), selector.start())
+        + query.substring(selector.end(), side.end());
+  }
+
+  private static String ofCounter(Selector counter, LintedCheck check) {
+    Optional<Matcher> probe = equalTo(counter, PROBE);
+    if (probe.isPresent()) {
+      return "this counts only probes; write %s!=%s"
+          .formatted(probe.get().label(), probe.get().value());
+    }
+    Set<String> own =
+        jobs(
+            check.component().checks().stream()
+                .filter(Check::isUp)
+                .flatMap(up -> up.queries().stream())
+                .flatMap(up -> Queries.selectors(up.text()).stream()));
+    // A further matcher may select this service in the counter of a proxy or a caller.
+    if (own.size() != 1
+        || counter.matchers().stream()
+            .anyMatch(one -> one.operator().startsWith("=") && !isJob(one))) {
+      return "";
+    }
+    Set<String> counted = jobs(Stream.of(counter));
+    String advice = "; for this component, write job=" + own.iterator().next();
+    if (!counted.isEmpty()) {
+      return counted.equals(own) ? "" : "this counts the requests of another job" + advice;
+    }
+    Set<String> ofSiblings =
+        jobs(
+            check.owner().checks().stream()
+                .filter(LoadedCheck::isRequestCheck)
+                .flatMap(one -> counter(one).stream())
+                .flatMap(WrongQuantityLint::selectors));
+    return ofSiblings.equals(own) ? "this counts the requests of all jobs" + advice : "";
+  }
+
+  private static Optional<QueryLocation> counter(LoadedCheck check) {
+    return QueryLocation.of(check).stream()
+        .filter(query -> query.input().name().contains(Window.REQUESTS))
+        .findFirst();
+  }
+
+  private static Stream<Selector> selectors(QueryLocation query) {
+    return Queries.selectors(query.query().text()).stream();
+  }
+
+  private static Set<String> jobs(Stream<Selector> selectors) {
+    return selectors
+        .flatMap(one -> one.matchers().stream())
+        .filter(WrongQuantityLint::isJob)
+        .map(one -> Names.quoted(withoutQuotes(one)))
+        .collect(Collectors.toSet());
+  }
+
+  private static String withoutQuotes(Matcher matcher) {
+    return matcher.value().substring(1, matcher.value().length() - 1);
+  }
+
+  private static boolean isJob(Matcher matcher) {
+    return matcher.label().equals("job") && matcher.operator().equals("=");
+  }
+
+  private static Optional<Matcher> equalTo(Selector selector, Pattern value) {
+    return selector.matchers().stream()
+        .filter(one -> one.operator().equals("=") && value.matcher(withoutQuotes(one)).matches())
+        .findFirst();
+  }
+}
