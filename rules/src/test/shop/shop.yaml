@@ -3,6 +3,7 @@ cluster: shop
 parameters: { nodes: 3 }
 components:
   web:
+    runbook: https://wiki.example.org/web
     jobs: web
     voters: nodes
     checks:
