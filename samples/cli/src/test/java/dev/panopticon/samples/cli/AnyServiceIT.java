@@ -174,7 +174,18 @@ class AnyServiceIT {
         .flatMap(component -> component.checks().stream())
         .filter(check -> check.id().equals("traffic"))
         .forEach(check -> ofTraffic.addAll(check.queries()));
-    assertThat(new LowTrafficAnswers(send).apply(ofTraffic)).isEqualTo(send.apply(ofTraffic));
+    List<Query> sent = new ArrayList<>();
+    LowTrafficAnswers sparing =
+        new LowTrafficAnswers(
+            queries -> {
+              sent.addAll(queries);
+              return send.apply(queries);
+            });
+    assertThat(sparing.apply(ofTraffic)).isEqualTo(send.apply(ofTraffic));
+    assertThat(sent)
+        .map(Query::text)
+        .filteredOn(query -> query.contains("[24h"))
+        .allMatch(query -> query.contains("lost-traffic-after-a-day"));
   }
 
   @Test

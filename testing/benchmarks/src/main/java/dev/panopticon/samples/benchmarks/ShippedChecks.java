@@ -11,6 +11,8 @@ final class ShippedChecks {
   static final Map<String, Double> PARAMETERS =
       Map.of(
           "nodes", 3.0,
+          "consul_peers", 3.0,
+          "gluster_bricks", 3.0,
           "load_healthy", 1.0,
           "load_warning", 2.0,
           "memory_healthy", 0.15,
