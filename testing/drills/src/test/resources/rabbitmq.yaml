@@ -6,3 +6,5 @@ include: classpath:rabbitmq.yaml
 override:
   rabbitmq: { for: hold }
   rabbitmq/memory-alarm: { recover-for: hold }
+  # The drill publishes and never consumes, which is rightly a warning if it runs for two minutes.
+  rabbitmq/consumers: { enabled: false }

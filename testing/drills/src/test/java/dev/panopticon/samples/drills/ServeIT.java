@@ -78,8 +78,8 @@ class ServeIT {
       assertThat(notifications).anyMatch(text -> text.contains("https://example.org/status/"));
 
       Path file = folder.resolve("cluster.yaml");
-      Files.writeString(
-          file, Files.readString(file) + "\n" + documented("override:", "\n```") + "\n");
+      String override = documented("override:", "\n```").replace("web/latency", "web/up");
+      Files.writeString(file, Files.readString(file) + "\n" + override + "\n");
       awaitNotification("resolved", "ClusterTrouble");
       assertThat(page.descendants()).as("what a killed command would leave behind").isEmpty();
     }
@@ -224,7 +224,7 @@ class ServeIT {
         """
         global: { scrape_interval: 1s }
         scrape_configs:
-          - { job_name: web, static_configs: [targets: ['127.0.0.1:%s']] }
+          - { job_name: web-exporter, static_configs: [targets: ['127.0.0.1:%s']] }
         """
             .formatted(exporter.getAddress().getPort()),
         Files.createDirectory(temp.resolve("prometheus")));

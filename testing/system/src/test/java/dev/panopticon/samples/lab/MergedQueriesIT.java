@@ -222,7 +222,12 @@ class MergedQueriesIT {
 
       assertThat(compared.merged()).isGreaterThan(queries.size() * 99 / 100);
       // The servers have no samples of earlier hours and days.
-      long ofNow = queries.stream().filter(query -> !query.text().contains(":10m] offset")).count();
+      long ofNow =
+          queries.stream()
+              .filter(query -> !query.text().contains(":10m] offset"))
+              // The probe for labels that do not fit `failed` has no result if they fit.
+              .filter(query -> !query.text().contains(" >= 20 unless count("))
+              .count();
       assertThat(compared.withSamples()).isGreaterThan((int) ofNow * 98 / 100);
     }
   }
