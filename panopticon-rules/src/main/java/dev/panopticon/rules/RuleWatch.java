@@ -1,15 +1,21 @@
 package dev.panopticon.rules;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.rules.explain.EffectiveRules;
 import dev.panopticon.rules.internal.loader.ClusterLoader;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.source.SeenFiles;
+import dev.panopticon.rules.internal.loader.source.SourceFiles;
+import dev.panopticon.rules.live.LiveCheck;
 import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.rules.problem.Problems;
+import java.lang.ref.SoftReference;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +55,11 @@ public final class RuleWatch implements AutoCloseable {
   private @Nullable Loaded pending;
 
   private volatile State state;
+
+  /**
+   * The parsed files are large and rarely needed again, so they are reloaded if memory was short.
+   */
+  private volatile SoftReference<LoadedCluster> parsed = new SoftReference<>(null);
 
   /** The result of reloading the rule files after a change. */
   public sealed interface Reload {
@@ -126,6 +137,28 @@ public final class RuleWatch implements AutoCloseable {
   }
 
   /**
+   * Returns the likely mistakes that keep checks of a status healthy, and that only the source can
+   * reveal: a misspelt selector in a check that tolerates missing series, and failing requests that
+   * no check counts. This sends a few queries for the selectors that are not from a pack, so call
+   * it once after loading, and not in each round.
+   *
+   * @param status a status of {@link #cluster()}
+   * @param source the Prometheus server that the status is from
+   */
+  public List<Problem> warnings(ClusterStatus status, SampleSource source) {
+    return Optional.ofNullable(parsed.get())
+        .or(() -> read(new ClusterLoader(new Problems())))
+        .map(
+            rules ->
+                LiveCheck.hidingFaults(
+                    rules.withMembersOf(status.cluster()),
+                    LocalDate.now(ZoneId.systemDefault()),
+                    status,
+                    source))
+        .orElse(List.of());
+  }
+
+  /**
    * Reads the files again, and returns their rules with the origin of each value.
    *
    * <p><b>Internal:</b> public for the status page. Use {@code RuleFiles.explain}.
@@ -180,7 +213,8 @@ public final class RuleWatch implements AutoCloseable {
   private Loaded load() {
     Problems problems = new Problems();
     ClusterLoader loader = new ClusterLoader(problems);
-    Optional<LoadedCluster> cluster = loader.load(clusterFile, parameters);
+    Optional<LoadedCluster> cluster = read(loader);
+    cluster.ifPresent(rules -> parsed = new SoftReference<>(rules));
     List<Problem> wrong = cluster.isPresent() ? List.of() : problems.sorted();
     return new Loaded(
         loader.seen(),
@@ -189,7 +223,20 @@ public final class RuleWatch implements AutoCloseable {
         cluster.map(RuleFiles::warnings).orElse(List.of()));
   }
 
+  private Optional<LoadedCluster> read(ClusterLoader loader) {
+    return isOnClassPath()
+        ? loader.load(clusterFile.toString(), parameters)
+        : loader.load(clusterFile, parameters);
+  }
+
+  private boolean isOnClassPath() {
+    return SourceFiles.isOnClassPath(clusterFile.toString());
+  }
+
   private RuleWatch start() {
+    if (isOnClassPath()) {
+      return this; // such a file cannot change
+    }
     Thread thread = new Thread(this::pollUntilClosed, "panopticon-rules " + clusterFile);
     thread.setDaemon(true);
     thread.start();

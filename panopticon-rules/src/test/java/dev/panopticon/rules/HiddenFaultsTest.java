@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Problem;
+import dev.panopticon.rules.trial.RuleTests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,40 @@ class HiddenFaultsTest {
           query: queue_length, healthy: value @ 100 | > | < | describe the fault
           query: fs_free_bytes, healthy: value @ 1e9 | < | > | describe the fault
           query: q, healthy: value @ 10, warning: value @ 99 | > | < | 'warning' must accept more
+          query: up, healthy: value @ 0 | >= | > | is between 0 and 1
+          query: 'rate(done_total[5m])', healthy: value @ 0 | >= | > | never below 0
+          query: @, healthy: value > 0.1 | fs_size_bytes / fs_free_bytes | fs_free_bytes / fs_size_bytes | describe the fault
+          query: 100 * (1 - fs_free_bytes / fs_size_bytes), healthy: value < @ | 900 | 90 | between 0 and 100
+          query: 1 - fs_free_bytes / fs_size_bytes, healthy: value @ | > 0.1 | < 0.9 | describe the fault
+          query: 'rate(node_cpu_seconds_total{mode="idle"}[5m])', healthy: value @ | < 0.9 | > 0.1 | describe the fault
+          query: tls_cert_expiry @, healthy: value > 86400 | `` | - time() | a Unix time
+          query: job_last_success_timestamp, healthy: value > @ | 3600 | 0 | a Unix time
+          queries: { t: job_last_run_timestamp }, value: @, healthy: value < 900 | t - now | now - t | never above 0
+          query: time() - job_last_run_timestamp_ms @, healthy: value < 900 | `` | / 1000 | never above 0
+          query: time() - job_last_run_timestamp, healthy: value < @ | 86400000 | 86400 | many milliseconds
+          query: db_lag_seconds, healthy: value < @ | 5000 | 3600 | many milliseconds
+          query: '@(queue_length[5m])', healthy: value < 100 | rate | deriv | is for counters
+          query: '@(restarts_total[15m])', healthy: value < 3 | rate | increase | restarts a second
+          query: @(pg_up), healthy: value >= 2 | count | sum | whatever their values
+          query: count(queue_length @), healthy: value < 3 | `` | > 100 | whatever their values
+          query: @(queue_length), healthy: value < 100 | min | max | the best series
+          query: fs_free_bytes, fold: @, healthy: value > 1e9 | max | min | the best series
+          query: sum by (@) (fs_free_bytes) / sum by (@) (fs_size_bytes), healthy: value > 0.1 | instance | device | hide a full one
+          query: 'histogram_quantile(0.9, @)', healthy: value < 1 | t_bucket | rate(t_bucket[5m]) | since the process started
+          query: 'histogram_quantile(@, rate(latency_bucket[5m]))', healthy: value < 1 | 0.05 | 0.5 | the quickest
+          query: '@', healthy: value > 0 | jobs_processed_total | rate(jobs_processed_total[5m]) | when the work stops
+          query: @ q offset 1d, healthy: value < 2 | `` | q / | only the past
+          query: 'avg_over_time(queue_length[@])', healthy: value < 9 | 1d | 10m | an hour or more
+          query: 'rate(errors_total[5m]) / @(requests_total[5m])', healthy: value < 0.1 | increase | rate | on both sides
+          query: 'rate(errors_total[5m]) / rate(requests_total[5m])', healthy: value < @ | 1 | 0.01 | so write 0.01
+          durations: t, healthy: 1s, outliers: @ | 95% | 5% | no quantile
+          requests: r, failed: f, healthy: 1%, for: @ | 30m | 30s | can fail for 30m
+          requests: http_total, failed: { @: error }, healthy: 1% | code | result | write 5xx
+          query: @(db_lag_seconds), healthy: value < 30 | avg | max | the best series
+          query: queue_length, idle: value @ 0, healthy: value < 9 | > | == | is idle
+          query: node_filesystem_@_bytes, healthy: value > 1e9 | size | avail | the capacity
+          query: 'rate(t_seconds_count[5m])', unit: @, healthy: value < 9 | seconds | requests | not their duration
+          query: 'rate(http_total{code=~"@"}[5m])', healthy: value < 1 | 500 | 5.. | 502, 503 and 504
           durations: t, healthy: @ | 500 | 500 s | as in 500ms
           durations: t, healthy: @ | 500m | 500 ms | m means minutes
           durations: t, healthy: 2s, warning: @ | 1s | 3s | is beyond that for a warning
@@ -100,6 +135,55 @@ class HiddenFaultsTest {
     assertThat(RuleFiles.check(write(declared, with, "query: q, healthy: value < 1")))
         .extracting(Problem::code)
         .containsExactly(Code.PARAMETER_VALUE);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          each: { query: up, label: job }, voters: 1, checks: { c: { query: 'q{app=~"@"}', healthy: value < 1 } } | pay | ${name} | for every member
+          jobs: a, checks: { c: { query: q @, voters: 0, healthy: value < 1 } }, voters: 1 | > 1 | `` | missing metric looks healthy
+          """)
+  void mistakeInAComponent_isReported_andItsRepairIsNot(
+      String keys, String wrong, String right, String message) throws IOException {
+    String rules = "panopticon: 1\ncluster: shop\ncomponents: { web: { %s } }".formatted(keys);
+    Path file = folder.resolve("shop.yaml");
+
+    assertThat(warnings(Files.writeString(file, rules.replace("@", wrong)))).contains(message);
+    assertThat(warnings(Files.writeString(file, rules.replace("@", right)))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          http_request_total | did you mean 'http_requests_total'?
+          http_requests | did you mean 'http_requests_total'?
+          http_requests_total{method="post"} | values such as "POST"
+          http_requests_total{route=~"/api"} | values such as "/api/pay"
+          http_requests_total{method="GET",zone="east-b"} |
+          grpc_requests_total |
+          """)
+  void counter_thatNarrowlyMissesTheSamplesOfATest_getsNoTraffic(String counter, String hint)
+      throws IOException {
+    write("", "", "requests: '%s', failed: { code: 5xx }, by: [], healthy: 1%%".formatted(counter));
+    Path tests =
+        Files.writeString(
+            folder.resolve("tests.yaml"),
+            """
+            panopticon-tests: 1
+            rules: shop.yaml
+            samples: http_requests_total{method="POST",route="/api/pay",zone="east-a",code="200"} 1
+            traffic: { web: 20 a second }
+            tests: { calm: { expect: { web: healthy } } }
+            """);
+
+    assertThat(RuleTests.check(tests))
+        .hasSize(hint == null ? 0 : 1)
+        .allMatch(problem -> problem.message().endsWith(hint));
   }
 
   @Test

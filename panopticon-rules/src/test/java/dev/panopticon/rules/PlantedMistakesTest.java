@@ -75,7 +75,7 @@ class PlantedMistakesTest {
           combine: majority | combine: best  | database/leader/combine/healthy: any | two servers have lost the leader | -
           up{job="web"}     | up             | frontend/up/query: any job           | the database is down             | -
           database: hard    | database: soft | frontend/depends-on/database: warn   | the database is down             | -
-          free / total      | total / free   | database/space/healthy: 0.22         | the disks are nearly full        | the division fails if 'free' is 0, and the instance then counts as silent
+          free / total      | total / free   | database/space/healthy: 0.22         | the disks are nearly full        | the division fails if 'free' is 0, and the instance then counts as silent + 'healthy' seems to describe the fault, as an alert would (healthy from 0.2 · critical below 0.2)
           value < 0.5       | value < 500    | database/latency/healthy: 0.55       | the database is slow             | the limit 500 seems to be in the wrong unit: the value is in seconds, so write 0.5 for that many milliseconds
           fold: sum         | fold: max      | frontend/requests/fold: max          | requests wait in both queues     | -
           """)
@@ -88,7 +88,7 @@ class PlantedMistakesTest {
     assertThat(failed(folder.resolve("tests/whole.yaml"))).isEqualTo(test);
     assertThat(warnings(planted))
         .filteredOn(one -> !warnings(PLANTED.resolve("shop.yaml")).contains(one))
-        .isEqualTo(warning == null ? List.of() : List.of(warning));
+        .isEqualTo(warning == null ? List.of() : List.of(warning.split(" \\+ ")));
   }
 
   @Test

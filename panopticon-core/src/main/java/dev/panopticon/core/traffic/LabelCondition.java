@@ -63,6 +63,11 @@ public final class LabelCondition {
         .collect(Collectors.joining(","));
   }
 
+  /** Returns whether the name of a label suggests that requests that succeed lack it. */
+  public static boolean isOnlyOnFailures(String label) {
+    return OF_FAILURES.matcher(label).find();
+  }
+
   /** Returns the name of the label. */
   public String label() {
     return label;

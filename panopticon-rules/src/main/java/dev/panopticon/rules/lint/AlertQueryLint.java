@@ -23,7 +23,7 @@ import java.util.Set;
  */
 final class AlertQueryLint implements CheckLint {
   private static final String MESSAGE =
-      "this query has samples only while something is wrong, so a healthy cluster looks critical; ";
+      "this query has samples only while something is wrong, so %s; %s";
   private static final Set<String> COMPARISONS = Set.of("==", "!=", "<", "<=", ">", ">=");
 
   @Override
@@ -39,9 +39,15 @@ final class AlertQueryLint implements CheckLint {
             query.place(),
             "this query drops the samples that are not healthy; remove its comparison, and keep the one in 'healthy'");
       } else if (query.isFirst() || !mayBeAbsent) {
+        String effect =
+            query.isFirst() && check.check().voters().expected() == 0
+                ? "a misspelt or missing metric looks healthy"
+                : "a healthy cluster looks critical";
         advice(query.query().text())
             .ifPresent(
-                advice -> check.report(Code.ALERT_AS_QUERY, query.place(), MESSAGE + advice));
+                advice ->
+                    check.report(
+                        Code.ALERT_AS_QUERY, query.place(), MESSAGE.formatted(effect, advice)));
       }
     }
   }

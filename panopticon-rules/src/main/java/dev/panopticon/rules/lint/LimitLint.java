@@ -1,5 +1,6 @@
 package dev.panopticon.rules.lint;
 
+import dev.panopticon.core.check.Condition.Truth;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.rules.lint.Lint.CheckLint;
@@ -9,18 +10,15 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Finds conditions that do not fit what their check measures: by their unit, or their direction.
+ * Finds conditions that do not fit what their check measures: by their unit, their direction, or
+ * because no possible value fails them.
  */
 final class LimitLint implements CheckLint {
 
   private static final Pattern OF_REQUESTS =
       Pattern.compile("request|latency|response|http|probe_duration|handling");
-  private static final Pattern FLAG = Pattern.compile("up|.*_(up|has_leader)|probe_success");
-  private static final Pattern BAD =
-      Pattern.compile(
-          "(?i)(^|_)(errors?|failed|failures|lag|latency|duration|used|usage|backlog|restarts|queue_(length|size|depth))(_|$)");
-  private static final Pattern GOOD = Pattern.compile("(?i)(_|mem)(free|avail|available)(_|$)");
-  private static final Pattern NEUTRAL = Pattern.compile("_count$|time|max|limit|budget");
+
+  private static final double HOUR_MILLIS = 3_600_000;
 
   @Override
   public void inspect(LintedCheck check) {
@@ -47,20 +45,72 @@ final class LimitLint implements CheckLint {
         return;
       }
     }
-    // With a warning, the two conditions contradict each other, which BandLint reports.
-    if (!check.map().has("warning") && isReversed(measured.metric(), bands, rated)) {
+    String query = check.asQuery(bands.number());
+    // With a warning, the two conditions may contradict each other, which BandLint reports.
+    if ((!check.map().has("warning") || rated.size() == 3)
+        && isReversed(query, measured, bands, rated)) {
       check.report(
           Code.ALARM_CONDITION,
           check.place("healthy"),
           "'healthy' seems to describe the fault, as an alert would (%s); write what is good instead"
               .formatted(bands));
+    } else if (!check.map().has("absent")) {
+      cannotFail(check, ValueRange.of(query), bands);
+      idleFaults(check, ValueRange.of(query));
+    }
+  }
+
+  /** Rates the values for which the check is idle, by taking that condition in place of 'valid'. */
+  private static void idleFaults(LintedCheck check, ValueRange values) {
+    List<NumberLine.Interval> failing =
+        check
+            .conditions()
+            .filter(any -> check.term("idle").isPresent())
+            .flatMap(
+                all ->
+                    NumberLine.of(
+                        new Conditions(
+                            check.term("idle"),
+                            all.healthy(),
+                            all.warning(),
+                            check.check().bands().otherwise()),
+                        check.numbers(),
+                        check.parameters()))
+            .stream()
+            .flatMap(line -> line.intervals().stream())
+            .filter(one -> one.outcome().healthy() != Truth.HOLDS && values.meets(one.numbers()))
+            .toList();
+    if (!failing.isEmpty()
+        && failing.stream().allMatch(one -> one.outcome().valid() == Truth.HOLDS)) {
+      check.report(
+          Code.UNREACHABLE_BAND,
+          check.place("idle"),
+          "every value that is not healthy is idle, so the check never fails; tighten or remove 'idle'");
+    }
+  }
+
+  private static void cannotFail(LintedCheck check, ValueRange values, ExactBands bands) {
+    List<ExactBands.Band> failing =
+        bands.bands().stream()
+            .filter(band -> band.rating().filter(Rating::isHealthy).isEmpty())
+            .toList();
+    // BandLint reports conditions that no number at all fails.
+    if (failing.stream().anyMatch(band -> band.rating().isPresent())
+        && failing.stream().noneMatch(values::meets)) {
+      check.report(
+          Code.UNREACHABLE_BAND,
+          check.origin("healthy"),
+          "the value is %s, so it is always healthy (%s); correct the query or the limit"
+              .formatted(values.words(), bands));
     }
   }
 
   private static String ofMaximum(Measurement measured, double limit) {
     boolean isPercentage =
         switch (measured.scale()) {
-          case SHARE -> limit >= 2 && limit <= 100;
+          case SHARE ->
+              limit >= (measured.metric().matches(".*(request|error).*_(total|count)") ? 1 : 2)
+                  && limit <= 100;
           case RATIO -> limit >= 5 && limit <= 100;
           default -> false;
         };
@@ -68,19 +118,28 @@ final class LimitLint implements CheckLint {
       return "the value is 1 at 100 %, so write " + scaled(limit, -2);
     }
     return measured.scale() == Measurement.Scale.SECONDS
-            && limit >= 100
-            && OF_REQUESTS.matcher(measured.metric()).find()
+            && isLikeMilliseconds(measured.metric(), limit)
         ? "the value is in seconds, so write " + scaled(limit, -3) + " for that many milliseconds"
         : "";
   }
 
+  private static boolean isLikeMilliseconds(String metric, double limit) {
+    if (OF_REQUESTS.matcher(metric).find() && !metric.matches(".*(timestamp|last|start).*")) {
+      return limit >= 100;
+    }
+    // Whole hours in milliseconds, or a lag in thousands that is no round time in seconds.
+    return limit > 0
+        && (limit % HOUR_MILLIS == 0
+            || (metric.contains("_lag") && limit % 1_000 == 0 && limit % 1_800 != 0));
+  }
+
   private static String ofMinimum(Measurement measured, double limit) {
-    boolean isSmall = limit > 1 && limit < 1_000;
+    boolean isSmall = limit > 1 && limit <= 10_240;
     return switch (measured.scale()) {
       case PERCENT ->
           limit > 0 && limit < 1 ? "the value is a percentage, so write " + scaled(limit, 2) : "";
       case BYTES ->
-          isSmall && GOOD.matcher(measured.metric()).find()
+          isSmall && Direction.of(measured.metric()) == Direction.FALLS
               ? "the value is in bytes, so write " + scaled(limit, 0) + "e9 for that many gigabytes"
               : "";
       case SECONDS_LEFT ->
@@ -97,16 +156,23 @@ final class LimitLint implements CheckLint {
     return BigDecimal.valueOf(limit).movePointRight(digits).stripTrailingZeros().toPlainString();
   }
 
-  private static boolean isReversed(String metric, ExactBands bands, List<ExactBands.Band> rated) {
+  private static boolean isReversed(
+      String query, Measurement measured, ExactBands bands, List<ExactBands.Band> rated) {
     boolean isZeroHealthy = bands.rating(0).filter(Rating::isHealthy).isPresent();
-    if (FLAG.matcher(metric).matches()) {
+    if (MetricKind.of(measured.metric()) == MetricKind.FLAG
+        && !measured.metric().matches(".*(is_leader|not_).*")
+        && !query.contains("false")) {
       return isZeroHealthy && bands.rating(1).filter(one -> !one.isHealthy()).isPresent();
     }
-    if (rated.size() != 2 || NEUTRAL.matcher(metric).find()) {
+    if (rated.size() < 2) {
       return false;
     }
-    return rated.get(0).rating().orElseThrow().isHealthy()
-        ? GOOD.matcher(metric).find()
-        : !isZeroHealthy && BAD.matcher(metric).find();
+    boolean acceptsLow = rated.get(0).rating().orElseThrow().isHealthy();
+    boolean acceptsHigh = rated.get(rated.size() - 1).rating().orElseThrow().isHealthy();
+    return switch (Direction.of(query)) {
+      case FALLS -> acceptsLow && !acceptsHigh && rated.get(0).to() > 0;
+      case RISES -> acceptsHigh && !acceptsLow && !isZeroHealthy;
+      case UNKNOWN -> false;
+    };
   }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds likely mistakes in rule files that load without errors. Applications use it through {@link
@@ -135,7 +136,7 @@ public final class Lint {
     for (CheckLint lint : checkLints(cluster)) {
       checks.forEach(check -> lint.inspect(check));
     }
-    for (CheckLint lint : formulaLints()) {
+    for (CheckLint lint : Stream.concat(formulaLints().stream(), otherFormulaLints()).toList()) {
       checks.stream()
           .filter(check -> !check.loaded().isRequestCheck())
           .forEach(check -> lint.inspect(check));
@@ -174,15 +175,18 @@ public final class Lint {
     return List.of(
         new BandLint(),
         new LimitLint(),
+        new LostSignalLint(),
         new ReleasedFormulaLint(),
-        new ExpressionLint(),
         new ConstantConditionLint(),
         new AlertQueryLint(),
         new UnratedNumberLint(),
-        new FoldLint(),
-        new DivisorLint(),
-        new QuantileLint(),
-        new DuplicateQueryLint());
+        new FoldLint());
+  }
+
+  /** Returns the lints of formulas whose findings hide no fault, so that loading skips them. */
+  private static Stream<CheckLint> otherFormulaLints() {
+    return Stream.of(
+        new ExpressionLint(), new DivisorLint(), new QuantileLint(), new DuplicateQueryLint());
   }
 
   /** A lint of single checks. */

@@ -3,12 +3,15 @@ package dev.panopticon.rules.lint;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.promql.PromqlExpression.Selector;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.expression.ExpressionNode;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
 import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -16,11 +19,13 @@ import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Notes;
 import dev.panopticon.rules.problem.Place;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +44,8 @@ record LintedCheck(
     Findings findings,
     ParsedExpressions terms) {
   private static final String VOTERS = "voters";
+  private static final int MAX_EXAMINED_LENGTH = 5_000;
+  private static final int MAX_EXAMINED_PARTS = 100;
 
   Check check() {
     return loaded.check();
@@ -139,6 +146,42 @@ record LintedCheck(
 
   Optional<NumberLine> numberLine() {
     return conditions().flatMap(known -> NumberLine.of(known, numbers(), parameters()));
+  }
+
+  /**
+   * Returns one of its numbers as a single query, with the named queries inserted into the formula.
+   * The result is empty if that is no PromQL, or too large to examine.
+   */
+  String asQuery(String number) {
+    Map<String, String> queries = new HashMap<>(Map.of("now", "time()"));
+    String fold = map().text("fold");
+    check()
+        .question()
+        .inputs()
+        .forEach(
+            one ->
+                queries.put(
+                    one.name(),
+                    one.alternatives().stream()
+                        .map(Query::text)
+                        .collect(Collectors.joining(" or ", fold + "(", ")"))));
+    // The arithmetic of a formula is also PromQL.
+    String formula = isQueried(number) ? number : map().text("value");
+    StringBuilder query = new StringBuilder();
+    int copied = 0;
+    for (Selector name : Queries.selectors(formula)) {
+      query
+          .append(formula, copied, name.start())
+          .append(queries.getOrDefault(name.name().orElse(""), "other"));
+      copied = name.end();
+      if (query.length() > MAX_EXAMINED_LENGTH) {
+        return "";
+      }
+    }
+    String text = query.append(formula, copied, formula.length()).toString();
+    return Queries.parse(text).filter(whole -> whole.all().size() < MAX_EXAMINED_PARTS).isPresent()
+        ? text
+        : "";
   }
 
   /** Returns whether a name stands for the result of a query, and not for the computed value. */

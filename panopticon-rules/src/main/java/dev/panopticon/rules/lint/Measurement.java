@@ -3,8 +3,6 @@ package dev.panopticon.rules.lint;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.rules.internal.promql.Queries;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -38,19 +36,8 @@ record Measurement(Scale scale, String metric) {
 
   /** Returns what a number of a check is. */
   static Measurement of(LintedCheck check, String number) {
-    Map<String, String> queries = new HashMap<>();
-    check
-        .check()
-        .question()
-        .inputs()
-        .forEach(one -> queries.put(one.name(), one.alternatives().get(0).text()));
-    // The arithmetic of a formula is also PromQL.
-    String text =
-        check.isQueried(number) ? queries.getOrDefault(number, "") : check.map().text("value");
-    Measurement found =
-        check.map().text("fold").equals("count")
-            ? UNKNOWN
-            : read(text, check.isQueried(number) ? Map.of() : queries);
+    String text = check.asQuery(number);
+    Measurement found = Queries.parse(text).map(whole -> read(whole, text)).orElse(UNKNOWN);
     if (!number.equals(Question.VALUE) || found.scale != Scale.OTHER) {
       return found;
     }
@@ -65,25 +52,17 @@ record Measurement(Scale scale, String metric) {
     return new Measurement(other, metric);
   }
 
-  private static Measurement read(String text, Map<String, String> named) {
-    return Queries.parse(text)
-        .filter(whole -> whole.all().size() < 100)
-        .map(whole -> read(whole, text, named))
-        .orElse(UNKNOWN);
-  }
-
-  private static Measurement read(PromqlExpression whole, String text, Map<String, String> named) {
+  private static Measurement read(PromqlExpression whole, String text) {
     PromqlExpression part = Queries.bare(whole);
     if (part instanceof PromqlExpression.Selector selector) {
       String name = selector.name().orElse("");
-      String query = named.get(name);
-      return query == null ? new Measurement(scale(name), name) : read(query, Map.of());
+      return new Measurement(scale(name), name);
     }
     if (part instanceof PromqlExpression.Binary binary) {
-      return combined(binary, text, named);
+      return combined(binary, text);
     }
     if (part instanceof PromqlExpression.Call call && !call.operands().isEmpty()) {
-      Measurement inner = read(call.operands().get(call.operands().size() - 1), text, named);
+      Measurement inner = read(call.operands().get(call.operands().size() - 1), text);
       if (RATES.matcher(call.name()).matches()) {
         boolean isOfCore =
             inner.metric.equals("node_cpu_seconds_total") && call.name().endsWith("rate");
@@ -92,30 +71,31 @@ record Measurement(Scale scale, String metric) {
       boolean addsShares = call.name().equals("sum") && inner.isQuotient();
       return KEEPING.matcher(call.name()).matches() && !addsShares ? inner : UNKNOWN;
     }
-    return part instanceof PromqlExpression.Range range
-        ? read(range.operand(), text, named)
-        : UNKNOWN;
+    return part instanceof PromqlExpression.Range range ? read(range.operand(), text) : UNKNOWN;
   }
 
   private boolean isQuotient() {
     return scale == Scale.SHARE || scale == Scale.RATIO;
   }
 
-  private static Measurement combined(
-      PromqlExpression.Binary binary, String text, Map<String, String> named) {
-    Measurement left = read(binary.left(), text, named);
-    Measurement right = read(binary.right(), text, named);
+  private static Measurement combined(PromqlExpression.Binary binary, String text) {
+    Measurement left = read(binary.left(), text);
+    Measurement right = read(binary.right(), text);
     String first = text.substring(binary.left().start(), binary.left().end());
     String second = text.substring(binary.right().start(), binary.right().end());
     return switch (binary.operator()) {
       case "/" -> left.dividedBy(right);
+      case "or" -> left;
       case "*" ->
           first.equals("100")
               ? right.in(Scale.PERCENT)
               : second.equals("100") ? left.in(Scale.PERCENT) : UNKNOWN;
       case "-" -> {
-        if (second.equals("time()") || second.equals("now")) {
+        if (second.equals("time()")) {
           yield left.in(Scale.SECONDS_LEFT);
+        }
+        if (first.equals("time()")) {
+          yield right.in(Scale.SECONDS);
         }
         boolean keepsScale = (first.equals("1") && right.isQuotient()) || left.scale == right.scale;
         yield keepsScale ? UNKNOWN.in(right.scale) : UNKNOWN;

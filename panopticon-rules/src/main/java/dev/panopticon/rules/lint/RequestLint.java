@@ -1,6 +1,7 @@
 package dev.panopticon.rules.lint;
 
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.text.Durations;
 import dev.panopticon.core.text.Text;
 import dev.panopticon.core.traffic.FailedSeries;
 import dev.panopticon.core.traffic.FailureGuard;
@@ -8,10 +9,12 @@ import dev.panopticon.core.traffic.FailureRule;
 import dev.panopticon.core.traffic.LabelCondition;
 import dev.panopticon.core.traffic.LatencyRule;
 import dev.panopticon.core.traffic.TrafficRule;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
@@ -20,12 +23,15 @@ import java.util.stream.Collectors;
 final class RequestLint implements CheckLint {
 
   /** A healthy share from here on is that of the requests that succeed, or 1 for 1 %. */
-  private static final double MAX_SHARE = 0.95;
+  private static final double MAX_SHARE = 0.8;
 
   /** A number without a unit from here on is more likely a percentage, or milliseconds. */
   private static final double MAX_BARE_SHARE = 0.5;
 
   private static final double MAX_BARE_SECONDS = 50;
+
+  /** Many outages are over before a hold time of this length ends. */
+  private static final Duration MAX_HOLD = Duration.ofMinutes(30);
 
   @Override
   public void inspect(LintedCheck check) {
@@ -39,6 +45,7 @@ final class RequestLint implements CheckLint {
   }
 
   private static void limits(LintedCheck check, TrafficRule rule) {
+    options(check, rule);
     double healthy = rule.limits().healthy();
     OptionalDouble warning = rule.limits().warning();
     if (hasWrongUnit(check, rule, "healthy", healthy)
@@ -54,6 +61,54 @@ final class RequestLint implements CheckLint {
           "the healthy limit (%s) is beyond that for a warning (%s), which therefore has no effect; the healthy limit must be the lower one"
               .formatted(rule.requirement(healthy), rule.requirement(warning.getAsDouble())));
     }
+  }
+
+  private static void options(LintedCheck check, TrafficRule rule) {
+    if (rule instanceof LatencyRule latency && latency.outliers() >= MAX_BARE_SHARE) {
+      check.report(
+          Code.WRONG_UNIT,
+          check.origin("outliers"),
+          "'outliers' is the share of the requests that may take any time, and no quantile; write one such as 2%");
+    }
+    if (rule instanceof LatencyRule
+        && !check.origin("healthy").source().equals(check.place("healthy").source())
+        && check.check().queries().stream()
+            .anyMatch(one -> one.text().contains("(unnamed_histogram"))) {
+      check.report(
+          Code.UNUSED_PARAMETER,
+          check.origin("healthy"),
+          "this limit has no effect, because no durations are measured; name a histogram in 'service_durations'");
+    }
+    if (rule instanceof FailureRule
+        && isHeldLong(check.loaded())
+        && !Packs.contain(check.origin("for"))
+        && check.owner().checks().stream()
+            .filter(one -> one.guard().isPresent())
+            .allMatch(RequestLint::isHeldLong)) {
+      check.report(
+          Code.UNCOUNTED_FAILURES,
+          check.origin("for"),
+          "all requests can fail for %s before this is reported; shorten 'for', or add a quicker check"
+              .formatted(Durations.print(check.check().holdTimes().worse())));
+    }
+  }
+
+  private static boolean isHeldLong(LoadedCheck check) {
+    return check.check().holdTimes().worse().compareTo(MAX_HOLD) >= 0;
+  }
+
+  /** An HTTP status code is a number, so a word such as "error" does not stand for one. */
+  private static boolean hasOnlyWords(FailedSeries series) {
+    return !series.selections().isEmpty()
+        && series.selections().stream()
+            .allMatch(
+                one ->
+                    one.counter().matches("(?s)\\w*http.*")
+                        && one.conditions().stream()
+                            .anyMatch(
+                                condition ->
+                                    condition.label().matches("code|(http.*)?status_code")
+                                        && !condition.words().isEmpty()));
   }
 
   private static boolean hasWrongUnit(
@@ -82,7 +137,8 @@ final class RequestLint implements CheckLint {
       // The text of a parameter from the application is not known here.
       if (isBare || (written.isEmpty() && limit >= 2 * MAX_BARE_SECONDS)) {
         advice = "write the unit, as in %sms".formatted(number);
-      } else if (written.matches("[0-9]{3,} ?m")) {
+      } else if (written.matches(
+          check.map().text("durations").contains("http") ? "[0-9]+ ?m" : "[0-9]{3,} ?m")) {
         advice = "m means minutes, so write %ss".formatted(written);
       }
     }
@@ -112,7 +168,10 @@ final class RequestLint implements CheckLint {
             .toList();
     List<String> missed =
         LabelCondition.SERVER_ERRORS.stream()
-            .filter(code -> all.stream().noneMatch(series -> series.mayInclude(code)))
+            .filter(
+                code ->
+                    all.stream()
+                        .noneMatch(series -> series.mayInclude(code) && !hasOnlyWords(series)))
             .sorted()
             .toList();
     // One or two codes may be left out on purpose.

@@ -9,6 +9,7 @@ import dev.panopticon.core.promql.PromqlExpression.Range;
 import dev.panopticon.core.promql.PromqlExpression.Selector;
 import dev.panopticon.core.promql.PromqlExpression.Shifted;
 import dev.panopticon.core.text.Names;
+import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.core.traffic.Window;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.QueryLocation;
@@ -27,10 +28,18 @@ import java.util.stream.Stream;
 final class WrongQuantityLint implements CheckLint {
   private static final Pattern REGEX =
       Pattern.compile("[1-5][0-9.]\\.|[0-9]+(\\|[0-9]+)+|.*\\.[*+]");
-  private static final Pattern PROBE = Pattern.compile("/(healthz?|readyz?|livez?|metrics)");
+  private static final Pattern PROBE =
+      Pattern.compile("/(actuator/)?(healthz?|readyz?|livez?|metrics|ping)");
 
   @Override
   public void inspect(LintedCheck check) {
+    if (isSameForAllMembers(check)) {
+      check.report(
+          Code.WRONG_QUANTITY,
+          check.loaded().id().place(),
+          "this check rates the same series for every member of the family; select those of one member with \"${name}\"");
+      return;
+    }
     if (check.loaded().isRequestCheck()) {
       counter(check.loaded())
           .filter(query -> !Packs.contain(query.place()))
@@ -76,7 +85,7 @@ final class WrongQuantityLint implements CheckLint {
   private static String ofRatio(Binary ratio, String query) {
     String above = metric(ratio.left());
     String below = metric(ratio.right());
-    if (above.isEmpty() || has(Shifted.class, ratio)) {
+    if (above.isEmpty() || Queries.has(Shifted.class, ratio)) {
       return "";
     }
     if (above.endsWith("seconds_count") && below.equals(above.replaceFirst("_count$", "_sum"))) {
@@ -84,39 +93,58 @@ final class WrongQuantityLint implements CheckLint {
     }
     if (above.endsWith("_sum")
         && below.equals(above.replaceFirst("_sum$", "_count"))
-        && !has(Range.class, ratio)) {
+        && !Queries.has(Range.class, ratio)) {
       return "this is the mean since the process started, which hardly moves; use 'durations'";
     }
-    if (!above.equals(below) || !above.matches(".*_(total|count)")) {
+    if (!above.matches("[^:]*_(total|count|sum)")
+        || !(above.equals(below) || below.matches("[^:]*(requests_total|_seconds_count)"))) {
       return "";
     }
-    if (has(Range.class, ratio.left()) && !has(Range.class, ratio.right())) {
+    if (Queries.has(Range.class, ratio.left()) && !Queries.has(Range.class, ratio.right())) {
       return "this divides a rate by all that was ever counted; use 'requests' and 'failed'";
     }
+    if (!Queries.has(Range.class, ratio) && below.contains("request")) {
+      return "this is the share since the process started, which hardly moves; use 'requests' and 'failed'";
+    }
+    if (calls("i?rate", ratio.left()) && calls("increase", ratio.right())) {
+      return "this divides a rate a second by the increase in a whole range; use rate() on both sides";
+    }
     boolean isBySeries =
-        ratio.matching().isEmpty()
+        above.equals(below)
+            && ratio.matching().isEmpty()
             && ratio.all().stream()
                 .noneMatch(one -> one instanceof Call call && call.isAggregation());
     return (isBySeries
-            && withoutSelector(ratio.left(), query).equals(withoutSelector(ratio.right(), query)))
+            && Queries.withoutSelector(ratio.left(), query)
+                .equals(Queries.withoutSelector(ratio.right(), query)))
         ? "this divides each series by itself, which gives 1; use 'requests' and 'failed'"
         : "";
+  }
+
+  private static boolean calls(String names, PromqlExpression side) {
+    return !Queries.has(Binary.class, side)
+        && side.all().stream()
+            .anyMatch(part -> part instanceof Call call && call.name().matches(names));
+  }
+
+  /** Returns whether a check of a family's template does not depend on the member. */
+  private static boolean isSameForAllMembers(LintedCheck check) {
+    return check.owner().source().map().has("each")
+        && !check.check().isUp()
+        && QueryLocation.of(check.loaded()).stream()
+            .noneMatch(
+                query ->
+                    Packs.contain(query.place())
+                        || (!query.input().name().equals(TrafficRule.TARGETS)
+                            && query.query().text().contains("{name")))
+        && Stream.of("value", "valid", "idle", "healthy")
+            .noneMatch(key -> check.map().text(key).contains("name"));
   }
 
   /** Returns the name in the only selector of an expression, or else an empty string. */
   private static String metric(PromqlExpression side) {
     List<Selector> all = Queries.selectors(side);
     return all.size() == 1 ? all.get(0).name().orElse("") : "";
-  }
-
-  private static boolean has(Class<? extends PromqlExpression> kind, PromqlExpression whole) {
-    return whole.all().stream().anyMatch(kind::isInstance);
-  }
-
-  private static String withoutSelector(PromqlExpression side, String query) {
-    Selector selector = Queries.selectors(side).get(0);
-    return query.substring(side.start(), selector.start())
-        + query.substring(selector.end(), side.end());
   }
 
   private static String ofCounter(Selector counter, LintedCheck check) {

@@ -1,6 +1,7 @@
 package dev.panopticon.rules.live;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.sample.Answer;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Runs all queries of a cluster against a sample source, such as a Prometheus server, and reports
@@ -150,6 +152,55 @@ public final class LiveCheck {
     return List.copyOf(unrated);
   }
 
+  /**
+   * Returns the mistakes that keep checks of a status healthy, and that only the source can reveal.
+   *
+   * <p><b>Internal:</b> public only for the other packages of Panopticon. Use {@code RuleWatch}.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports") // only this module calls it
+  public static List<Problem> hidingFaults(
+      LoadedCluster loaded, LocalDate today, ClusterStatus status, SampleSource source) {
+    Problems problems = new Problems();
+    try {
+      hidingFaults(loaded, Findings.of(loaded, today, problems), status, source);
+    } catch (Problems.Ended limitExceeded) {
+      // The warnings up to the limit are enough.
+    }
+    return problems.sorted();
+  }
+
+  private static void hidingFaults(
+      LoadedCluster loaded, Findings findings, ClusterStatus status, SampleSource source) {
+    MisspeltSelectors selectors = new MisspeltSelectors(status.scenario().snapshot());
+    UncountedFailures uncounted = new UncountedFailures(loaded);
+    CappedQuantiles quantiles = new CappedQuantiles();
+    Set<Place> reported =
+        findings.problems().sorted().stream().map(Problem::place).collect(Collectors.toSet());
+    for (LoadedComponent component : loaded.components()) {
+      Set<String> healthy =
+          status.component(component.component().id()).stream()
+              .flatMap(one -> one.checks().stream())
+              .filter(one -> one.measured().rating().isHealthy())
+              .map(one -> one.check().id())
+              .collect(Collectors.toSet());
+      for (LoadedCheck check : component.checks()) {
+        if (healthy.contains(check.check().id())
+            && QueryLocation.of(check).stream().noneMatch(one -> reported.contains(one.place()))
+            && check.map().get("failed").filter(one -> reported.contains(one.place())).isEmpty()) {
+          Findings ofCheck = findings.within(component.source().map()).within(check.map());
+          selectors.add(component, check, ofCheck);
+          uncounted.add(component, check, ofCheck);
+          quantiles.add(component, check, ofCheck);
+        }
+      }
+    }
+    selectors.report(queries -> withEmptyAnswers(source.fetch(queries)));
+    uncounted.report(source);
+    quantiles.report(source);
+  }
+
   private static Set<String> jobs(Answer answer) {
     return new TreeSet<>(
         Answers.samples(answer).stream().map(one -> one.labels().value("job")).toList());
@@ -178,6 +229,7 @@ public final class LiveCheck {
     missing.report();
     counters.report(source);
     failures.report(source);
+    hidingFaults(loaded, findings, loaded.cluster().evaluate(snapshot), source);
     for (String message :
         new UntrustedSamples(source, snapshot, loaded.cluster().queries()).messages()) {
       findings.add(Code.NOT_JOINABLE, Place.whole(loaded.root().place().source()), message);

@@ -167,6 +167,13 @@ final class ChangeReader {
                     .formatted(key.text()));
           }
         });
+    for (Entry entry : entries) {
+      cluster
+          .component(TrafficReader.component(entry))
+          .flatMap(component -> MisspeltCounters.find(component, changed.recorded().samples()))
+          .ifPresent(
+              message -> problems.add(Code.TEST_SERIES_UNASKED, entry.key().place(), message));
+    }
     changed = changed.with(traffic);
     return changed;
   }

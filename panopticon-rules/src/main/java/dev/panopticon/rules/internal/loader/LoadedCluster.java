@@ -59,7 +59,11 @@ public record LoadedCluster(
    * families. A cluster without families is returned as it is.
    */
   public LoadedCluster discover(SampleSource source) {
-    Cluster found = cluster.discover(source);
+    return withMembersOf(cluster.discover(source));
+  }
+
+  /** Returns these rules with the members that a discovery has already found. */
+  public LoadedCluster withMembersOf(Cluster found) {
     if (!(found.discovery().orElse(null) instanceof FamilyDiscovery discovery)) {
       return this;
     }

@@ -50,6 +50,28 @@ public final class Queries {
     }
   }
 
+  /** Returns the text of a part of a query, with its first selector left out. */
+  public static String withoutSelector(PromqlExpression part, String query) {
+    PromqlExpression selector = selectors(part).get(0);
+    return query.substring(part.start(), selector.start())
+        + query.substring(selector.end(), part.end());
+  }
+
+  /** Returns a matcher as PromQL without spaces. */
+  public static String text(PromqlExpression.Matcher matcher) {
+    return matcher.label() + matcher.operator() + matcher.value();
+  }
+
+  /** Returns the matchers of a selector as PromQL without spaces. */
+  public static List<String> matchers(PromqlExpression.Selector selector) {
+    return selector.matchers().stream().map(Queries::text).toList();
+  }
+
+  /** Returns whether an expression has a part of some kind. */
+  public static boolean has(Class<? extends PromqlExpression> kind, PromqlExpression whole) {
+    return whole.all().stream().anyMatch(kind::isInstance);
+  }
+
   /** Returns an expression without the parentheses around it. */
   public static PromqlExpression bare(PromqlExpression expression) {
     return expression instanceof PromqlExpression.Parentheses outer

@@ -1,12 +1,17 @@
 package dev.panopticon.samples.cli;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.rules.RuleWatch;
 import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.rules.problem.ProblemText;
 import dev.panopticon.samples.options.RuleProblems;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Clusters whose rule files are reloaded when they change. Not thread-safe. */
 final class ReloadedRules implements AutoCloseable {
@@ -15,6 +20,8 @@ final class ReloadedRules implements AutoCloseable {
   private final List<RuleWatch> watches;
   private List<Cluster> clusters;
   private boolean isChanged;
+  private List<Cluster> compared = List.of();
+  private List<Problem> ofSource = List.of();
 
   ReloadedRules(List<RuleWatch> watches) {
     this.watches = List.copyOf(watches);
@@ -31,7 +38,24 @@ final class ReloadedRules implements AutoCloseable {
 
   /** Returns a line for each mistake that can hide a fault, in the rules that are in effect. */
   List<String> warnings() {
-    return RuleProblems.warnings(watches.stream().flatMap(one -> one.warnings().stream()).toList());
+    return RuleProblems.warnings(
+        Stream.concat(watches.stream().flatMap(one -> one.warnings().stream()), ofSource.stream())
+            .toList());
+  }
+
+  /** Looks for the mistakes that only a server can reveal, once for each version of the rules. */
+  void compare(Collection<ClusterStatus> statuses, SampleSource source) {
+    if (source instanceof PrometheusSource && !clusters.equals(compared)) {
+      compared = clusters;
+      ofSource =
+          watches.stream()
+              .flatMap(
+                  watch ->
+                      statuses.stream()
+                          .filter(status -> status.cluster().id().equals(watch.cluster().id()))
+                          .flatMap(status -> watch.warnings(status, source).stream()))
+              .toList();
+    }
   }
 
   private List<Cluster> current() {

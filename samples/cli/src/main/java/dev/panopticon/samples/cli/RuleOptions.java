@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
@@ -45,11 +44,6 @@ final class RuleOptions {
   /** Loads all clusters. */
   List<Cluster> load() {
     return each(RuleFiles::load);
-  }
-
-  /** Loads all clusters, and reports the mistakes in them that can hide a fault. */
-  List<Cluster> load(Consumer<Problem> onWarning) {
-    return each((file, values) -> RuleFiles.load(file.toString(), values, onWarning));
   }
 
   /** Loads all clusters, and loads them again when their files change. */

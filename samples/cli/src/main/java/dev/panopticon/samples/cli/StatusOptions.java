@@ -8,16 +8,14 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.rules.explain.EffectiveRules;
-import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.options.ExitCode;
-import dev.panopticon.samples.options.RuleProblems;
 import dev.panopticon.samples.options.SampleFeed;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,7 +29,7 @@ import picocli.CommandLine.Mixin;
 final class StatusOptions {
   @Mixin private RuleOptions rules = new RuleOptions();
   @Mixin private SourceOptions source = new SourceOptions();
-  private final List<Problem> warnings = new ArrayList<>();
+  private List<String> warnings = List.of();
   private @Nullable List<EffectiveRules> explained;
 
   /**
@@ -69,7 +67,7 @@ final class StatusOptions {
 
   /** Returns a line for each mistake that can hide a fault, in the rules that were evaluated. */
   List<String> warnings() {
-    return RuleProblems.warnings(warnings);
+    return warnings;
   }
 
   /** Returns whether a source of samples is given. */
@@ -161,7 +159,8 @@ final class StatusOptions {
   private Evaluation fetch(
       Shell shell, List<NodeMaintenance> maintenance, ComponentSelection only, FaultStarts starts) {
     SampleFeed feed = source.openFeed(shell.clock());
-    List<Cluster> loaded = rules.load(warnings::add);
+    ReloadedRules files = loadOnce();
+    List<Cluster> loaded = files.clusters();
     starts.requireHistory(feed.source());
     long beganNanos = System.nanoTime();
     Instant began = shell.clock().instant();
@@ -169,22 +168,38 @@ final class StatusOptions {
         only.of(loaded.stream().map(cluster -> cluster.discover(feed.source())).toList());
     Snapshot snapshot = WatchedClusters.snapshot(feed.source(), clusters);
     Instant now = shell.clock().instant();
-    return new Evaluation(
+    List<ClusterStatus> statuses =
         clusters.stream()
             .map(cluster -> cluster.evaluate(snapshot, maintenance))
             .map(
                 status ->
                     starts.add(status, feed, Duration.ofNanos(System.nanoTime() - beganNanos)))
-            .toList(),
+            .toList();
+    Duration left = feed.deadline().minusNanos(System.nanoTime() - beganNanos);
+    if (starts != FaultStarts.IGNORED
+        && left.toMillis() > 0
+        && feed.source() instanceof PrometheusSource prometheus) {
+      files.compare(statuses, prometheus.withDeadline(left));
+      warnings = files.warnings();
+    }
+    return new Evaluation(
+        statuses,
         Duration.between(began, now),
         Duration.between(snapshot.at(), now),
         advice(snapshot));
   }
 
+  private ReloadedRules loadOnce() {
+    try (ReloadedRules files = rules.follow()) {
+      warnings = files.warnings();
+      return files;
+    }
+  }
+
   /** Reads the recorded verdicts of all clusters with a single fetch. */
   Evaluation read(Shell shell, VerdictSourceOptions verdicts, ComponentSelection only) {
     Function<List<Cluster>, List<ClusterStatus>> store = open(verdicts);
-    List<Cluster> clusters = rules.load(warnings::add);
+    List<Cluster> clusters = loadOnce().clusters();
     Instant began = shell.clock().instant();
     List<ClusterStatus> statuses =
         only.ofRecorded(

@@ -1,11 +1,9 @@
 package dev.panopticon.samples.cli;
 
-import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.samples.options.DurationConverter;
 import dev.panopticon.samples.options.MaintenanceFile;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -85,12 +83,12 @@ final class WatchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     Optional<MaintenanceFile> windows = maintenance.file(verdicts).map(MaintenanceFile::open);
-    Function<List<Cluster>, WatchedClusters.Result> nextRound = open(windows);
+    Function<ReloadedRules, WatchedClusters.Result> nextRound = open(windows);
     try (ReloadedRules rules = options.follow();
         WatchView view = WatchView.of(shell, isVerbose)) {
       for (long round = 1; ; round++) {
         long began = System.nanoTime();
-        WatchedClusters.Result seen = nextRound.apply(rules.clusters());
+        WatchedClusters.Result seen = nextRound.apply(rules);
         view.warn(rules.warnings());
         view.show(
             seen,
@@ -109,15 +107,19 @@ final class WatchCommand implements Callable<Integer> {
     }
   }
 
-  private Function<List<Cluster>, WatchedClusters.Result> open(Optional<MaintenanceFile> windows) {
+  private Function<ReloadedRules, WatchedClusters.Result> open(Optional<MaintenanceFile> windows) {
     WatchedClusters watched =
         windows
             .map(file -> new WatchedClusters(interval, file))
             .orElseGet(() -> new WatchedClusters(interval));
     if (verdicts.isGiven()) {
-      return options.open(verdicts).andThen(watched::track);
+      return options.open(verdicts).andThen(watched::track).compose(ReloadedRules::clusters);
     }
     SampleSource source = options.openLive(shell.clock());
-    return clusters -> watched.fetch(clusters, source);
+    return rules -> {
+      WatchedClusters.Result seen = watched.fetch(rules.clusters(), source);
+      rules.compare(seen.statuses(), source);
+      return seen;
+    };
   }
 }

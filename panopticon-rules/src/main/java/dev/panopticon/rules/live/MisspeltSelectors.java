@@ -1,0 +1,205 @@
+package dev.panopticon.rules.live;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.promql.PromqlExpression.Selector;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.text.Names;
+import dev.panopticon.core.text.Text;
+import dev.panopticon.core.traffic.LabelCondition;
+import dev.panopticon.core.traffic.Window;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.QueryLocation;
+import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.probe.NearMisses;
+import dev.panopticon.rules.internal.promql.Answers;
+import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.rules.internal.suppress.Findings;
+import dev.panopticon.rules.problem.Code;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the selectors of users that match nothing by mistake, in checks that tolerate that. */
+final class MisspeltSelectors {
+
+  private final Snapshot snapshot;
+  private final List<Candidate> candidates = new ArrayList<>();
+
+  /**
+   * A selector that may match nothing.
+   *
+   * @param scope its matchers that are known to be right, because the check of {@code up} has them
+   * @param targets the matchers of the component's targets
+   * @param isRequired whether it stands for all requests, and so does not wait for a fault
+   * @param isBusy whether it stands for the durations of requests that another check counts
+   */
+  private record Candidate(
+      Selector selector,
+      QueryLocation location,
+      List<String> scope,
+      List<String> targets,
+      boolean isRequired,
+      boolean isBusy,
+      Findings findings) {
+
+    Query labels() {
+      List<String> labels =
+          selector.matchers().stream().map(Matcher::unquotedLabel).distinct().toList();
+      return Query.of(
+          "group by (%s) (last_over_time(%s{%s}[1h]))"
+              .formatted(
+                  Names.labels(labels), selector.metric().orElseThrow(), String.join(",", scope)));
+    }
+
+    /** Without targets, only the start of the name keeps the query small. */
+    Query names() {
+      String start = selector.metric().orElseThrow().replaceFirst("^([^_]*_.?.?).*", "$1");
+      return Query.of(
+          "group by (__name__) ({%s})"
+              .formatted(
+                  targets.isEmpty() ? "__name__=~\"" + start + ".*\"" : String.join(",", targets)));
+    }
+  }
+
+  MisspeltSelectors(Snapshot snapshot) {
+    this.snapshot = snapshot;
+  }
+
+  /** Remembers the selectors of a check for which the snapshot does not show that they match. */
+  void add(LoadedComponent owner, LoadedCheck check, Findings findings) {
+    List<List<String>> jobs =
+        owner.component().checks().stream()
+            .filter(Check::isUp)
+            .flatMap(up -> Queries.selectors(up.queries().get(0).text()).stream().limit(1))
+            .map(Queries::matchers)
+            .toList();
+    List<String> targets = jobs.size() == 1 ? jobs.get(0) : List.of();
+    for (QueryLocation location : QueryLocation.of(check)) {
+      if (Packs.contain(location.place()) || !mayMatchNothing(check, location)) {
+        continue;
+      }
+      boolean isRequired =
+          check.isRequestCheck()
+              && isOfAllRequests(location)
+              && check.check().voters().expected() > 0;
+      boolean isBusy = isRequired && check.map().has("durations") && hasRequests(owner);
+      for (Selector selector : measuring(location)) {
+        List<String> scope =
+            Queries.matchers(selector).stream()
+                .filter(one -> jobs.stream().anyMatch(job -> job.contains(one)))
+                .toList();
+        candidates.add(
+            new Candidate(selector, location, scope, targets, isRequired, isBusy, findings));
+      }
+    }
+  }
+
+  private boolean mayMatchNothing(LoadedCheck check, QueryLocation location) {
+    boolean isEmpty =
+        location.input().alternatives().stream()
+            .filter(query -> !query.text().startsWith("vector("))
+            .allMatch(query -> Answers.isEmpty(snapshot.answer(query)));
+    if (!check.isRequestCheck()) {
+      return isEmpty
+          || location.query().text().matches("(?s).*\\bor\\b.*(vector|\\b0 *\\*|\\* *0\\b).*");
+    }
+    boolean isOwnCounter =
+        location.input().name().equals(Window.MEDIUM.name(Window.FAILED))
+            && check.guard().filter(guard -> guard.series().selections().isEmpty()).isPresent();
+    return isEmpty && (isOfAllRequests(location) || isOwnCounter);
+  }
+
+  private static boolean isOfAllRequests(QueryLocation location) {
+    return location.input().name().equals(Window.MEDIUM.name(Window.REQUESTS));
+  }
+
+  private boolean hasRequests(LoadedComponent owner) {
+    return owner.checks().stream()
+        .filter(one -> one.guard().isPresent())
+        .limit(1)
+        .flatMap(one -> QueryLocation.of(one).stream())
+        .filter(MisspeltSelectors::isOfAllRequests)
+        .flatMap(one -> Answers.samples(snapshot.answer(one.query())).stream())
+        .anyMatch(sample -> sample.value() >= Window.ENOUGH);
+  }
+
+  private static List<Selector> measuring(QueryLocation location) {
+    return Queries.selectors(location.query().text()).stream()
+        .filter(one -> !one.metric().orElse("up").matches("up|unnamed_.*"))
+        .toList();
+  }
+
+  void report(SampleSource source) {
+    if (candidates.isEmpty()) {
+      return;
+    }
+    Snapshot labels = source.fetch(candidates.stream().map(Candidate::labels).distinct().toList());
+    List<Candidate> unknown = new ArrayList<>();
+    for (Candidate one : candidates) {
+      Answer answer = labels.answer(one.labels());
+      if (Answers.isEmpty(answer)) {
+        unknown.add(one);
+      } else if (answer instanceof Answer.Samples found && !found.isPartial()) {
+        report(
+            one,
+            NearMisses.ofValue(one.selector(), series(answer))
+                .or(() -> ofLabel(one, series(answer))));
+      }
+    }
+    if (!unknown.isEmpty()) {
+      Snapshot names = source.fetch(unknown.stream().map(Candidate::names).distinct().toList());
+      for (Candidate one : unknown) {
+        report(
+            one,
+            NearMisses.ofMetric(one.selector(), series(names.answer(one.names())))
+                .or(
+                    () ->
+                        Optional.of("the component has requests, so check the name")
+                            .filter(hint -> one.isBusy())));
+      }
+    }
+  }
+
+  private static void report(Candidate one, Optional<String> hint) {
+    String selector =
+        one.location().query().text().substring(one.selector().start(), one.selector().end());
+    hint.ifPresent(
+        text ->
+            one.findings()
+                .add(
+                    Code.NO_SAMPLES,
+                    one.location().place(),
+                    "'%s' matches no series, so it measures nothing; %s"
+                        .formatted(Text.visible(Text.abbreviate(selector, 100)), text)));
+  }
+
+  private static Optional<String> ofLabel(Candidate one, List<Labels> series) {
+    for (Matcher matcher : NearMisses.unmet(one.selector(), series).toList()) {
+      List<String> values = NearMisses.values(matcher.unquotedLabel(), series);
+      if (values.isEmpty()
+          && matcher.operator().startsWith("=")
+          && !LabelCondition.isOnlyOnFailures(matcher.label())) {
+        return Optional.of("the metric has no label " + matcher.label());
+      }
+      if (!values.isEmpty() && one.isRequired() && matcher.operator().startsWith("=")) {
+        return Optional.of(
+            "the source has %s %s"
+                .formatted(
+                    matcher.label(),
+                    Text.list(values.stream().map(OtherLabels::shown).toList(), 5)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static List<Labels> series(Answer answer) {
+    return Answers.samples(answer).stream().map(Sample::labels).toList();
+  }
+}

@@ -1,0 +1,125 @@
+package dev.panopticon.samples.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.rules.RuleWatch;
+import dev.panopticon.rules.live.LiveCheck;
+import dev.panopticon.rules.problem.Problem;
+import dev.panopticon.testing.Generation;
+import dev.panopticon.testing.RemoteWrite;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Mistakes that keep rules healthy during an outage, and that only a real server reveals. */
+class HiddenFaultsIT {
+
+  @TempDir private static Path temp;
+  private static ServerProcess server;
+
+  @BeforeAll
+  static void start() throws Exception {
+    server =
+        ServerProcess.startPrometheus(
+            Generation.CURRENT.prometheus(),
+            "{}\n",
+            temp,
+            ServerProcess.freePort(),
+            "--web.enable-remote-write-receiver");
+    RemoteWrite samples = new RemoteWrite(Instant.now().plusSeconds(300));
+    String series =
+        """
+        up 1
+        queue_length{queue="orders"} 5000
+        http_requests_total{handler="/",method="GET",code="200"} 3
+        http_requests_total{handler="/pay",method="POST",code="503"} 1
+        wait_bucket{le="10"} 0
+        wait_bucket{le="+Inf"} 1
+        """;
+    for (Sample one : SampleText.parse(series)) {
+      String name = one.labels().metric();
+      boolean isCounter = name.matches(".*_(total|bucket)");
+      samples.add(
+          name,
+          one.labels().with("job", "web").with("instance", "a").asMap(),
+          900,
+          0,
+          age -> one.value() * (isCounter ? 900 - age : 1));
+    }
+    samples.sendTo(server.uri());
+  }
+
+  @AfterAll
+  static void stop() {
+    if (server != null) {
+      server.close();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          query: @, voters: 0, healthy: value < 9 | queue_lenght | queue_errors | did you mean 'queue_length'?
+          query: 'queue_length{queue="@"}', voters: 0, healthy: value < 9 | order | dead | "orders"
+          queries: { a: up, b: @ }, absent: 0, healthy: b < a | queue_size | queue_errors | 'queue_length'
+          query: 'sum(http_requests_total{@}) or vector(0)', by: [], healthy: value < 1 | status="429" | code="429" | no label status
+          query: 'sum(http_requests_total{code=~"@"}) or vector(0)', by: [], healthy: value < 1 | 4xx | 4.. | "200"
+          query: 'histogram_quantile(0.9, rate(wait_bucket[5m]))', healthy: value @ 10 | <= | < | largest bucket, 10
+          requests: 'http_requests_total{method="@"}', failed: { code: 5xx }, targets: up, healthy: 1% | post | POST | "POST"
+          requests: http_requests_total, failed: { code: @ }, healthy: 60% | 500-502 | 5xx | "503"
+          """)
+  void mistakeInACheck_isReported_andALookAlikeIsNot(
+      String check, String wrong, String right, String message) throws Exception {
+    mistake_isReported_andALookAlikeIsNot(
+        "jobs: web, voters: 1, checks: { c: { %s } }".formatted(check), wrong, right, message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          extends: 'classpath:http-service.yaml', with: { http_job: web, http_instances: 1, http_ignored: [@] } | /pay | /health | 25 % of the requests
+          extends: 'classpath:service.yaml', with: { service_job: web, service_requests: http_requests_total @ } | , service_durations: took | `` | took_count
+          """)
+  void mistake_isReported_andALookAlikeIsNot(
+      String component, String wrong, String right, String message) throws Exception {
+    try (PrometheusSource source =
+        PrometheusSource.at(server.uri()).withDeadline(Duration.ofMinutes(1))) {
+      Path file = write(component.replace("@", wrong));
+      assertThat(warnings(file, source)).anyMatch(one -> one.message().contains(message));
+      assertThat(LiveCheck.of(file, Map.of(), LocalDate.EPOCH, source)).isNotEmpty();
+      assertThat(warnings(write(component.replace("@", right)), source)).isEmpty();
+    }
+  }
+
+  private static Path write(String component) throws Exception {
+    return Files.writeString(
+        temp.resolve("shop.yaml"),
+        "panopticon: 1\ncluster: shop\ncomponents: { web: { %s } }".formatted(component));
+  }
+
+  private static List<Problem> warnings(Path file, SampleSource source) {
+    try (RuleWatch rules = RuleFiles.watch(file)) {
+      return rules.warnings(rules.cluster().evaluate(source), source);
+    }
+  }
+}
