@@ -3,12 +3,14 @@ package dev.panopticon.rules.lint;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Combination.Ladder;
 import dev.panopticon.core.rating.Rung;
+import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
+import java.util.Map;
 import java.util.Optional;
 
 /** Finds even numbers of voters, where a majority tolerates no more losses than with one less. */
@@ -66,12 +68,25 @@ final class QuorumLint implements CheckLint {
 
   /** Returns where the number stands: for a parameter, where it gets its value. */
   private static Place size(LintedCheck check) {
-    Optional<Place> given =
-        check
-            .scalar("voters")
-            .map(Scalar::text)
-            .map(String::strip)
-            .map(check.owner().parameters().places()::get);
-    return given.orElse(check.place("voters"));
+    return check
+        .scalar("voters")
+        .flatMap(name -> origin(check, name))
+        .orElse(check.place("voters"));
+  }
+
+  /** A default that only names another parameter is changed where that one is set. */
+  private static Optional<Place> origin(LintedCheck check, Scalar parameter) {
+    String name = parameter.text().strip();
+    Map<String, Place> places = check.owner().parameters().places();
+    return check
+        .owner()
+        .source()
+        .map()
+        .section("parameters")
+        .get(name)
+        .flatMap(ParameterValues::declaredValue)
+        .filter(value -> value.place().equals(places.get(name)))
+        .map(value -> value instanceof Scalar other ? places.get(other.text()) : null)
+        .or(() -> Optional.ofNullable(places.get(name)));
   }
 }

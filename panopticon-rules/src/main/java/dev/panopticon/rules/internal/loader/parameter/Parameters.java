@@ -167,16 +167,6 @@ public final class Parameters {
         .forEach(
             parameter ->
                 source(parameter).ifPresent(value -> places.put(parameter.name(), value.place())));
-    // A default that only names another parameter is changed where that one is set.
-    for (Parameter parameter : declared.values()) {
-      if (!isGiven(parameter.name()) && parameter.type() == Parameter.Type.NUMBER) {
-        parameter
-            .byDefault()
-            .map(ParameterValues::text)
-            .map(places::get)
-            .ifPresent(other -> places.put(parameter.name(), other));
-      }
-    }
     return places;
   }
 
