@@ -16,6 +16,8 @@ module dev.panopticon.core {
       dev.panopticon.rules;
   exports dev.panopticon.core.pairing to
       dev.panopticon.rules;
+  exports dev.panopticon.core.plan to
+      dev.panopticon.prometheus;
   exports dev.panopticon.core.promql to
       dev.panopticon.prometheus,
       dev.panopticon.rules;
@@ -29,6 +31,7 @@ module dev.panopticon.core {
       dev.panopticon.prometheus,
       dev.panopticon.rules;
   exports dev.panopticon.core.traffic to
+      dev.panopticon.prometheus,
       dev.panopticon.rules;
   exports dev.panopticon.core.watch;
 }

@@ -35,9 +35,10 @@ class CoreArchitectureTest {
       pairing text promql sample
       traffic text promql sample rating
       check lazy text promql sample rating machine pairing traffic
+      plan promql sample traffic check
       evidence text promql sample rating traffic check
       node text sample rating machine check evidence
-      cluster lazy text promql sample rating machine traffic check evidence node
+      cluster lazy text promql sample rating machine traffic check plan evidence node
       series sample rating check cluster
       insight text promql sample rating machine check evidence node cluster
       incident rating cluster

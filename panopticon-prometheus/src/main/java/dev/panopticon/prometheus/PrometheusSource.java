@@ -1,6 +1,7 @@
 package dev.panopticon.prometheus;
 
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.plan.QueryPlan;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -10,10 +11,11 @@ import dev.panopticon.prometheus.access.Access;
 import dev.panopticon.prometheus.access.AccessException;
 import dev.panopticon.prometheus.access.ClientFile;
 import dev.panopticon.prometheus.adapt.HistogramQueries;
-import dev.panopticon.prometheus.adapt.LowTrafficAnswers;
 import dev.panopticon.prometheus.adapt.PastAnswers;
 import dev.panopticon.prometheus.adapt.PushedJobs;
+import dev.panopticon.prometheus.adapt.StagedQueries;
 import dev.panopticon.prometheus.adapt.UnusedAlternatives;
+import dev.panopticon.prometheus.adapt.VanishedNames;
 import dev.panopticon.prometheus.exchange.FailureMessages;
 import dev.panopticon.prometheus.query.DataHistory;
 import dev.panopticon.prometheus.query.FailoverFetch;
@@ -42,8 +44,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -52,14 +56,19 @@ import java.util.stream.Stream;
  * have the same HTTP API.
  *
  * <p>A call of {@link #fetch} returns a snapshot, which holds one answer (the samples, or a
- * failure) for each query. All its queries are sent concurrently and are evaluated at the same
- * instant. Redirects are not followed, and cookies are not used. A source is thread-safe. Create
- * one and reuse it: it keeps its connections open and remembers the health and clock offset of each
- * server. Copies made by the {@code with} methods share this state. {@link #close} ends its threads
- * at once; otherwise they end when the source is garbage collected.
+ * failure) for each query. Its queries are sent concurrently and are evaluated at the same instant.
+ * Redirects are not followed, and cookies are not used. A source is thread-safe. Create one and
+ * reuse it: it keeps its connections open and remembers the health and clock offset of each server.
+ * Copies made by the {@code with} methods share this state. {@link #close} ends its threads at
+ * once; otherwise they end when the source is garbage collected.
  *
  * <p><b>Merged queries.</b> Queries that differ only in the values of equality matchers are sent as
  * one, and the result is split again. See {@link #withQueryMerging}.
+ *
+ * <p><b>Skipped queries.</b> Given the set from {@code Cluster.queries()}, the source reads the
+ * short windows of request checks first, and the rest only where it can change a rating. A skipped
+ * query gets an empty answer, or one from the last 5 minutes. Pass a copy of the set to have all
+ * queries sent.
  *
  * <p><b>Tenants.</b> {@link #withHeader} and {@link #withAccess} make a copy for another tenant.
  * All copies share one HTTP client, and one {@linkplain #withMaxInFlight limit of requests in
@@ -114,6 +123,7 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
 
   private final List<Upstream> servers;
   private final FetchOptions options;
+  private final Map<Query, StagedQueries.Kept> kept = new ConcurrentHashMap<>();
   private final PastAnswers past = new PastAnswers();
   private final UnusedAlternatives alternatives = new UnusedAlternatives();
 
@@ -334,10 +344,16 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
     Set<Query> distinct = new LinkedHashSet<>();
     queriesOfEachCluster.forEach(queries -> distinct.addAll(List.copyOf(queries)));
     long endNanos = options.retries().nanos() + options.deadline().toNanos();
-    FailoverFetch.Plan plan = adapted(this::sparing);
-    FailoverFetch.Plan newest =
-        (send, asked) -> new LateSamples(send, queriesOfEachCluster).ask(plan, asked);
-    Snapshot all = merge(ask(QueryRequests::at, newest, distinct, endNanos), distinct);
+    StagedQueries staged =
+        new StagedQueries(new QueryPlan(queriesOfEachCluster), kept, options.clock().instant());
+    UnaryOperator<Snapshot> read = sent -> mergeSent(sent, distinct);
+    FailoverFetch.Plan needed =
+        (server, asked) ->
+            new LateSamples(server, queriesOfEachCluster)
+                .ask(this::sparing, send -> staged.ask(send, read));
+    Snapshot all =
+        staged.complete(read.apply(ask(QueryRequests::at, needed, distinct, endNanos)), distinct);
+    FailoverFetch.Plan plan = (send, asked) -> sparing(send).apply(asked);
     Function<Set<Query>, Snapshot> ask = asked -> ask(QueryRequests::at, plan, asked, endNanos);
     List<Snapshot> each = queriesOfEachCluster.stream().map(own -> only(own, all)).toList();
     return new DataHistory(ask.andThen(old -> Collections.nCopies(each.size(), old))).explain(each);
@@ -380,7 +396,7 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
         (part, queries) ->
             ask(
                 (server, at, limit) -> QueryRequests.range(server, part, limit),
-                adapted(send -> send),
+                (send, asked) -> adapted(send).apply(asked),
                 queries,
                 endNanos.getAsLong()),
         this::merge);
@@ -481,17 +497,24 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
     return MeasuredTimes.merge(ofReplicas, queries);
   }
 
-  /** Spares the server the work whose result is known from earlier fetches. */
-  private Function<Set<Query>, Map<Query, Answer>> sparing(FailoverFetch.Sender send) {
-    return new LowTrafficAnswers(
-        past.around(alternatives.around(send), send::leavingTime, options.clock().instant()));
+  private Snapshot mergeSent(Snapshot answered, Set<Query> queries) {
+    Set<Query> sent = new LinkedHashSet<>(queries);
+    sent.retainAll(answered.answers().keySet());
+    return merge(answered, sent);
   }
 
-  private FailoverFetch.Plan adapted(
-      Function<FailoverFetch.Sender, Function<Set<Query>, Map<Query, Answer>>> sending) {
+  /** Spares the server the work whose result is known from earlier fetches. */
+  private Function<Set<Query>, Map<Query, Answer>> sparing(FailoverFetch.Sender send) {
+    Instant now = options.clock().instant();
+    return adapted(
+        new VanishedNames(past.around(alternatives.around(send), send::leavingTime, now)));
+  }
+
+  private Function<Set<Query>, Map<Query, Answer>> adapted(
+      Function<Set<Query>, Map<Query, Answer>> send) {
     ReplicaQueries replicas = new ReplicaQueries(options.replicaLabels());
-    return (send, asked) ->
-        replicas.ask(new PushedJobs(new HistogramQueries(sending.apply(send))), asked);
+    PushedJobs jobs = new PushedJobs(new HistogramQueries(send));
+    return queries -> replicas.ask(jobs, queries);
   }
 
   private Snapshot ask(

@@ -311,7 +311,7 @@ public final class RequestCheck {
     Limits limits = limits(perSecond, Double.MAX_VALUE, Rating.WARNING);
     double busyFrom = limits.otherwise() == Rating.WARNING ? criticalFrom : 0;
     if (busyFrom > 0) {
-      inputs.add(Input.of(SteadyRule.QUIETEST, requests.quietest(recent)));
+      inputs.add(Input.of(SteadyRule.QUIETEST, requests.quietest()));
     }
     return check(new SteadyRule(recent.length(), limits, busyFrom), inputs, "requests a second")
         .about(About.titled("Incoming requests"))

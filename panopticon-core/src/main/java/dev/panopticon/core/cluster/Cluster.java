@@ -4,6 +4,7 @@ import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.check.NodeMaintenance;
+import dev.panopticon.core.plan.CheckQueries;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -386,13 +386,13 @@ public final class Cluster {
     return order;
   }
 
-  /** Returns the queries of all checks, without duplicates. */
+  /**
+   * Returns the queries of all checks, without duplicates. Pass the set to a source without copying
+   * it: a Prometheus source then skips the queries that cannot change a rating.
+   */
   public Set<Query> queries() {
-    Set<Query> queries = new LinkedHashSet<>();
-    for (Component component : components.values()) {
-      component.checks().forEach(check -> queries.addAll(check.queries()));
-    }
-    return queries;
+    return new CheckQueries(
+        components.values().stream().flatMap(component -> component.checks().stream()).toList());
   }
 
   /**

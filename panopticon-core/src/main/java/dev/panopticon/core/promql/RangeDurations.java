@@ -4,13 +4,28 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Finds the time ranges that a query looks back over. */
 public final class RangeDurations {
   /** Prometheus counts durations in nanoseconds, in 64 bits. */
   private static final double MAX_SECONDS = Long.MAX_VALUE / 1e9;
 
+  private static final Pattern HOURS_OR_DAYS = Pattern.compile("\\[(?:[2-9]h|\\d\\d+h|\\d+[dwy])");
+
   private RangeDurations() {}
+
+  /** Returns whether a query has a range of several hours or days, which is expensive to read. */
+  public static boolean hasLongRange(String query) {
+    Matcher range = HOURS_OR_DAYS.matcher(query);
+    for (int at = query.indexOf('['); at >= 0; at = query.indexOf('[', at + 1)) {
+      if (range.region(at, query.length()).lookingAt()) {
+        return true;
+      }
+    }
+    return false;
+  }
 
   /**
    * Returns the durations of all range selectors and subqueries, such as the {@code 5m} of {@code

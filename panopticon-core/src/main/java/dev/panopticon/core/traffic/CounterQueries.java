@@ -1,6 +1,5 @@
 package dev.panopticon.core.traffic;
 
-import dev.panopticon.core.promql.LowTrafficQuery;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.text.Durations;
@@ -63,19 +62,15 @@ public record CounterQueries(List<Counter> alternatives, List<String> labels, St
 
   /**
    * Returns the query for the lowest decile of the rates of a day. That day ended six hours ago, so
-   * that it lacks a loss that goes on. There is no result unless traffic is far below that of
-   * yesterday, and none if it fell like that a week ago too.
+   * that it lacks a loss that goes on. There is no result without samples of yesterday, and none if
+   * traffic fell sharply at this time a week ago too.
    */
-  public Query quietest(Window recent) {
-    String decile =
-        ("quantile_over_time(0.1, (%1$s)[24h:10m] offset 6h) unless 2 * max_over_time((%1$s)[20m:10m] offset 167h40m)"
-                + " < min_over_time((%1$s)[20m:10m] offset 191h40m)")
-            .formatted(sum("rate", Duration.ofMinutes(10), labels));
-    double factor = SteadyRule.COLLAPSED * recent.length().toSeconds();
+  public Query quietest() {
     return Query.of(
-        new LowTrafficQuery(
-                decile, Names.labels(labels), increase(recent).text(), factor, yesterday().text())
-            .text());
+        ("quantile_over_time(0.1, (%1$s)[24h:10m] offset 6h) and count_over_time((%1$s)[60m:10m] offset 23h30m)"
+                + " unless 2 * max_over_time((%1$s)[20m:10m] offset 167h40m)"
+                + " < min_over_time((%1$s)[20m:10m] offset 191h40m)")
+            .formatted(sum("rate", Duration.ofMinutes(10), labels)));
   }
 
   /** Returns the lowest rate of some steps of ten minutes. A step without a series counts as 0. */

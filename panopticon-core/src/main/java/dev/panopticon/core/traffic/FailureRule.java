@@ -161,6 +161,26 @@ public record FailureRule(
   }
 
   @Override
+  public Need need(String name, Numbers numbers) {
+    Window recent = Window.recent(window);
+    boolean hasFailures = numbers.get(LONG.name(Window.FAILED)) > 0 || recent.failed(numbers) > 0;
+    double lowestLimit = Math.min(limits.healthy(), limits.warning().orElse(1));
+    boolean isClear =
+        !hasFailures || (recent.hasEnough(numbers) && share(recent, numbers) <= lowestLimit / 2);
+    if (name.equals(RETRIED)) {
+      return isClear ? Need.NOTHING : Need.CURRENT_RESULT;
+    }
+    if (name.equals(FAILING) || name.equals(MEDIUM.name(Window.FAILED))) {
+      return hasFailures ? Need.CURRENT_RESULT : Need.NOTHING;
+    }
+    // An earlier result cannot stand in for a voter that is new, gone or suddenly much busier.
+    boolean isComparable =
+        numbers.has(recent.name(Window.REQUESTS)) == numbers.has(LONG.name(Window.REQUESTS))
+            && recent.requests(numbers) <= LONG.requests(numbers);
+    return isClear && isComparable ? Need.EARLIER_RESULT : Need.CURRENT_RESULT;
+  }
+
+  @Override
   public boolean provesWork(Numbers numbers) {
     Window newest = Window.newest(window, numbers);
     double succeeded = succeeded(newest, numbers);

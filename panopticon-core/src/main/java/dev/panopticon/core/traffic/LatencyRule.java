@@ -69,6 +69,13 @@ public record LatencyRule(Duration window, Limits limits, double outliers) imple
   }
 
   @Override
+  public Need need(String name, Numbers numbers) {
+    return Window.recent(window).hasEnough(numbers) && numbers.has(MEDIUM.name(Window.REQUESTS))
+        ? Need.EARLIER_RESULT
+        : Need.CURRENT_RESULT;
+  }
+
+  @Override
   public double value(Numbers numbers) {
     Window in = latest(numbers);
     return in.requests(numbers) > 0 ? in.seconds(numbers) / in.requests(numbers) : 0;

@@ -34,6 +34,9 @@ public record SteadyRule(Duration window, Limits limits, double criticalFrom)
   /** Traffic has stopped below this share of the usual. Health checks may still arrive. */
   public static final double STOPPED = 0.02;
 
+  /** Health checks alone hardly reach half of this many requests a second. */
+  private static final double BUSY = 2;
+
   @Override
   public Rating rate(Numbers numbers) {
     double usual = numbers.get(USUAL);
@@ -55,7 +58,35 @@ public record SteadyRule(Duration window, Limits limits, double criticalFrom)
             && criticalFrom > 0
             && value(numbers) < COLLAPSED * numbers.get(USUAL);
     boolean hasEnded = (value(numbers) > STOPPED * usual && !isStillLow) || numbers.get(UNLESS) > 0;
-    return hasEnded ? rate(numbers) : Rating.worst(last, rate(numbers));
+    return hasEnded || isAsUsual(numbers) ? rate(numbers) : Rating.worst(last, rate(numbers));
+  }
+
+  /** Half of the usual traffic of a busy service is no loss, however high it was some hours ago. */
+  private boolean isAsUsual(Numbers numbers) {
+    return numbers.get(USUAL) >= BUSY && value(numbers) >= numbers.get(USUAL) / 2;
+  }
+
+  @Override
+  public Need need(String name, Numbers numbers) {
+    if (numbers.get(UNLESS) > 0) {
+      return Need.NOTHING;
+    }
+    double usual = numbers.get(USUAL);
+    boolean isNeeded =
+        switch (name) {
+          case EARLIER -> !isAsUsual(numbers);
+          case QUIET_LAST_WEEK -> value(numbers) < COLLAPSED * usual;
+          case QUIETEST -> value(numbers) < COLLAPSED * usual && usual >= criticalFrom;
+          case UNLESS -> !next(Rating.CRITICAL, numbers).isHealthy();
+          default -> true;
+        };
+    if (!isNeeded) {
+      return Need.NOTHING;
+    }
+    // Without a new fault, an excuse can only end an old one.
+    return name.equals(UNLESS) && rate(numbers).isHealthy()
+        ? Need.EARLIER_RESULT
+        : Need.CURRENT_RESULT;
   }
 
   @Override

@@ -44,6 +44,13 @@ public sealed interface TrafficRule permits FailureRule, LatencyRule, SteadyRule
   /** Returns the rating of a voter whose last rating is known. Only new requests change it. */
   Rating next(Rating last, Numbers numbers);
 
+  /**
+   * Returns what a voter needs from the query with this name, whatever its last rating was.
+   *
+   * @param numbers the results of the cheaper queries, and earlier results of the longer windows
+   */
+  Need need(String name, Numbers numbers);
+
   /** Returns the number that reports show. */
   double value(Numbers numbers);
 

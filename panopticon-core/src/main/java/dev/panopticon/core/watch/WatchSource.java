@@ -4,12 +4,14 @@ import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Discovery;
+import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -49,7 +51,7 @@ sealed interface WatchSource {
       List<Set<Query>> queries =
           requests.stream()
               .flatMap(request -> request.rules().discovery().stream())
-              .map(Discovery::queries)
+              .map(Samples::aboutThePresent)
               .toList();
       Iterator<Snapshot> fetched =
           queries.size() > 1 ? fetch(queries).iterator() : Collections.emptyIterator();
@@ -65,6 +67,13 @@ sealed interface WatchSource {
     private SampleSource preferring(Snapshot fetched) {
       return queries ->
           fetched.answers().keySet().containsAll(queries) ? fetched : source.fetch(queries);
+    }
+
+    /** Discovery asks for the past itself, in the few rounds in which it needs that. */
+    private static Set<Query> aboutThePresent(Discovery discovery) {
+      Set<Query> queries = new LinkedHashSet<>(discovery.queries());
+      queries.removeIf(query -> RangeDurations.hasLongRange(query.text()));
+      return queries;
     }
 
     private List<Snapshot> fetch(List<Set<Query>> queries) {

@@ -8,13 +8,18 @@ import dev.panopticon.core.promql.PromqlExpression.NumberLiteral;
 import dev.panopticon.core.promql.PromqlExpression.Parentheses;
 import dev.panopticon.core.promql.PromqlExpression.Shifted;
 import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,12 +34,18 @@ import java.util.regex.Pattern;
  * <p>A server evaluates a subquery at multiples of its step. A query that only reads subqueries
  * like {@code [1h:10m] offset 1d} therefore has the same answer for ten minutes.
  *
- * <p>These queries are expensive, so they are sent after those about the present. One that fails is
- * not repeated for two minutes, and its last answer stands in for up to half an hour.
+ * <p>These and other queries that read hours of samples are sent after those about the present. One
+ * that fails is repeated after a pause, which grows from 30 seconds to 5 minutes. If its answer
+ * changes only in steps, the last one stands in for up to half an hour.
  */
 public final class PastAnswers {
   private static final Duration STEP = Duration.ofMinutes(10);
-  private static final Duration PAUSE = Duration.ofMinutes(2);
+  private static final Duration MIN_PAUSE = Duration.ofSeconds(30);
+  private static final Duration MAX_PAUSE = Duration.ofMinutes(5);
+
+  /** A site that is too large for one deadline is read in several rounds. */
+  private static final int BATCH_SIZE = 50;
+
   private static final Duration MAX_AGE = Duration.ofMinutes(30);
   private static final Pattern SUBQUERY = Pattern.compile("\\[(\\w+):(?:10m|1h)] offset (\\w+)$");
 
@@ -58,12 +69,10 @@ public final class PastAnswers {
     return queries -> {
       Set<Query> present = new LinkedHashSet<>();
       Set<Query> past = new LinkedHashSet<>();
-      queries.forEach(
-          one -> (kept.containsKey(one) || isAboutThePast(one) ? past : present).add(one));
+      queries.forEach(one -> (isExpensive(one) ? past : present).add(one));
       Map<Query, Answer> answers =
           new LinkedHashMap<>(present.isEmpty() ? Map.of() : send.apply(present));
-      if (!answers.isEmpty()
-          && answers.values().stream().allMatch(Answer.Failed.class::isInstance)) {
+      if (!answers.isEmpty() && answers.values().stream().allMatch(StagedQueries::isMissing)) {
         // A server that answers nothing must not seem to answer in part.
         Answer failure = answers.values().iterator().next();
         past.forEach(query -> answers.put(query, failure));
@@ -86,33 +95,76 @@ public final class PastAnswers {
         due.add(query);
       }
     }
-    if (!due.isEmpty()) {
-      send.apply(due).forEach((query, answer) -> answers.put(query, keep(query, answer, now)));
+    Answer silence = Answer.failed("not asked");
+    boolean isSilent = false;
+    for (Set<Query> batch : batches(due)) {
+      Map<Query, Answer> sent = isSilent ? Map.of() : send.apply(batch);
+      for (Query query : batch) {
+        answers.put(query, keep(query, sent.getOrDefault(query, silence), now));
+      }
+      if (!isSilent
+          && hasSteps(batch.iterator().next())
+          && sent.values().stream().allMatch(StagedQueries::isMissing)) {
+        isSilent = true;
+        silence = sent.values().iterator().next();
+      }
     }
     return answers;
   }
 
+  /** Sorting keeps the queries together that can be merged. Those that are not reused go first. */
+  private static List<Set<Query>> batches(Set<Query> queries) {
+    List<Query> reused =
+        queries.stream()
+            .filter(PastAnswers::hasSteps)
+            .sorted(Comparator.comparing(Query::text))
+            .toList();
+    Set<Query> others = new LinkedHashSet<>(queries);
+    reused.forEach(others::remove);
+    List<Set<Query>> batches = new ArrayList<>(others.isEmpty() ? List.of() : List.of(others));
+    for (int from = 0; from < reused.size(); from += BATCH_SIZE) {
+      batches.add(
+          new LinkedHashSet<>(reused.subList(from, Math.min(reused.size(), from + BATCH_SIZE))));
+    }
+    return batches;
+  }
+
   /** Notes a new answer, and returns the one to use. */
   private Answer keep(Query query, Answer answer, Instant now) {
-    Kept old = kept.get(query);
+    if (answer instanceof Answer.Samples && !isAboutThePast(query)) {
+      kept.remove(query);
+      return answer;
+    }
+    Kept old = kept.getOrDefault(query, new Kept(answer, now, now));
     Kept next;
     if (answer instanceof Answer.Samples all && !all.isPartial()) {
       Instant step =
           Instant.ofEpochSecond(now.getEpochSecond() - now.getEpochSecond() % STEP.toSeconds());
       next = new Kept(answer, step, step.plus(STEP));
-    } else if (old != null && old.answer() instanceof Answer.Samples) {
-      next = new Kept(old.answer(), old.from(), now.plus(PAUSE));
     } else {
-      next = new Kept(answer, now, now.plus(PAUSE));
+      Duration age = Duration.between(old.from(), now);
+      Duration pause = Collections.min(List.of(MIN_PAUSE.plus(age), MAX_PAUSE));
+      Answer best = old.answer() instanceof Answer.Samples ? old.answer() : answer;
+      next = new Kept(best, old.from(), now.plus(pause));
     }
     kept.put(query, next);
     return next.answer();
   }
 
+  private boolean isExpensive(Query query) {
+    return !query.isTimed()
+        && (kept.containsKey(query)
+            || hasSteps(query)
+            || RangeDurations.hasLongRange(query.text()));
+  }
+
+  private static boolean hasSteps(Query query) {
+    return query.text().contains(":10m] offset ");
+  }
+
   private static boolean isAboutThePast(Query query) {
     try {
-      return query.text().contains(":10m] offset ")
-          && isConstant(PromqlParser.parse(query.text()), query.text());
+      return hasSteps(query) && isConstant(PromqlParser.parse(query.text()), query.text());
     } catch (PromqlException unreadable) {
       return false;
     }

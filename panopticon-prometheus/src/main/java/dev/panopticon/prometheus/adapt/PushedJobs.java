@@ -49,6 +49,9 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
   /** The keys of {@link #pushed}, by their matcher on the job. */
   private final Map<Optional<String>, List<List<String>>> pushedByJob = new HashMap<>();
 
+  /** The jobs that have an instance without a name. */
+  private final Set<Optional<String>> unnamed = new HashSet<>();
+
   /** Wraps a function that sends queries to one server, all for the same time. */
   public PushedJobs(Function<Set<Query>, Map<Query, Answer>> send) {
     this.send = send;
@@ -198,15 +201,14 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
 
   /** Names the samples of the queries that select only a job with an unnamed instance. */
   private void nameUnnamed(Map<Query, List<String>> missing, Map<Query, Answer> answers) {
-    Set<Optional<String>> jobs = new HashSet<>();
     missing.forEach(
         (query, up) -> {
           if (answers.get(query) instanceof Answer.Samples present
               && UnnamedInstance.isIn(present)) {
-            jobs.add(job(up));
+            unnamed.add(job(up));
           }
         });
-    if (jobs.isEmpty()) {
+    if (unnamed.isEmpty()) {
       return;
     }
     answers.replaceAll(
@@ -218,7 +220,7 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
                   .map(part -> job(matchers((Selector) part)))
                   .toList();
           return !selected.isEmpty()
-                  && jobs.containsAll(selected)
+                  && unnamed.containsAll(selected)
                   && UnnamedInstance.isKeptBy(parts)
               ? UnnamedInstance.name(answer)
               : answer;

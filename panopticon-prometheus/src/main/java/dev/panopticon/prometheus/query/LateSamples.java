@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 
 /**
  * Keeps samples that reach a server late from looking like a fault of the cluster, or like health.
@@ -46,6 +47,11 @@ public final class LateSamples {
 
   private final Set<String> overdue = new HashSet<>();
 
+  /** The job whose age counts for each query. */
+  private final Map<Query, String> deciding = new HashMap<>();
+
+  private final Map<Instant, Function<Set<Query>, Map<Query, Answer>>> senders = new HashMap<>();
+
   /** Prepares a fetch of the queries of some clusters. */
   public LateSamples(
       FailoverFetch.Sender server, List<? extends Collection<Query>> queriesOfEachCluster) {
@@ -54,11 +60,32 @@ public final class LateSamples {
     this.scrapes = new LastScrapes(server);
   }
 
-  /** Runs a plan once for each evaluation time, and returns all answers. */
-  public Map<Query, Answer> ask(FailoverFetch.Plan plan, Set<Query> queries) {
+  /**
+   * Runs a fetch, and returns all answers.
+   *
+   * @param adapt is called once for each evaluation time, and returns how queries are sent for it
+   * @param fetch sends its queries through the function that it gets
+   */
+  public Map<Query, Answer> ask(
+      Function<FailoverFetch.Sender, Function<Set<Query>, Map<Query, Answer>>> adapt,
+      Function<Function<Set<Query>, Map<Query, Answer>>, Map<Query, Answer>> fetch) {
     newest.putAll(scrapes.visible(clusters.stream().flatMap(one -> one.all().stream()).toList()));
     findLate();
-    Map<Query, String> deciding = decidingJobs();
+    findDecidingJobs();
+    Map<Query, Answer> answers = new LinkedHashMap<>(fetch.apply(queries -> send(adapt, queries)));
+    boolean isStalled = !overdue.isEmpty();
+    for (ScrapedJobs cluster : clusters) {
+      isStalled |= failIfBrokenOff(cluster, answers);
+    }
+    if (isStalled) {
+      scrapes.answers().forEach(answers::putIfAbsent); // the server must not be skipped
+    }
+    return answers;
+  }
+
+  private Map<Query, Answer> send(
+      Function<FailoverFetch.Sender, Function<Set<Query>, Map<Query, Answer>>> adapt,
+      Set<Query> queries) {
     Map<Query, Answer> answers = new LinkedHashMap<>();
     Map<Instant, Set<Query>> byTime = new TreeMap<>();
     for (Query query : queries) {
@@ -72,15 +99,10 @@ public final class LateSamples {
     }
     byTime.forEach(
         (time, own) ->
-            plan.ask(server.at(time), own)
+            senders
+                .computeIfAbsent(time, first -> adapt.apply(server.at(time)))
+                .apply(own)
                 .forEach((query, answer) -> answers.put(query, remarked(query, answer, time))));
-    boolean isStalled = !overdue.isEmpty();
-    for (ScrapedJobs cluster : clusters) {
-      isStalled |= failIfBrokenOff(cluster, answers);
-    }
-    if (isStalled) {
-      scrapes.answers().forEach(answers::putIfAbsent); // the server must not be skipped
-    }
     return answers;
   }
 
@@ -139,13 +161,12 @@ public final class LateSamples {
   }
 
   /**
-   * Returns the job whose age counts for each query: the freshest that it reads. If it reads no
+   * Finds the job whose age counts for each query: the freshest that it reads. If it reads no
    * visible job, that is the freshest of the cluster, unless its job has no scrapes to go by.
    */
-  private Map<Query, String> decidingJobs() {
-    Map<Query, String> deciding = new HashMap<>();
+  private void findDecidingJobs() {
     if (earlier.isEmpty()) {
-      return deciding;
+      return;
     }
     for (ScrapedJobs cluster : clusters) {
       String ofCluster = freshest(cluster.all()).orElse("");
@@ -157,7 +178,6 @@ public final class LateSamples {
             BinaryOperator.minBy(Comparator.comparing(this::age)));
       }
     }
-    return deciding;
   }
 
   /**

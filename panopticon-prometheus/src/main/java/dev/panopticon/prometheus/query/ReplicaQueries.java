@@ -49,6 +49,11 @@ public final class ReplicaQueries {
   private final Query servers;
   private final Query precheck;
 
+  /** The answer to the detection, which further calls of {@link #ask} do not repeat. */
+  private final Map<Query, Answer> detection = new HashMap<>();
+
+  private boolean hasNoLabels;
+
   /** Returns the queries for series in which these labels may tell servers apart. */
   public ReplicaQueries(ReplicaLabels labels) {
     this.labels = labels;
@@ -87,26 +92,31 @@ public final class ReplicaQueries {
   }
 
   /**
-   * Returns the answers to these queries, followed by those that {@link #merge} needs.
+   * Returns the answers to these queries, followed by those that {@link #merge} needs. All calls on
+   * one instance must be for the same server and time.
    *
    * @param ask sends queries to one server, all for the same time
    */
   public Map<Query, Answer> ask(Function<Set<Query>, Map<Query, Answer>> ask, Set<Query> queries) {
     List<Query> computed = queries.stream().filter(ReplicaQueries::isComputed).toList();
     Set<Query> first = new LinkedHashSet<>(queries);
-    boolean hasNoLabels =
-        !computed.isEmpty()
+    hasNoLabels |=
+        !hasNoLabels
+            && detection.isEmpty()
+            && !computed.isEmpty()
             && queries.size() >= MIN_QUERIES_FOR_PRECHECK
             && ask.apply(Set.of(precheck)).get(precheck) instanceof Answer.Samples found
             && found.samples().isEmpty()
             && !found.isPartial();
-    if (!computed.isEmpty() && !hasNoLabels) {
+    if (!computed.isEmpty() && !hasNoLabels && detection.isEmpty()) {
       first.add(servers);
     }
     Map<Query, Answer> answers = new LinkedHashMap<>(ask.apply(first));
     if (computed.isEmpty() && answers.values().stream().anyMatch(this::hasLabel)) {
       answers.putAll(ask.apply(Set.of(servers)));
     }
+    answers.putAll(detection);
+    Optional.ofNullable(answers.get(servers)).ifPresent(found -> detection.put(servers, found));
     Set<Query> ofEach = new LinkedHashSet<>();
     for (Labels replica : find(answers).all()) {
       for (Query query : computed) {

@@ -4,7 +4,9 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -115,6 +118,70 @@ class SparedQueriesTest {
     assertThat(sent).hasSize(times);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          last_over_time(a[1d]) | last_over_time(a{job!="cart"}[1d])
+          last_over_time(a[1d]) or label_replace(last_over_time(b[1d]), "job", "$1", "app", "(.+)") | last_over_time(a{job!="cart"}[1d]) or label_replace(last_over_time(b{app!="cart"}[1d]), "job", "$1", "app", "(.+)")
+          """)
+  void names_ofADay_areOnlySearchedIfTheyAreNotCurrent(String written, String expected) {
+    assertThat(listNames(written, List.of("cart"))).containsExactly("cart", "gone");
+    assertThat(sent).last().isEqualTo("group by (job) (" + expected + ")");
+  }
+
+  @Test
+  void names_thatAreComputed_areSearchedAsWritten() {
+    String written = "label_replace(last_over_time(a[1d]), \"job\", \"$1\", \"job\", \"(.).*\")";
+
+    assertThat(listNames(written, List.of("cart"))).containsExactly("gone");
+    assertThat(sent).containsExactly("group by (job) (" + written + ")");
+  }
+
+  @Test
+  void names_thatAreThousands_fitIntoAQuery() {
+    List<String> names = IntStream.range(0, 3000).mapToObj(i -> "service-" + i).toList();
+
+    assertThat(listNames("last_over_time(a[1d])", names)).hasSize(3001);
+    assertThat(sent.get(1)).hasSizeBetween(10_000, 16_000);
+  }
+
+  private List<String> listNames(String series, List<String> current) {
+    Query listing = Query.of("group by (job) (" + series + ")");
+    Function<Query, Answer> server =
+        query -> {
+          sent.add(query.text());
+          List<String> jobs = query.text().contains("[1d]") ? List.of("gone") : current;
+          return Answer.of(
+              jobs.stream().map(job -> new Sample(Labels.none().with("job", job), 1, 0)).toList());
+        };
+    Answer answer =
+        new VanishedNames(queries -> queries.stream().collect(toMap(Function.identity(), server)))
+            .apply(Set.of(listing))
+            .get(listing);
+    return ((Answer.Samples) answer)
+        .samples().stream().map(one -> one.labels().value("job")).toList();
+  }
+
+  @Test
+  void longRange_isSentInEachRound_butPausesAfterAFailure() {
+    PastAnswers past = new PastAnswers();
+    Query trend = Query.of("predict_linear(a[6h], 3600)");
+    List<Integer> asked = new ArrayList<>();
+    for (int second : List.of(0, 15, 30, 45, 60)) {
+      Function<Set<Query>, Map<Query, Answer>> store =
+          queries -> {
+            asked.add(second);
+            return second == 15 ? Map.of(trend, Answer.failed("slow")) : send(queries);
+          };
+      assertThat(past.around(this::send, store, Instant.ofEpochSecond(second)).apply(Set.of(trend)))
+          .containsEntry(
+              trend, second == 15 || second == 30 ? Answer.failed("slow") : answer(trend));
+    }
+    assertThat(asked).containsExactly(0, 15, 45, 60);
+  }
+
   @Test
   void past_ofAServerThatIsDown_failsToo() {
     PastAnswers past = new PastAnswers();
@@ -130,7 +197,7 @@ class SparedQueriesTest {
   void past_thatFails_isRepeatedRarely_andItsLastAnswerStandsInForAWhile() {
     PastAnswers past = new PastAnswers();
     List<Integer> asked = new ArrayList<>();
-    for (int minute : List.of(0, 10, 11, 12, 31, 32)) {
+    for (int minute : List.of(0, 10, 11, 15, 31, 32, 33, 34)) {
       Function<Set<Query>, Map<Query, Answer>> slow =
           queries -> {
             asked.add(minute);
@@ -143,6 +210,6 @@ class SparedQueriesTest {
           .containsEntry(EITHER, answer(EITHER))
           .containsEntry(YESTERDAY, minute < 30 ? answer(YESTERDAY) : Answer.failed("slow"));
     }
-    assertThat(asked).containsExactly(0, 10, 12, 31);
+    assertThat(asked).containsExactly(0, 10, 15, 31, 32, 34);
   }
 }

@@ -85,7 +85,7 @@ final class WatchedClusters {
 
   /** Returns one snapshot for all clusters. The source can tell if only one of them is late. */
   static Snapshot snapshot(SampleSource source, List<Cluster> clusters) {
-    if (clusters.size() < 2 || !source.mergesQueries()) {
+    if (clusters.isEmpty() || !source.mergesQueries()) {
       return source.fetch(StatusOptions.queries(clusters));
     }
     List<Snapshot> each = source.fetchEach(clusters.stream().map(Cluster::queries).toList());

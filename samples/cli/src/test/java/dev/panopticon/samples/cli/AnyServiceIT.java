@@ -12,7 +12,6 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.prometheus.PrometheusSource;
-import dev.panopticon.prometheus.adapt.LowTrafficAnswers;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.rules.draft.DraftException;
@@ -32,8 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -162,30 +159,7 @@ class AnyServiceIT {
         verdicts.add(verdict(round.status()));
       }
       assertThat(verdicts).as(text).startsWith("healthy").endsWith(scene.verdict());
-      assertSameAnswersWithoutExpensiveQueries(source, cluster);
     }
-  }
-
-  private void assertSameAnswersWithoutExpensiveQueries(PrometheusSource source, Cluster cluster) {
-    Function<Set<Query>, Map<Query, Answer>> send =
-        queries -> fetch(source, queries, Instant.ofEpochSecond(end)).answers();
-    Set<Query> ofTraffic = new LinkedHashSet<>();
-    cluster.components().stream()
-        .flatMap(component -> component.checks().stream())
-        .filter(check -> check.id().equals("traffic"))
-        .forEach(check -> ofTraffic.addAll(check.queries()));
-    List<Query> sent = new ArrayList<>();
-    LowTrafficAnswers sparing =
-        new LowTrafficAnswers(
-            queries -> {
-              sent.addAll(queries);
-              return send.apply(queries);
-            });
-    assertThat(sparing.apply(ofTraffic)).isEqualTo(send.apply(ofTraffic));
-    assertThat(sent)
-        .map(Query::text)
-        .filteredOn(query -> query.contains("[24h"))
-        .allMatch(query -> query.contains("lost-traffic-after-a-day"));
   }
 
   @Test

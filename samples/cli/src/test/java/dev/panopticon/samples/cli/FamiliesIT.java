@@ -6,7 +6,6 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
-import dev.panopticon.core.promql.LowTrafficQuery;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.prometheus.PrometheusSource;
@@ -368,7 +367,7 @@ class FamiliesIT {
 
     assertThat(found.queries())
         .map(Query::text)
-        .filteredOn(query -> LowTrafficQuery.parse(query).isEmpty()) // only sent during a loss
+        .filteredOn(query -> !query.startsWith("quantile_over_time")) // only sent during a loss
         .anyMatch(query -> query.contains("payment"))
         .noneMatch(Pattern.compile("\\[(\\d+[dw]|\\d{2,}h)").asPredicate());
   }

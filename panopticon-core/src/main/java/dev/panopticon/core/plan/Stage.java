@@ -1,0 +1,15 @@
+package dev.panopticon.core.plan;
+
+/** The order in which queries are sent. The answers of each stage may make later ones needless. */
+public enum Stage {
+  /** Ordinary queries, the short windows, and the failures of the last half hour. */
+  PRESENT,
+  /** The other queries on failures and latency. */
+  LONGER_WINDOWS,
+  /** The traffic of yesterday, and ordinary queries that read several hours. */
+  PAST,
+  /** What is needed to rate traffic that is lower than yesterday. */
+  LOW_TRAFFIC,
+  /** Expensive queries for traffic that is meant to stop. */
+  EXCUSES
+}
