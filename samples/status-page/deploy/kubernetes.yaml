@@ -14,6 +14,8 @@ spec:
       labels: { app.kubernetes.io/name: status-page }
     spec:
       automountServiceAccountToken: false
+      # With a grace period, the pod of a dead node stays Terminating and never releases its volume.
+      terminationGracePeriodSeconds: 0
       tolerations: # instead of five minutes
         - { key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
         - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
@@ -32,7 +34,9 @@ spec:
             - --metrics-from=192.0.2.0/24 # EDIT: those of Prometheus
             - --user-header=X-Forwarded-Email
             - --external-url=https://example.org/status # EDIT
-            - --alertmanager=http://alertmanager-operated:9093 # EDIT: once for each replica
+            - --alertmanager=http://alertmanager-main-0.alertmanager-operated:9093 # EDIT: each replica
+            - --alertmanager=http://alertmanager-main-1.alertmanager-operated:9093
+            - --alertmanager=http://alertmanager-main-2.alertmanager-operated:9093
             - --heartbeat
           env:
             - { name: JAVA_TOOL_OPTIONS, value: "-XX:MaxRAMPercentage=60" }
@@ -138,5 +142,5 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The changed rule files are invalid. The status page keeps the old rules, but could not restart.
+            summary: The changed rule files are invalid. The status page keeps the old rules, but a restart would fail.
             runbook: "First: `kubectl -n monitoring logs deployment/status-page --tail 50`."

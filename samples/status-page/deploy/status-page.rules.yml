@@ -27,5 +27,5 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The changed rule files are invalid. The status page keeps the old rules, but could not restart.
+          summary: The changed rule files are invalid. The status page keeps the old rules, but a restart would fail.
           runbook: "First: `journalctl -u panopticon-status-page -n 50`."

@@ -42,7 +42,7 @@ class CoreArchitectureTest {
       series sample rating check cluster
       insight text promql sample rating machine check evidence node cluster
       incident rating cluster
-      watch text promql sample rating machine check evidence node cluster insight incident
+      watch text promql sample rating machine traffic check evidence node cluster insight incident
       """
           .lines()
           .map(line -> List.of(line.split(" ", -1)))

@@ -31,12 +31,17 @@ export function lines(history, check, interval, { room = Infinity, height = HEIG
         Date.parse(changedAt) >= stretch(history).from && change(drawn.x(changedAt), area),
         drawn.paths.map((d, index) => svg("path", { class: `line dash-${index}`, d })),
         ends(drawn.all, drawn.y, height).map(({ line, at }) =>
-          svg("text", { x: area.right + 6, y: at }, clipped(line.voter, Math.floor((width - area.right) / 7.5))),
+          svg("text", { x: area.right + 6, y: at }, clipped(nameOf(line), Math.floor((width - area.right) / 7.5))),
         ),
       ),
     axis(stretch(history)),
     drawn && drawn.limits.length > 0 && legend(drawn.limits, check),
   );
+}
+
+/** A check of a whole component has one voter, whose name would suggest the whole cluster. */
+function nameOf({ voter }) {
+  return voter === "cluster" ? "overall" : voter;
 }
 
 /** Marks the time of a change. Its label is on the side that has more room. */

@@ -171,14 +171,35 @@ public final class Cause {
         "%s, with %s of %s.".formatted(gone(), instances, Text.list(components(), MAX_NAMED)));
   }
 
-  /** Returns a sentence on what changed just before it began; empty if nothing is known. */
+  /**
+   * Returns a sentence on what changed just before it began; empty if nothing is known. Without a
+   * change of its own, this can be a harmless one of an affected service, which nobody needs to
+   * roll back.
+   */
   public String change() {
-    return isNodes() ? "" : sentences.change(root());
+    String own = isNodes() ? "" : sentences.change(root());
+    return own.isEmpty()
+        ? harmlessChange().flatMap(one -> since().map(one::harmlessSentence)).orElse("")
+        : own;
   }
 
   /** Returns the time of its {@link #change()}; empty if no change is known. */
   public Optional<Instant> changedAt() {
-    return status.component(id()).flatMap(ComponentStatus::change).map(RecentChange::at);
+    return status
+        .component(id())
+        .flatMap(ComponentStatus::change)
+        .or(this::harmlessChange)
+        .map(RecentChange::at);
+  }
+
+  private Optional<RecentChange> harmlessChange() {
+    if (isNodes() || since().isEmpty()) {
+      return Optional.empty();
+    }
+    return affected().stream()
+        .flatMap(id -> status.component(id).flatMap(ComponentStatus::change).stream())
+        .filter(change -> change.isHarmless() && change.at().isBefore(since().orElseThrow()))
+        .max(Comparator.comparing(RecentChange::at));
   }
 
   /**

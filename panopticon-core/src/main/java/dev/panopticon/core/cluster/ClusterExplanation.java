@@ -77,9 +77,14 @@ final class ClusterExplanation {
             : ", affects " + ComponentReasons.abbreviatedList(cause.takesDown());
     Optional<ComponentStatus> root = status.component(cause.id());
     String state =
-        root.filter(ComponentStatus::isRecovering).isPresent()
-            ? "was %s and is recovering".formatted(cause.rating().word())
-            : "is " + cause.rating().word();
+        root.filter(ComponentStatus::isBlamedForEndedFault)
+            .map(
+                one ->
+                    "was %s and %s"
+                        .formatted(
+                            cause.rating().word(),
+                            one.isRecovering() ? "is recovering" : "still has a fault"))
+            .orElse("is " + cause.rating().word());
     line(
         "root cause: %s %s%s%s"
             .formatted(

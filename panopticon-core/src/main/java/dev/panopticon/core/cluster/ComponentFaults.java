@@ -82,10 +82,9 @@ final class ComponentFaults {
 
   /** Returns the fault that decides the rating. */
   String main() {
-    if (status.isRecovering()) {
-      // Its own symptoms are among the effects.
+    if (status.isBlamedForEndedFault()) {
       return failing.stream()
-          .filter(check -> !check.check().isSymptom() && !CheckClauses.hasImproved(check))
+          .filter(check -> !CheckClauses.hasImproved(check))
           .findFirst()
           .map(
               check ->
@@ -110,13 +109,21 @@ final class ComponentFaults {
       return capitalized(clauses.of(first)) + CheckClauses.reserve(first);
     }
     if (rank(first) == 0
-        || rank(first) == 1
+        || (rank(first) == 1 && !isOnlyInstanceDown(liveness.get()))
         || (rank(first) == 4 && !Signs.isAllDown(liveness.get()))) {
       return capitalized(clauses.of(first))
           + (Signs.provesFault(first) ? "; " : ": ")
           + clauses.goneClause(liveness.get());
     }
     return capitalized(clauses.of(liveness.get())) + CheckClauses.reserve(first);
+  }
+
+  /** That a single server is down says more than what follows from it, such as a missing leader. */
+  private static boolean isOnlyInstanceDown(CheckStatus liveness) {
+    return !Signs.isScrape(liveness.check())
+        && Signs.provesFault(liveness)
+        && Signs.votes(liveness).expected() == 1
+        && CheckClauses.isOfNodes(liveness);
   }
 
   /**
@@ -164,7 +171,7 @@ final class ComponentFaults {
   List<String> others() {
     String main = main();
     return failing.stream()
-        .skip(status.isRecovering() ? 0 : 1)
+        .skip(status.isBlamedForEndedFault() ? 0 : 1)
         .filter(check -> !Signs.isLiveness(check.check()))
         .filter(check -> Signs.provesFault(check) || check.isRejected())
         .map(check -> capitalized(clauses.of(check)))

@@ -3,6 +3,7 @@ package dev.panopticon.core.cluster;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ClusterExplanation.ComponentReasons;
 import dev.panopticon.core.evidence.RecentChange;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
 import java.util.Comparator;
@@ -98,10 +99,19 @@ public final class ComponentStatus {
    * Returns whether this component has been repaired, but the failures that it caused in other
    * components still last. For example, a database works again, but the five-minute error rate of
    * its clients is still high. The component remains a root cause during that time, although its
-   * {@linkplain #rating() rating} may already be healthy.
+   * {@linkplain #rating() rating} may already be healthy. The result is false while one of its own
+   * checks still fails, as after a partial repair.
    */
   public boolean isRecovering() {
-    return evaluator.diagnosis().isRecovering(component.id());
+    return isBlamedForEndedFault()
+        && troubled().stream()
+            .filter(Signs::isOwn)
+            .allMatch(check -> check.measured().rating().isHealthy());
+  }
+
+  /** Returns whether the worst fault for which it is a root cause has ended. Others may go on. */
+  boolean isBlamedForEndedFault() {
+    return evaluator.diagnosis().hasEnded(component.id());
   }
 
   /**

@@ -107,7 +107,7 @@ final class Diagnosis {
   }
 
   /** Returns whether the worst fault for which a component is to blame has already ended. */
-  boolean isRecovering(String component) {
+  boolean hasEnded(String component) {
     List<Trouble> worst = worstOf(roots.getOrDefault(component, List.of()));
     return !worst.isEmpty() && worst.stream().allMatch(Trouble::hasEnded);
   }
@@ -118,7 +118,7 @@ final class Diagnosis {
   List<Trouble> decidingFaults(String component) {
     List<Trouble> worst =
         worstOf(roots.getOrDefault(component, faults.getOrDefault(component, List.of())));
-    return isRecovering(component) ? worst : worst.stream().filter(Trouble::isOpen).toList();
+    return hasEnded(component) ? worst : worst.stream().filter(Trouble::isOpen).toList();
   }
 
   boolean isPassedOver(String component) {

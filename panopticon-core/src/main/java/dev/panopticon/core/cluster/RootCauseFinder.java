@@ -49,7 +49,7 @@ final class RootCauseFinder {
         Comparator.<RootCause, Boolean>comparing(cause -> withInvalidQueries.contains(cause.id()))
             .thenComparing(RootCause::rating, Comparator.reverseOrder())
             .thenComparing(cause -> ages.getOrDefault(cause.id(), 0))
-            .thenComparing(cause -> diagnosis.isRecovering(cause.id()))
+            .thenComparing(cause -> diagnosis.hasEnded(cause.id()))
             .thenComparing(cause -> -harm(cause))
             .thenComparing(cause -> -cause.takesDown().size()));
     source(evaluator.isProved(), causes);
@@ -118,6 +118,8 @@ final class RootCauseFinder {
     List<String> reasons = new ArrayList<>();
     if (root.isRecovering()) {
       reasons.add("recovering: its fault has ended, but the effects have not");
+    } else if (root.isBlamedForEndedFault()) {
+      reasons.add("the effects of an earlier fault still last");
     }
     if (diagnosis.decidingFaults(id).stream().anyMatch(Trouble::isUnseen)) {
       reasons.add(

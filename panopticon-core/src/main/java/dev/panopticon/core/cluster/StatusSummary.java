@@ -262,6 +262,9 @@ public final class StatusSummary {
             .filter(Signs::isAllDown)
             .findFirst()
             .orElse(symptom.check());
+    if (CheckClauses.hasImproved(check) && servesAgain(symptom.component())) {
+      return id + " serves its requests again, but not yet for long enough";
+    }
     String prefix = status.service() == ServiceState.FAILING ? "users are affected: " : "";
     return failedShare(check)
         .map(share -> "%s %% of the requests to %s fail".formatted(share, id))
@@ -271,6 +274,14 @@ public final class StatusSummary {
                     + new CheckClauses(
                             name(symptom.component().component()), explaining.contains(id))
                         .of(check));
+  }
+
+  private static boolean servesAgain(ComponentStatus component) {
+    return component.checks().stream()
+        .filter(check -> countsFailures(check) && check.check().voters().by().isEmpty())
+        .filter(CheckClauses::hasImproved)
+        .flatMap(check -> check.voters().stream())
+        .anyMatch(VoterStatus::provesWork);
   }
 
   private static boolean countsFailures(CheckStatus check) {

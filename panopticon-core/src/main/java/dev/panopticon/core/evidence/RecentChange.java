@@ -73,6 +73,15 @@ public record RecentChange(
 
   /** Returns a sentence that gives its time relative to the start of a fault. */
   public String sentence(Instant start) {
+    return clause(start) + ".";
+  }
+
+  /** Returns the sentence for a change that is not the cause of a fault. */
+  public String harmlessSentence(Instant start) {
+    return clause(start) + ", and worked afterwards.";
+  }
+
+  private String clause(Instant start) {
     String what =
         switch (kind) {
           case VERSION -> "was updated from %s to %s".formatted(brief(from), brief(to));
@@ -89,7 +98,7 @@ public record RecentChange(
         seconds < 5
             ? "at about the same time"
             : seconds < 120 ? seconds + " s earlier" : seconds / 60 + " min earlier";
-    return "%s %s, %s.".formatted(component, what, when);
+    return "%s %s, %s".formatted(component, what, when);
   }
 
   private static String brief(String label) {

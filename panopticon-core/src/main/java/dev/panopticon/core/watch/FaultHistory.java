@@ -143,7 +143,7 @@ final class FaultHistory {
     return memory != null && memory.measured().isHealthy() && !measured.rating().isHealthy();
   }
 
-  private static boolean hasEndedCause(Fault fault) {
+  static boolean hasEndedCause(Fault fault) {
     return !fault.causes().isEmpty()
         && fault.causes().stream().allMatch(cause -> cause.ended().isPresent());
   }

@@ -20,7 +20,7 @@ final class LastVotes {
   private LastVotes() {}
 
   /** Returns a measured status with the votes that follow from the remembered ones. */
-  static CheckStatus apply(CheckStatus raw, CheckMemory memory, Instant at) {
+  static CheckStatus apply(CheckStatus raw, CheckMemory memory, Instant at, EndedOutage outage) {
     if (raw.check().idle().isEmpty()) {
       return raw;
     }
@@ -35,7 +35,8 @@ final class LastVotes {
     return raw.after(
         voter -> {
           Rating last = memory.votes().getOrDefault(voter.voter(), Rating.HEALTHY);
-          return hasGap ? Rating.worst(last, voter.rating()) : last;
+          Rating kept = hasGap ? Rating.worst(last, voter.rating()) : last;
+          return kept.isHealthy() || outage.clears(voter) ? Rating.HEALTHY : kept;
         });
   }
 

@@ -229,7 +229,8 @@ final class TrackerStep {
     Tracked tracked = before.subjects().get(subject);
     HoldTimeFilter holding;
     if (memory != null && tracked != null) {
-      CheckStatus measured = LastVotes.apply(raw, memory, at);
+      CheckStatus measured =
+          LastVotes.apply(raw, memory, at, new EndedOutage(before, component, raw.check(), at));
       Rating inEffect =
           confirmed.contains(subject) ? measured.rating() : tracked.standing().rating();
       holding =

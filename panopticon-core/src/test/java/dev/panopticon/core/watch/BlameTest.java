@@ -110,7 +110,7 @@ class BlameTest {
           or if the fault gets worse     | app: db maybe; db | 15 > 60 db/up critical, app/errors warning > 30 db/up healthy > 15 app/errors critical | 15 db critical > 75 db critical recovering > 105 app critical
           or if it returns               | app: db maybe; db | 15 > 60 db/up critical, app/errors critical > 30 db/up healthy > 15 app/errors healthy > 15 app/errors critical | 15 db critical > 75 db critical recovering > 105 none > 120 app critical
           it reaches through a chain     | lb: app hard; app: db hard; db | 15 > 60 db/up critical, app/errors critical, lb/errors critical > 30 db/up healthy > 30 app/errors healthy > 15 lb/errors healthy | 15 db critical > 75 db critical recovering > 135 none
-          a partial repair               | app: db maybe; db | 15 > 60 db/up critical, app/errors critical > 30 db/up warning > 15 app/errors healthy | 15 db critical > 75 db critical recovering > 105 db warning
+          a partial repair               | app: db maybe; db | 15 > 60 db/up critical, app/errors critical > 30 db/up warning > 15 app/errors healthy | 15 db critical > 105 db warning
           an effect that is still held   | app for 120: db maybe; db | 15 > 60 db/up critical, app/errors critical > 120 db/up healthy > 15 app/errors healthy | 15 db critical > 75 db critical recovering > 195 none
           a blip is no root cause        | app for 120: db maybe; db for 60 | 15 > 30 db/up critical, app/errors critical > 30 db/up healthy > 15 app/errors healthy | ''
           a symptom confirms its cause   | app for 30: db maybe; db for 300 | 15 > 60 db/up critical, app/errors critical | 45 db critical

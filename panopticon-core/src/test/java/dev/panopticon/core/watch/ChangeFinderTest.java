@@ -133,9 +133,12 @@ class ChangeFinderTest {
     ClusterStatus status =
         tracker.track(cluster, snapshot(cluster.queries(), START)).orElseThrow().status();
 
-    assertThat(finder.addTo(status, this::past, () -> false).causes())
-        .extracting(Cause::id)
-        .containsExactly(causes.split(" ", -1));
+    List<Cause> found = finder.addTo(status, this::past, () -> false).causes();
+
+    assertThat(found.get(0).change())
+        .startsWith("web was updated")
+        .endsWith(causes.equals("cache") ? "8 min earlier, and worked afterwards." : "earlier.");
+    assertThat(found).extracting(Cause::id).containsExactly(causes.split(" ", -1));
   }
 
   private ClusterStatus round(int seconds) {

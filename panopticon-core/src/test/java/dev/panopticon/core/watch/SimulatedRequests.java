@@ -25,7 +25,7 @@ final class SimulatedRequests {
   static final int STEP_SECONDS = 15;
   private static final Map<String, Integer> SCRAPES = Map.of("recent", 3, "5m", 20, "30m", 120);
 
-  private final Check check;
+  private final List<Check> checks;
   private final Cluster cluster;
   private final Random random;
   private final Map<String, Route> routes = new HashMap<>();
@@ -42,8 +42,14 @@ final class SimulatedRequests {
 
   /** Starts after half an hour in which the route {@code /} had this traffic without a failure. */
   SimulatedRequests(Check check, double perSecond, long seed) {
-    this.check = check;
-    this.cluster = Cluster.of("shop", List.of(Component.builder("web").check(check).build()));
+    this(List.of(check), perSecond, seed);
+  }
+
+  SimulatedRequests(List<Check> checks, double perSecond, long seed) {
+    this.checks = checks;
+    Component.Builder web = Component.builder("web");
+    checks.forEach(web::check);
+    this.cluster = Cluster.of("shop", List.of(web.build()));
     this.random = new Random(seed);
     traffic("/", perSecond, 0);
     for (int i = 0; i < SCRAPES.get("30m"); i++) {
@@ -115,17 +121,30 @@ final class SimulatedRequests {
 
   private ClusterStatus round() {
     Map<Query, Answer> answers = new HashMap<>();
-    for (Input input : check.question().inputs()) {
-      StringBuilder samples = new StringBuilder();
-      routes.forEach(
-          (name, route) ->
-              samples.append("n{route=\"" + name + "\"} " + result(input.name(), route) + "\n"));
-      answers.put(
-          input.alternatives().get(0),
-          isAway ? Answer.failed("away") : Answer.of(SampleText.parse(samples.toString())));
+    for (Check check : checks) {
+      for (Input input : check.question().inputs()) {
+        answers.put(
+            input.alternatives().get(0),
+            isAway
+                ? Answer.failed("away")
+                : Answer.of(SampleText.parse(samples(check, input.name()))));
+      }
     }
     Snapshot snapshot = new Snapshot(Instant.ofEpochSecond(second), answers);
     return tracker.track(cluster, snapshot).orElseThrow().status();
+  }
+
+  private String samples(Check check, String input) {
+    if (check.voters().by().isEmpty()) {
+      return "n "
+          + routes.values().stream().mapToDouble(route -> result(input, route)).sum()
+          + "\n";
+    }
+    StringBuilder samples = new StringBuilder();
+    routes.forEach(
+        (name, route) ->
+            samples.append("n{route=\"" + name + "\"} " + result(input, route) + "\n"));
+    return samples.toString();
   }
 
   private static double result(String name, Route route) {

@@ -3,6 +3,7 @@ package dev.panopticon.prometheus.alerting;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
 import java.time.Duration;
@@ -100,7 +101,7 @@ public final class ActiveAlerts {
     changes += wanted.keySet().equals(firing.keySet()) ? 0 : 1;
     for (Alert alert : firing.values()) {
       if (!wanted.containsKey(alert.name())) {
-        Alert ended = alert.with(alert.notes().startingWith(ending(alert, round.status())));
+        Alert ended = alert.with(ending(alert, round.status()));
         resolved.put(alert.name(), new Resolved(notAfter(ended, now), now, changes));
       }
     }
@@ -113,21 +114,27 @@ public final class ActiveAlerts {
   }
 
   /** An alert also ends when another one replaces it, which must not read like a recovery. */
-  private static String ending(Alert alert, ClusterStatus status) {
+  private static Alert.Notes ending(Alert alert, ClusterStatus status) {
     String id = alert.name().component();
+    Alert.Notes last = alert.notes();
     if (id.equals(RootCause.SOURCE)) {
-      return "It is over: samples arrive again. Before:";
+      return last.startingWith("It is over: samples arrive again. Before:");
     }
-    return status
-        .component(id)
-        .map(ComponentStatus::rating)
-        .map(
-            rating ->
-                rating.isHealthy()
-                    ? "It is over: %s is healthy again. Before:".formatted(id)
-                    : "This alert has ended, but %s is rated %s. Before:"
-                        .formatted(id, rating.word()))
-        .orElse("This alert has ended, because %s is no longer rated. Before:".formatted(id));
+    Optional<Rating> rating = status.component(id).map(ComponentStatus::rating);
+    if (rating.filter(Rating::isHealthy).isPresent()) {
+      // The last summary often says that the recovery is not complete yet.
+      return new Alert.Notes(
+          "It is over: %s is healthy again.".formatted(id),
+          last.explanation(),
+          last.runbook(),
+          last.links());
+    }
+    return last.startingWith(
+        rating
+            .map(
+                now ->
+                    "This alert has ended, but %s is rated %s. Before:".formatted(id, now.word()))
+            .orElse("This alert has ended, because %s is no longer rated. Before:".formatted(id)));
   }
 
   /**

@@ -154,7 +154,15 @@ final class AlertSeverities {
   /** Returns whether a component is still blamed for a repaired fault of at least this severity. */
   boolean isRecovering(ComponentStatus component, Rating severity) {
     RootCause cause = causes.get(component.component().id());
-    return component.isRecovering() && cause != null && !cause.rating().isWorseThan(severity);
+    if (cause == null || cause.rating().isWorseThan(severity)) {
+      return false;
+    }
+    // After a partial repair, the cause keeps a rating that its checks no longer have.
+    return component.isRecovering()
+        || (cause.rating().isWorseThan(component.own())
+            && faults.values().stream()
+                .flatMap(fault -> fault.causes().stream())
+                .anyMatch(one -> one.component().equals(cause.id()) && one.ended().isPresent()));
   }
 
   /** Returns whether a fault was first shown, or spread, after its cause was acknowledged. */

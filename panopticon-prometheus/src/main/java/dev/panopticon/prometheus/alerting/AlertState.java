@@ -41,7 +41,7 @@ enum AlertState {
   enum Event {
     /** The fault has begun, or has a worse rating. */
     WORSE,
-    /** A fault exceeds an acknowledgement, or a check turns critical long after the alert began. */
+    /** A fault exceeds an acknowledgement, or another check fails long after the alert began. */
     NEW_FAULT,
     /** The guessed cause, whose group the alert has joined, no longer accounts for it. */
     OTHER_CAUSE,

@@ -282,7 +282,7 @@ final class ComponentAlerts {
   private Optional<Alert> apply(Finding finding) {
     Optional<Instant> exceeded = context.acknowledgements().exceeded(id);
     Optional<Instant> newFault =
-        exceeded.filter(at -> mustReport(finding, at)).or(() -> laterOutage(finding));
+        exceeded.filter(at -> mustReport(finding, at)).or(() -> laterFault(finding));
     Event event = finding.change();
     if (event == Event.WORSE) {
       newFault = exceeded;
@@ -319,11 +319,11 @@ final class ComponentAlerts {
   }
 
   /**
-   * Returns the start of an outage that an old critical alert, such as one for a full disk, must
-   * not swallow. Checks that start to fail close together are one fault.
+   * Returns the start of a fault that an old alert of the same severity, such as one for a full
+   * disk, must not swallow. Checks that start to fail close together are one fault.
    */
-  private Optional<Instant> laterOutage(Finding finding) {
-    if (finding.name().severity() != Rating.CRITICAL
+  private Optional<Instant> laterFault(Finding finding) {
+    if (finding.name().severity() == Rating.UNKNOWN
         || finding.change() != Event.SAME
         || !finding.name().nodes().isEmpty()
         || isInMaintenance()) {
@@ -335,17 +335,20 @@ final class ComponentAlerts {
     return round.state().faults().stream()
         .filter(fault -> fault.component().equals(id) && !fault.isFirstSeen())
         .filter(fault -> finding.evidence().checks().containsKey(fault.check()))
-        .filter(fault -> fault.since().isAfter(limit) && hasTurnedCritical(fault))
+        .filter(
+            fault -> fault.since().isAfter(limit) && hasTurned(fault, finding.name().severity()))
         .map(Fault::since)
         .max(Comparator.naturalOrder())
         .filter(start -> !finding.name().reopened().equals(start.toString()));
   }
 
-  /** Returns false for a check that was critical before, and has only reached another instance. */
-  private boolean hasTurnedCritical(Fault fault) {
+  /**
+   * Returns false for a check that had this rating before, and has only reached another instance.
+   */
+  private boolean hasTurned(Fault fault, Rating severity) {
     Tracked check = context.round().state().subjects().get(Subject.check(id, fault.check()));
     return check != null
-        && check.standing().rating() == Rating.CRITICAL
+        && check.standing().rating() == severity
         && !check.standing().since().isBefore(fault.since())
         && fault.causes().isEmpty();
   }
@@ -355,7 +358,7 @@ final class ComponentAlerts {
    * now, and one that moves keeps its start, to arrive before its old group is resolved.
    */
   private Instant start(Finding finding, Event event) {
-    if (event != Event.WORSE && finding.moves() && laterOutage(finding).isEmpty()) {
+    if (event != Event.WORSE && finding.moves() && laterFault(finding).isEmpty()) {
       return finding.open().orElseThrow().startsAt();
     }
     boolean isAlone = finding.name().fault().equals(id) && !context.severities().isGuessed(id);

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.alerting;
 
+import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
 import java.time.Duration;
@@ -65,6 +66,12 @@ public final class NotificationCount implements Consumer<Round> {
 
   private static String subject(Alert alert, Round round) {
     String id = alert.name().component();
+    for (Fault fault : round.state().faults()) {
+      if (fault.component().equals(id)
+          && fault.since().toString().equals(alert.name().reopened())) {
+        return id + "/" + fault.check(); // not the old fault of the same alert
+      }
+    }
     return round.status().component(id).stream()
         .flatMap(component -> component.troubled().stream())
         .filter(alert.evidence()::has)

@@ -110,6 +110,8 @@ class AlertLifecycleTest {
           outage after an hour   | leader; +1 db@n1 db@n2; +1            | db critical; db critical*; db critical*
           outage right after     | leader; db@n1 db@n2; +1               | db critical; db critical; db critical
           warning after an hour  | leader; +1 disk@n1                    | db critical; db critical
+          behind an old warning  | disk@n1; +1 db@n2 .; +1               | db warning; db warning*; db warning*
+          two warnings together  | disk@n1; db@n2 .; +1                  | db warning; db warning; db warning
           gap after an hour      | leader; +1 gap; -gap                  | db critical; db critical; db critical
           restart after an hour  | leader; +1 restart; .                 | db critical; db critical; db critical
           gap after seen         | disk@n1; ack gap; -gap                | db warning; db warning; db warning

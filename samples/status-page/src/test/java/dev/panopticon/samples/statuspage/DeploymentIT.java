@@ -207,7 +207,8 @@ class DeploymentIT {
             .replaceAll("(#.*)?\\n *(- )?", " ")
             .replace("0.0.0.0", "127.0.0.1")
             .replace("--metrics-from=192.0.2.0/24", "--metrics-from=127.0.0.1")
-            .replace("alertmanager-operated:9093", "127.0.0.1:" + ServerProcess.freePort());
+            .replaceAll(
+                "alertmanager-main-(\\d)\\S+", "127.0.0.1:" + ServerProcess.freePort() + "/$1");
 
     URI page =
         start(rules, entryPoint.replaceAll("[\",]", "") + arguments + "--port=0 --interval=1s");

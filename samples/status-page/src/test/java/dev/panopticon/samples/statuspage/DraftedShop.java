@@ -29,9 +29,9 @@ public final class DraftedShop implements AutoCloseable {
   private static final int RELEASE = -1_200;
   private static final double STALENESS_MARKER = Double.longBitsToDouble(0x7ff0000000000002L);
 
-  /** The requests a second of each instance. The rare route shows its failures last. */
+  /** The requests a second of each instance. Rare routes are the last to show a change. */
   private static final Map<String, Double> ROUTES =
-      Map.of("/cart", 8.0, "/pay", 2.0, "/gift", 0.02);
+      Map.of("/cart", 8.0, "/pay", 2.0, "/help", 0.1, "/gift", 0.02);
 
   public final ServerProcess server;
   public final PrometheusSource source;
@@ -92,14 +92,17 @@ public final class DraftedShop implements AutoCloseable {
     return 0.9 * Math.max(0, Math.min(at, repair));
   }
 
-  /** Redis is upgraded just before it goes down. */
+  /** Redis is upgraded four minutes before it goes down. */
   private void addRedis() {
     String target = "job=redis instance=cache1:9121";
     add("up", target, at -> 1);
     add("redis_up", target, at -> isDown(at) ? 0 : 1);
     String info = target + " redis_mode=standalone role=master redis_version=";
-    add("redis_instance_info", info + "7.0.15", at -> at < -60 ? 1 : STALENESS_MARKER);
-    add("redis_instance_info", info + "7.2.4", at -> at < -60 || isDown(at) ? STALENESS_MARKER : 1);
+    add("redis_instance_info", info + "7.0.15", at -> at < -240 ? 1 : STALENESS_MARKER);
+    add(
+        "redis_instance_info",
+        info + "7.2.4",
+        at -> at < -240 || isDown(at) ? STALENESS_MARKER : 1);
     Map.of(
             "connected_slaves",
             0,

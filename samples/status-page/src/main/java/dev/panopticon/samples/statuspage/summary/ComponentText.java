@@ -38,7 +38,7 @@ public final class ComponentText {
 
   /** Returns its fault, or else its rating with the check that decides it. */
   public static String headline(ComponentStatus status) {
-    if (status.isRecovering() && status.own().isHealthy()) {
+    if (status.isRecovering()) {
       return title(status) + " is recovering";
     }
     if (isBlind(status)) {

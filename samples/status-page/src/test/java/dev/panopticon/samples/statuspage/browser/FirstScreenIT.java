@@ -29,10 +29,11 @@ class FirstScreenIT {
       assertThat(visit.at("h1")).containsText("shop is failing: Redis is down");
       assertThat(visit.at(".facts dt")).hasText(new String[] {"Users", "Cause", "Changed"});
       assertThat(visit.at(".facts dd").first()).containsText("of the requests to web fail.");
+      assertThat(visit.at(".facts dd").nth(1)).hasText("No answer from Redis on cache1.");
       assertThat(visit.at(".facts dd").last()).containsText("from 7.0.15 to 7.2.4");
       assertThat(visit.at(".rows [data-key=redis]")).containsText("cache1 does not answer.");
       assertThat(visit.at(".rows [data-key=web]")).containsText("90 % of the requests fail.");
-      // MARK assertThat(visit.at("#symptom .change")).hasCount(1);
+      assertThat(visit.at("#symptom .change")).hasCount(1);
       visit.inspect("first-screen");
       visit.assertQuiet();
 

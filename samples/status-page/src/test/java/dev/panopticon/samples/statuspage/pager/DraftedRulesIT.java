@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.StatusSummary;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.StatusTracker;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The simulated pager with the real packs, the edges of {@code init} and a real Prometheus. */
 class DraftedRulesIT {
   private static final Duration STEP = Duration.ofSeconds(10);
+  private static Instant outage;
   private static Cluster rules;
   private static List<Snapshot> snapshots;
 
@@ -37,7 +39,7 @@ class DraftedRulesIT {
 
   @BeforeAll
   static void recordAnOutageOfFiveMinutes(@TempDir Path folder) throws Exception {
-    Instant outage = Instant.now().minusSeconds(900);
+    outage = Instant.now().minusSeconds(900);
     try (DraftedShop shop = new DraftedShop(folder, outage, 300, 900)) {
       rules = RuleFiles.load(shop.rules);
       snapshots =
@@ -56,11 +58,13 @@ class DraftedRulesIT {
         new AlertmanagerModel(Routing.DOCUMENTED, STEP.multipliedBy(3), clock);
     SimulatedPage page = new SimulatedPage(api(alertmanager), clock.withZone(ZoneOffset.UTC));
     List<Notification> received = new ArrayList<>();
+    List<String> users = new ArrayList<>();
     int steps = 0;
 
     for (Snapshot snapshot : snapshots) {
       now = snapshot.at();
       ClusterStatus status = page.poll(rules, snapshot);
+      users.add(StatusSummary.of(status).users());
       steps += received.isEmpty() ? 0 : 1;
       if (steps == delay) {
         assertThat(page.acknowledge("redis", now.plusSeconds(3_600)))
@@ -69,6 +73,9 @@ class DraftedRulesIT {
         assertThat(alertmanager.firing()).as(status.explain()).allMatch(alertmanager::isMuted);
       }
       received.addAll(alertmanager.flush());
+      if (now.isAfter(outage.plusSeconds(300 + 150))) {
+        assertThat(received).as("150 s after the repair: %s", status.explain()).hasSize(2);
+      }
     }
 
     assertThat(received)
@@ -76,7 +83,8 @@ class DraftedRulesIT {
         .containsExactly(
             "pager FIRING: redis critical, web critical",
             "pager RESOLVED: redis critical (resolved), web critical (resolved)");
-    assertThat(lastAlerts).contains("\"summary\":\"It is over: redis is healthy again.");
+    assertThat(lastAlerts).contains("\"summary\":\"It is over: redis is healthy again.\"");
+    assertThat(users).contains("web serves its requests again, but not yet for long enough");
   }
 
   @Test

@@ -1,0 +1,72 @@
+package dev.panopticon.core.watch;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.CheckStatus.Evidence;
+import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.traffic.FailureRule;
+import dev.panopticon.core.traffic.Window;
+import dev.panopticon.core.watch.TrackerState.CheckMemory;
+import dev.panopticon.core.watch.TrackerState.Tracked;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * Lets quiet routes and instances recover together with their service.
+ *
+ * <p>Their long windows hold the failures of an outage for up to half an hour. Once the requests of
+ * the whole service have shown the repair, a few successes of their own are evidence enough.
+ *
+ * @param before the state of the previous round
+ * @param part a check that may count the component's requests by route or instance
+ */
+record EndedOutage(TrackerState before, Component component, Check part, Instant at) {
+  private static final String REQUESTS = Window.recent(Duration.ZERO).name(Window.REQUESTS);
+  private static final String FAILED = Window.recent(Duration.ZERO).name(Window.FAILED);
+
+  /** Returns whether a voter succeeds now, and its failures belong to an outage that is over. */
+  boolean clears(VoterStatus voter) {
+    Duration window = Window.ofQuietVoter(voter.values());
+    return !window.isZero()
+        && part.question().names().contains(FAILED)
+        && voter.values().getOrDefault(REQUESTS, 0.0) > FailureRule.NOTHING
+        && voter.values().getOrDefault(FAILED, 0.0) <= FailureRule.NOTHING
+        && component.checks().stream()
+            .filter(whole -> SameOutage.isBreakdown(part, whole) && passes(whole))
+            .anyMatch(whole -> failedWith(whole, window) || hasRepairedCause());
+  }
+
+  private boolean passes(Check whole) {
+    CheckMemory memory = before.checks().get(subject(whole));
+    return memory != null && memory.measured().isHealthy() && memory.evidence() == Evidence.PROVED;
+  }
+
+  /** A fault that took effect before or after the outage of the whole service is a separate one. */
+  private boolean failedWith(Check whole, Duration window) {
+    Tracked service = before.subjects().get(subject(whole));
+    Tracked own = before.subjects().get(subject(part));
+    if (service == null || own == null) {
+      return false;
+    }
+    Standing now = service.standing();
+    boolean isHeld = now.rating() == Rating.CRITICAL;
+    Standing outage = isHeld ? now : service.before().orElse(now);
+    Instant end = isHeld ? at : now.since();
+    Instant since = own.standing().since();
+    return outage.rating() == Rating.CRITICAL
+        && at.isBefore(end.plus(window))
+        && (own.standing().rating().isHealthy()
+            || (!since.isBefore(outage.since()) && !since.isAfter(end)));
+  }
+
+  private boolean hasRepairedCause() {
+    return before.faults().stream()
+        .filter(fault -> fault.component().equals(component.id()))
+        .anyMatch(fault -> fault.check().equals(part.id()) && FaultHistory.hasEndedCause(fault));
+  }
+
+  private Subject subject(Check check) {
+    return Subject.check(component.id(), check.id());
+  }
+}
