@@ -85,7 +85,10 @@ record RequestPlan(Check check, TrafficRule rule, Map<String, Stage> stages) {
   }
 
   Map<Query, Need> needs(Stage stage, Snapshot current, Map<Query, Answer> earlier) {
-    if (stage == Stage.PRESENT || !stages.containsValue(stage)) {
+    if (stage == Stage.PRESENT) {
+      return countsAtOnce(earlier);
+    }
+    if (!stages.containsValue(stage)) {
       return Map.of();
     }
     VoterNumbers voters = new VoterNumbers(check, rule, current.replicas());
@@ -110,6 +113,22 @@ record RequestPlan(Check check, TrafficRule rule, Map<String, Stage> stages) {
     if (guard != null) {
       guard.probe().ifPresent(probe -> needs.put(probe, probeNeed(guard, voters)));
     }
+    return needs;
+  }
+
+  /**
+   * Without earlier counts, a check is new or had a fault in the last round. All of its counts then
+   * go into the first stage, because on a slow server there may be no time for a second.
+   */
+  private Map<Query, Need> countsAtOnce(Map<Query, Answer> earlier) {
+    boolean hasEarlier =
+        inputs(Stage.LONGER_WINDOWS)
+            .filter(input -> input.name().startsWith(Window.REQUESTS))
+            .allMatch(input -> earlier.containsKey(query(input)));
+    Map<Query, Need> needs = new LinkedHashMap<>();
+    inputs(Stage.LONGER_WINDOWS)
+        .filter(input -> !hasEarlier && !input.name().equals(FailureRule.RETRIED))
+        .forEach(input -> needs.put(query(input), Need.EARLIER_RESULT));
     return needs;
   }
 

@@ -44,7 +44,7 @@ public final class PastAnswers {
   private static final Duration MAX_PAUSE = Duration.ofMinutes(5);
 
   /** A site that is too large for one deadline is read in several rounds. */
-  private static final int BATCH_SIZE = 50;
+  private static final int BATCH_SIZE = 100;
 
   private static final Duration MAX_AGE = Duration.ofMinutes(30);
   private static final Pattern SUBQUERY = Pattern.compile("\\[(\\w+):(?:10m|1h)] offset (\\w+)$");

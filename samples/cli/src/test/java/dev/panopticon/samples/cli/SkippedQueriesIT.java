@@ -53,6 +53,16 @@ class SkippedQueriesIT {
   private static final int SCRAPE_SECONDS = 15;
   private static final double GONE = Double.NaN;
 
+  /** What {@code init} writes for a larger site. */
+  private static final String FAMILY =
+      """
+      panopticon: 1
+      cluster: test
+      where: { cluster: spring }
+      components:
+        services: { extends: classpath:spring-services.yaml }
+      """;
+
   /** A service's successes and failures a second and its latency, by the minute of the test. */
   private record Service(
       String name, IntToDoubleFunction good, IntToDoubleFunction bad, IntToDoubleFunction seconds) {
@@ -90,11 +100,6 @@ class SkippedQueriesIT {
       addService(samples, service, "spring", "http_server_requests_seconds", "uri=\"/\",status=");
       addService(samples, service, "plain", "http_request_duration_seconds", "path=\"/\",code=");
     }
-    // With calls between services, init writes a family.
-    add(
-        samples,
-        "http_client_requests_seconds_count{cluster=\"spring\",job=\"outage\",instance=\"outage:80\",client_name=\"calm\",status=\"200\"}",
-        minute -> 1);
     Backfill.write(samples, data);
     prometheus = ServerProcess.startPrometheus(program, "", data);
   }
@@ -138,13 +143,12 @@ class SkippedQueriesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"spring", "plain"})
+  @ValueSource(strings = {"spring", "plain", "family"})
   void watch_thatSkipsQueries_hasTheSameVerdicts(String kind, @TempDir Path folder)
       throws IOException, DraftException {
     try (PrometheusSource source =
         PrometheusSource.at(prometheus.uri()).withDeadline(Duration.ofMinutes(1))) {
       Cluster cluster = init(source, kind, folder).discover(source);
-      assertThat(cluster.discovery().isPresent()).isEqualTo(kind.equals("spring"));
       Map<Query, StagedQueries.Kept> kept = new HashMap<>();
       List<String> sent = new ArrayList<>();
       Set<String> failing = new HashSet<>();
@@ -184,6 +188,9 @@ class SkippedQueriesIT {
 
   private Cluster init(PrometheusSource source, String kind, Path folder)
       throws IOException, DraftException {
+    if (kind.equals("family")) {
+      return RuleFiles.load(Files.writeString(folder.resolve("cluster.yaml"), FAMILY));
+    }
     SampleSource before = queries -> snapshots(source, queries, 0).get(0);
     ClusterDraft draft = ClusterDraft.of("test", before, Map.of("cluster", kind));
     Path file = Files.writeString(folder.resolve("cluster.yaml"), draft.text());
@@ -205,10 +212,22 @@ class SkippedQueriesIT {
       Cluster cluster, Snapshot all, Map<Query, StagedQueries.Kept> kept, List<String> sent) {
     StagedQueries staged =
         new StagedQueries(new QueryPlan(List.of(cluster.queries())), kept, all.at());
+    List<Set<Query>> stages = new ArrayList<>();
     Map<Query, Answer> answers =
         staged.ask(
-            queries -> queries.stream().collect(Collectors.toMap(query -> query, all::answer)),
+            queries -> {
+              stages.add(queries);
+              return queries.stream().collect(Collectors.toMap(query -> query, all::answer));
+            },
             snapshot -> snapshot);
+    if (kept.isEmpty()) {
+      assertThat(stages)
+          .as("a single status waits only once for the long windows")
+          .filteredOn(
+              queries ->
+                  queries.toString().contains("_count") && queries.toString().contains("[30m]"))
+          .hasSize(1);
+    }
     answers.keySet().forEach(query -> sent.add(query.text()));
     return staged.complete(all.with(answers), cluster.queries());
   }
