@@ -9,7 +9,11 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.prometheus.alerting.ActiveAlerts;
+import dev.panopticon.prometheus.alerting.AlertSettings;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Polling;
@@ -81,7 +85,40 @@ class LateSamplesIT {
           assertThat(status.rating()).as(status.explain()).isEqualTo(Rating.CRITICAL);
         }
       }
+      // The outage and the lag begin one alert each, and only the end of the lag ends one.
+      assertThat(changesOfAlerts(clusters.get(0), snapshots))
+          .containsExactly("punctual", "three-minutes, with the source", "punctual");
     }
+  }
+
+  /**
+   * Plays the answers for the sites as those for one site, whose lag grows and then ends. Returns
+   * the stage of each round in which an alert begins or ends.
+   */
+  private static List<String> changesOfAlerts(Cluster cluster, List<Snapshot> snapshots) {
+    StatusTracker tracker = StatusTracker.create();
+    ActiveAlerts alerts = new ActiveAlerts(AlertSettings.DEFAULT);
+    List<String> changes = new ArrayList<>();
+    Instant time = snapshots.get(0).at();
+    for (String name :
+        List.of("punctual", "seconds", "minute", "three-minutes", "six-minutes", "punctual")) {
+      Snapshot ofSite = snapshots.get(SITES.stream().map(Site::name).toList().indexOf(name));
+      Map<Query, Answer> answers = new HashMap<>();
+      for (Query query : cluster.queries()) {
+        answers.put(query, ofSite.answer(Query.of(query.text().replace("punctual", name))));
+      }
+      for (int i = 0; i < 16; i++) {
+        time = time.plusSeconds(15);
+        Round round = tracker.track(cluster, new Snapshot(time, answers)).orElseThrow();
+        List<String> causes = round.status().rootCauses().stream().map(RootCause::id).toList();
+        assertThat(causes).as(name).isSubsetOf("pay", RootCause.SOURCE);
+        assertThat(round.status().ratingOf("pay")).as(name).isIn(Rating.CRITICAL, Rating.UNKNOWN);
+        if (alerts.update(round, List.of(), time)) {
+          changes.add(causes.contains(RootCause.SOURCE) ? name + ", with the source" : name);
+        }
+      }
+    }
+    return changes;
   }
 
   private Cluster rules(Site site) throws IOException {
