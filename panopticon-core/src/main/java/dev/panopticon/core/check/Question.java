@@ -4,10 +4,12 @@ import dev.panopticon.core.sample.Query;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 
 /**
  * The queries of a check, and the way their results are joined.
@@ -223,9 +225,11 @@ public record Question(
   private static List<String> names(List<Input> inputs, boolean measured) {
     List<String> names = new ArrayList<>();
     for (Input input : inputs) {
-      input
-          .split()
-          .ifPresentOrElse(split -> names.addAll(split.values()), () -> names.add(input.name()));
+      if (input.split().isPresent()) {
+        names.addAll(input.split().get().values());
+      } else {
+        names.add(input.name());
+      }
     }
     if (measured) {
       names.add(VALUE);
@@ -238,6 +242,10 @@ public record Question(
    * when the preferred query has no sample for an instance.
    */
   public List<Query> queries() {
-    return inputs.stream().flatMap(input -> input.alternatives().stream()).distinct().toList();
+    Set<Query> queries = new LinkedHashSet<>();
+    for (Input input : inputs) {
+      queries.addAll(input.alternatives());
+    }
+    return List.copyOf(queries);
   }
 }

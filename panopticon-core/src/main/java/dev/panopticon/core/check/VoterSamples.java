@@ -50,7 +50,7 @@ final class VoterSamples {
       List<Sample> nameless = new ArrayList<>();
       byKey.forEach(
           (key, samples) -> {
-            if (key.equals("") || (key instanceof List<?> parts && parts.contains(""))) {
+            if (isNameless(key)) {
               samples.forEach(
                   sample -> nameless.add(isTotal ? sample : StaleSamples.withoutNumber(sample)));
             }
@@ -156,7 +156,11 @@ final class VoterSamples {
   }
 
   private boolean isNameless(Sample sample, List<String> joinOn) {
-    return joinOn.stream().anyMatch(label -> hosts.label(sample.labels(), label).isEmpty());
+    return isNameless(key(sample.labels(), joinOn));
+  }
+
+  private static boolean isNameless(Object key) {
+    return key.equals("") || (key instanceof List<?> parts && parts.contains(""));
   }
 
   /** For each key the samples of the first alternative that has any, even if they are too old. */
@@ -181,9 +185,14 @@ final class VoterSamples {
 
   /** Returns the label value, or a list of values for several labels, so that keys are unique. */
   private Object key(Labels labels, List<String> by) {
-    return by.size() == 1
-        ? hosts.label(labels, by.get(0))
-        : by.stream().map(label -> hosts.label(labels, label)).toList();
+    if (by.size() == 1) {
+      return hosts.label(labels, by.get(0));
+    }
+    String[] values = new String[by.size()];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = hosts.label(labels, by.get(i));
+    }
+    return List.of(values);
   }
 
   /** Returns the voters that a what-if took a sample from that was not too old. */

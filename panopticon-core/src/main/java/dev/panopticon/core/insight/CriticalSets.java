@@ -24,6 +24,7 @@ final class CriticalSets {
   static final int MAX_WORK_AFTER_FIRST_RESULT = 200_000;
 
   private final NodeLossRatings model;
+  private final int workLimit;
   private final List<List<Integer>> classes;
 
   /** For each class, the number of nodes in it and in all later classes. */
@@ -57,7 +58,8 @@ final class CriticalSets {
    */
   record Taken(int place, int count) {}
 
-  CriticalSets(NodeLossRatings model, List<List<String>> classes) {
+  CriticalSets(NodeLossRatings model, List<List<String>> classes, int workLimit) {
+    this.workLimit = workLimit;
     this.model = model;
     this.classes =
         classes.stream().map(like -> like.stream().map(model.places()::place).toList()).toList();
@@ -84,12 +86,12 @@ final class CriticalSets {
     for (examined = safe; examined < left[0]; examined++) {
       double sets = setsOf(examined + 1);
       boolean exceedsWorkLimit =
-          examinedSets > 0 && sets * model.work() / examinedSets > 2.0 * MAX_WORK;
+          examinedSets > 0 && sets * model.work() / examinedSets > 2.0 * workLimit;
       examinedSets += sets;
       if (examinedSets > MAX_SETS || exceedsWorkLimit) {
         break;
       }
-      maxWork = found.isEmpty() ? MAX_WORK : MAX_WORK_AFTER_FIRST_RESULT;
+      maxWork = found.isEmpty() ? workLimit : MAX_WORK_AFTER_FIRST_RESULT;
       extend(0, examined + 1);
       if (isCutShort) {
         break;

@@ -121,13 +121,15 @@ public final class FaultTolerance {
     }
   }
 
-  private FaultTolerance(NodeLossRatings model, ClusterStatus status) {
+  /** Searches until {@code workLimit} samples and components have been evaluated again. */
+  FaultTolerance(ClusterStatus status, int workLimit) {
+    NodeLossRatings model = new NodeLossRatings(status);
     components = components(model, status);
     List<String> relieved = relieved(model, status);
     reliesOnTraffic =
         !relieved.isEmpty() && model.isCritical() && status.measured().rating() != Rating.CRITICAL;
     List<List<String>> classes = InterchangeableNodes.of(model);
-    CriticalSets sets = new CriticalSets(model, classes).search(SafeLosses.of(model));
+    CriticalSets sets = new CriticalSets(model, classes, workLimit).search(SafeLosses.of(model));
     nodes = model.places().nodes().size();
     examined = sets.examined();
     nodeSets = sets.found().stream().map(set -> nodeSet(set, classes)).toList();
@@ -147,7 +149,7 @@ public final class FaultTolerance {
    * that it already has.
    */
   public static FaultTolerance of(ClusterStatus status) {
-    return new FaultTolerance(new NodeLossRatings(status), status);
+    return new FaultTolerance(status, CriticalSets.MAX_WORK);
   }
 
   /** Returns remarks on the ratings that are better now than this analysis assumes. */

@@ -81,8 +81,6 @@ public final class PromqlLexer {
     private Literals() {}
   }
 
-  private static final List<String> LONG_SYMBOLS =
-      List.of("==", "!=", "<=", ">=", "=~", "!~", "</", ">/");
   private static final String SYMBOLS = "+-*/%^<>=(){}[],:@";
   private static final String ESCAPES = "abfnrtv\\\"'";
   private static final String ESCAPED = "\007\b\f\n\r\t\013\\\"'";
@@ -158,8 +156,7 @@ public final class PromqlLexer {
       char c = query.charAt(at);
       boolean endsLine = c == '\n' || (c == '\r' && mode == Mode.STRICT);
       isComment = (isComment || (c == '#' && mode != Mode.SELECTOR)) && !endsLine;
-      boolean isSpace =
-          mode == Mode.SELECTOR ? Character.isWhitespace(c) : " \t\n\r".indexOf(c) >= 0;
+      boolean isSpace = mode == Mode.SELECTOR ? Character.isWhitespace(c) : isSpace(c);
       if (!isComment && !isSpace) {
         return;
       }
@@ -200,10 +197,7 @@ public final class PromqlLexer {
   }
 
   private Token symbol(char c, int start) {
-    String pair = query.substring(at, Math.min(at + 2, query.length()));
-    boolean isPair =
-        LONG_SYMBOLS.contains(pair)
-            || (mode == Mode.LENIENT && (pair.equals("&&") || pair.equals("||")));
+    boolean isPair = at + 1 < query.length() && isPair(c, query.charAt(at + 1));
     at += isPair ? 2 : Character.charCount(query.codePointAt(at));
     Token symbol = token(Kind.SYMBOL, start);
     if (mode == Mode.STRICT) {
@@ -213,6 +207,16 @@ public final class PromqlLexer {
       isInRange = c == '[' || (isInRange && c != ']');
     }
     return symbol;
+  }
+
+  /** Returns whether two characters form one operator. */
+  private boolean isPair(char first, char second) {
+    return switch (first) {
+      case '=', '!' -> second == '=' || second == '~';
+      case '<', '>' -> second == '=' || second == '/';
+      case '&', '|' -> second == first && mode == Mode.LENIENT;
+      default -> false;
+    };
   }
 
   private static String meaningless(Token symbol) {
@@ -228,6 +232,10 @@ public final class PromqlLexer {
 
   private boolean isDigit(int index) {
     return index < query.length() && query.charAt(index) >= '0' && query.charAt(index) <= '9';
+  }
+
+  private static boolean isSpace(char c) {
+    return c == ' ' || c == '\t' || c == '\n' || c == '\r';
   }
 
   private static boolean isQuote(char c) {

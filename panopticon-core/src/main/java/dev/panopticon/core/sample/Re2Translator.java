@@ -13,6 +13,9 @@ import java.util.Set;
  * Constructs that have no equivalent are rejected.
  */
 final class Re2Translator {
+  private static final String ANY = "[^\\uffff]";
+  private static final String ANY_BUT_LINE_FEED = "[^\\n\\uffff]";
+
   private static final int MAX_REPETITIONS = 1000;
   private static final int MAX_DEPTH = 100;
 
@@ -69,7 +72,7 @@ final class Re2Translator {
       case '{' -> readCount();
       case '[' -> add(readClass());
       case '\\' -> readEscape();
-      case '.' -> add(not(scope.dotAll() ? new BitSet() : range('\n', '\n')));
+      case '.' -> add(scope.dotAll() ? ANY : ANY_BUT_LINE_FEED);
       case '^' -> add(scope.lines() ? "(?:(?<=\\n)|" + START + ")" : START);
       case '$' -> add(scope.lines() ? "(?=[\\n\\uffff])" : "(?=\\uffff)");
       default -> add(folded(range(c, c)));
@@ -410,7 +413,7 @@ final class Re2Translator {
   /** Returns a Java character class, which never contains the end marker of a value. */
   private static String written(BitSet characters) {
     characters.clear(LabelPattern.END);
-    if (characters.cardinality() == 1) {
+    if (!characters.isEmpty() && characters.nextSetBit(0) == characters.length() - 1) {
       return escaped(characters.nextSetBit(0));
     }
     StringBuilder written = new StringBuilder("[");

@@ -400,12 +400,14 @@ class FaultToleranceTest {
     Bands bands = Bands.healthy(Condition.of("value > 0", row -> row.value() > 0));
     Check check = Check.builder("free", sum, Voters.wholeCluster(), bands).build();
     String samples =
-        IntStream.range(0, 3_500)
+        IntStream.range(0, 350)
             .mapToObj("free{instance=\"n%1$d:1\"} %1$d\n"::formatted)
             .collect(Collectors.joining());
 
     FaultTolerance tolerance =
-        FaultTolerance.of(evaluate(Given.cluster(Component.builder("pool").check(check)), samples));
+        new FaultTolerance(
+            evaluate(Given.cluster(Component.builder("pool").check(check)), samples),
+            CriticalSets.MAX_WORK / 100);
 
     assertThat(tolerance.survivedLosses()).isZero();
     assertThat(tolerance.explain())

@@ -2,6 +2,7 @@ package dev.panopticon.core.rating;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.testing.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Votes during maintenance. */
 class ExcusedVotesTest {
-  private static final int MOST_VOTERS = 5;
+  private static final int MOST_VOTERS = TestSize.isQuick() ? 4 : 5;
 
   @ParameterizedTest(name = "{0}, the last one excused: {1}, {2}")
   @CsvSource({
@@ -42,7 +43,7 @@ class ExcusedVotesTest {
         Combination.ladder(Rung.all(), Rung.any()));
   }
 
-  /** All votes of up to five voters, with every set of excused ones. */
+  /** All votes of a few voters, with every set of excused ones. */
   @ParameterizedTest
   @MethodSource("combinations")
   void excusing_betterVoteOrAnotherExcuse_neverWorsens(Combination combination) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FailedRequestsTest {
   private static final int MINUTE = 60;
   private static final int HOUR = 3_600;
-  private static final int TRIALS = 21;
+  private static final int TRIALS = TestSize.isQuick() ? 5 : 21;
 
   private static final Check WHOLE =
       check(Voters.wholeCluster()).warning(0.05).failures(0.01).build();
@@ -67,7 +67,7 @@ class FailedRequestsTest {
   @ParameterizedTest
   @ValueSource(doubles = {20.0 / HOUR, 0.1, 1, 20})
   void soundService_forAWeek_raisesNoAlarm(double perSecond) {
-    int seconds = TestSize.current() == TestSize.QUICK ? 17 * HOUR : 7 * 24 * HOUR;
+    int seconds = TestSize.current() == TestSize.QUICK ? 6 * HOUR : 7 * 24 * HOUR;
 
     sound(perSecond, 1)
         .traffic(perSecond, 0.003)
@@ -142,7 +142,7 @@ class FailedRequestsTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 20, 200})
   void restart_thatFailsAllRequestsForFiveSeconds_rarelyPages(int perSecond) {
-    int trials = 150;
+    int trials = TestSize.isQuick() ? 60 : 150;
     int pages = 0;
     for (int seed = 0; seed < trials; seed++) {
       SimulatedRequests web = sound(perSecond, seed);

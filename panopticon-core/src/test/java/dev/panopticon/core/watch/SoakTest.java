@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Many rounds, and everything around them fails now and then. */
 class SoakTest {
-  private static final int ROUNDS = TestSize.isQuick() ? 3_000 : TestSize.ofSoakTest(100_000);
+  private static final int ROUNDS = TestSize.isQuick() ? 1_000 : TestSize.ofSoakTest(100_000);
   private static final int CAPACITY = 100;
 
   /** So far rounds may be ahead of a listener: then none has too much waiting. */

@@ -26,6 +26,7 @@ import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Maintenance;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
+import dev.panopticon.testing.TestSize;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -185,7 +186,7 @@ class AlertLifecycleTest {
   @CsvSource({"5, false", "10, false", "15, false", "30, false", "5, true", "15, true"})
   void lostNode_isOneGroupWhateverTheOrderOfScrapes(int pollSeconds, boolean webNeedsDb) {
     step = Duration.ofSeconds(pollSeconds);
-    for (int offsets = 0; offsets < 25; offsets++) {
+    for (int offsets = 0; offsets < 25; offsets += TestSize.isQuick() ? 4 : 1) {
       Map<String, Integer> delays = Map.of("db", offsets / 5 * 3 + 2, "web", offsets % 5 * 3);
       alerts = new ActiveAlerts(SETTINGS);
       tracker = StatusTracker.create();

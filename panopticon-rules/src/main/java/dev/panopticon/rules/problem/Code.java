@@ -306,11 +306,12 @@ public enum Code {
   private static final String REFERENCE =
       "https://github.com/panopticon-dev/panopticon/blob/main/rules/PROBLEMS.md";
 
-  private final int number;
+  private final String id;
   private final Severity severity;
 
   Code(int number, Severity severity) {
-    this.number = number;
+    String digits = Integer.toString(number);
+    this.id = "PAN-" + "0".repeat(3 - digits.length()) + digits;
     this.severity = severity;
   }
 
@@ -337,7 +338,7 @@ public enum Code {
 
   /** Returns the id of this code, such as {@code PAN-012}. It stays the same in all versions. */
   public String id() {
-    return String.format(Locale.ROOT, "PAN-%03d", number);
+    return id;
   }
 
   /** Returns the explanation of this code, with a wrong and a corrected example. */

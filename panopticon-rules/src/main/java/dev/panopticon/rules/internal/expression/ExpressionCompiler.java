@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compiles the expressions of rule files, and reports their errors as problems.
@@ -32,14 +34,28 @@ import java.util.StringJoiner;
  */
 public final class ExpressionCompiler {
   private final Problems problems;
-  private final ExpressionParser parser = new ExpressionParser();
+  private @Nullable ExpressionParser parser;
+
+  /** The syntax trees that an earlier compiler has parsed. */
+  private final Map<String, SyntaxTree> inherited;
 
   /** The syntax trees by text. Large clusters repeat the same expressions many times. */
   private final Map<String, SyntaxTree> parsed = new HashMap<>();
 
   /** Creates a compiler that adds its errors to the given problems. */
   public ExpressionCompiler(Problems problems) {
+    this(problems, Map.of());
+  }
+
+  private ExpressionCompiler(Problems problems, Map<String, SyntaxTree> inherited) {
     this.problems = problems;
+    this.inherited = inherited;
+  }
+
+  /** Returns a thread-safe factory of compilers that reuse what this one has parsed so far. */
+  public Function<Problems, ExpressionCompiler> factory() {
+    Map<String, SyntaxTree> known = new HashMap<>(parsed);
+    return others -> new ExpressionCompiler(others, known);
   }
 
   /** Compiles a condition. If it is a chain of {@code &&}, the operands become its parts. */
@@ -187,9 +203,12 @@ public final class ExpressionCompiler {
   }
 
   private Optional<SyntaxTree> tree(String text, ErrorListener errors) {
-    SyntaxTree known = parsed.get(text);
+    SyntaxTree known = inherited.containsKey(text) ? inherited.get(text) : parsed.get(text);
     if (known != null) {
       return Optional.of(known.withErrors(errors));
+    }
+    if (parser == null) {
+      parser = new ExpressionParser();
     }
     Optional<SyntaxTree> tree = parser.parse(text, errors);
     tree.ifPresent(found -> parsed.put(text, found));

@@ -1,6 +1,7 @@
 package dev.panopticon.rules.internal.expression;
 
 import dev.panopticon.core.check.Condition.Truth;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -114,7 +115,16 @@ public sealed interface ExpressionNode {
 
   /** Returns this node and all its descendants, parents first. */
   default Stream<ExpressionNode> all() {
-    return Stream.concat(Stream.of(this), parts().stream().flatMap(ExpressionNode::all));
+    List<ExpressionNode> nodes = new ArrayList<>();
+    addTo(nodes);
+    return nodes.stream();
+  }
+
+  private void addTo(List<ExpressionNode> nodes) {
+    nodes.add(this);
+    for (ExpressionNode part : parts()) {
+      part.addTo(nodes);
+    }
   }
 
   /** Returns the names in this node and its descendants. */
@@ -127,8 +137,15 @@ public sealed interface ExpressionNode {
    * label or the time.
    */
   default boolean isConstant(List<String> numbers) {
-    return names().noneMatch(name -> numbers.contains(name) || name.equals(NOW))
-        && all().noneMatch(Label.class::isInstance);
+    if (this instanceof Name name) {
+      return !numbers.contains(name.name()) && !name.name().equals(NOW);
+    }
+    for (ExpressionNode part : parts()) {
+      if (!part.isConstant(numbers)) {
+        return false;
+      }
+    }
+    return !(this instanceof Label);
   }
 
   /**

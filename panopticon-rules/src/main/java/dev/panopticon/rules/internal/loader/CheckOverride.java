@@ -45,15 +45,18 @@ final class CheckOverride {
   }
 
   private static Mapping prepare(String id, Mapping check, Mapping changes) {
+    if (!changesFormula(changes)) {
+      return check;
+    }
     boolean hasQuery = changes.has(QUERY) || changes.has(QUERIES);
     Mapping nothing = Mapping.empty(changes.place());
-    if (RequestReader.isRequestCheck(check) && changesFormula(changes)) {
+    if (RequestReader.isRequestCheck(check)) {
       return ReleasedChecks.of(id, check).orElse(hasQuery ? nothing : check);
     }
     if (ReleasedChecks.isLater(id, check)) {
       return hasQuery && changes.has("healthy") ? nothing : check;
     }
-    return changesFormula(changes) ? ReleasedChecks.of(id, check).orElse(check) : check;
+    return ReleasedChecks.of(id, check).orElse(check);
   }
 
   private static boolean changesFormula(Mapping keys) {

@@ -170,7 +170,7 @@ final class ClusterReader {
         families,
         components,
         disabled,
-        new MemberReader(changes, parameters, defaults, hostLabel),
+        new MemberReader(changes, parameters, defaults, hostLabel, context.compiler().factory()),
         unratedWithin);
   }
 

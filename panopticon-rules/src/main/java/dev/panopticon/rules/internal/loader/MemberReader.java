@@ -14,15 +14,21 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Reads one member of a family from the keys of its template. The member's name is the value of a
  * string parameter, and so is escaped wherever it is used. Thread-safe.
  *
  * @param defaults the keys that components inherit from the cluster
+ * @param compilers creates compilers that know the expressions of the templates
  */
 record MemberReader(
-    MemberChanges changes, ParameterScopes parameters, Mapping defaults, String hostLabel) {
+    MemberChanges changes,
+    ParameterScopes parameters,
+    Mapping defaults,
+    String hostLabel,
+    Function<Problems, ExpressionCompiler> compilers) {
   /**
    * Returns a member, which is only usable if no error is reported.
    *
@@ -45,7 +51,7 @@ record MemberReader(
     Context context =
         new Context(
             problems,
-            new ExpressionCompiler(problems),
+            compilers.apply(problems),
             scope,
             new SizeBudget(problems),
             written,

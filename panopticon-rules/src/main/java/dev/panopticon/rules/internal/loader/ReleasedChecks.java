@@ -25,7 +25,12 @@ final class ReleasedChecks {
   /** The keys that the released form takes from today's pack. */
   private static final Set<String> TEXTS = Set.of("title", "description", "fault", "runbook");
 
-  private static final Mapping BY_PACK = read();
+  /** The file is as large as many packs together, and most clusters never need it. */
+  private static final class Parsed {
+    static final Mapping BY_PACK = read();
+
+    private Parsed() {}
+  }
 
   private ReleasedChecks() {}
 
@@ -52,7 +57,7 @@ final class ReleasedChecks {
     String pack = place.source().name().replaceAll("^.*[:/\\\\]|\\.yaml$", "");
     // A check whose id another file has taken is named FILE-ID.
     String own = id.startsWith(pack + "-") ? id.substring(pack.length() + 1) : id;
-    return BY_PACK.get(pack + "/" + own).map(Mapping.class::cast);
+    return Parsed.BY_PACK.get(pack + "/" + own).map(Mapping.class::cast);
   }
 
   /** Returns a check in its released form, if it has one. */
@@ -76,14 +81,20 @@ final class ReleasedChecks {
   /** Returns the key of the pack whose place a part of a released form has taken, if it is one. */
   static Optional<String> replaced(String id, Entry part) {
     Place key = part.key().place();
+    Place value = part.value().place();
     // No key that a file really has begins at the same character as its value.
-    if (!key.withLength(1).equals(part.value().place().withLength(1)) || find(id, key).isEmpty()) {
+    boolean isMoved =
+        key.column() == value.column()
+            && key.line() == value.line()
+            && key.source().equals(value.source());
+    if (!isMoved) {
       return Optional.empty();
     }
     String line = key.source().line(key.line());
     return Level.OF_SOURCES.stream()
         .filter(word -> line.startsWith(word, key.column() - 1))
-        .findFirst();
+        .findFirst()
+        .filter(word -> find(id, key).isPresent());
   }
 
   /** Returns a node as if it stood in the pack, whose parameters it uses. */

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Finds packs on the class path: {@code META-INF/panopticon/NAME.yaml} in any jar. On the module
@@ -16,7 +17,7 @@ import java.util.Optional;
  */
 public final class Packs {
   private static final String FOLDER = "META-INF/panopticon/";
-  private static final String NAME = "[A-Za-z0-9_-]+(/[A-Za-z0-9_-]+)*\\.yaml";
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]+(/[A-Za-z0-9_-]+)*\\.yaml");
   private static final int ENDING = ".yaml".length();
 
   /** The names of the packs of its jar, a line each: a jar cannot be asked what it holds. */
@@ -27,12 +28,14 @@ public final class Packs {
   private Packs() {}
 
   static boolean isName(String name) {
-    return name.matches(NAME);
+    return NAME.matcher(name).matches();
   }
 
   /** Returns whether a place is in a pack, rather than in a file that the user has written. */
   public static boolean contain(Place place) {
-    return place.source().name().matches("classpath:" + NAME);
+    String name = place.source().name();
+    return name.startsWith(ClassPathFiles.CLASSPATH)
+        && isName(name.substring(ClassPathFiles.CLASSPATH.length()));
   }
 
   static boolean has(String name) {

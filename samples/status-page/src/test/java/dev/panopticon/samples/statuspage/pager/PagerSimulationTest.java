@@ -92,7 +92,11 @@ class PagerSimulationTest {
           removed before its alert is taken over    | disk low, wait, page down, disk ok, page up, alertmanager unreachable, wait, rules cut-off
           """)
   void rareSequence_keepsTheRule(String name, String events) {
-    for (Routing routing : Routing.values()) {
+    List<Routing> routings =
+        TestSize.isQuick()
+            ? List.of(routing(Integer.toUnsignedLong(name.hashCode()) + FIRST_SEED))
+            : List.of(Routing.values());
+    for (Routing routing : routings) {
       for (Rules rules : Rules.values()) {
         assertThat(play(rules, routing, List.of(events.split(", ", -1))))
             .as("%s, %s", rules, routing)
