@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.openjdk.jmh.profile.GCProfiler;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
@@ -22,12 +23,16 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 public final class AllBenchmarks {
   private static final Path RESULTS = Path.of("testing/benchmarks/RESULTS.md");
 
+  private static final List<String> IN_PROCESS =
+      List.of("rating", "evaluating", "ordinary", "losing", "json", "loading", "snapshot");
+  private static final List<String> OF_THE_COMMAND = List.of("start", "site-20", "site-200");
+
   private final Effort effort;
   private final Results results = new Results();
 
   /** The effort of a run. */
   private enum Effort {
-    /** For real measurements: takes about 10 minutes. */
+    /** For real measurements: takes about 15 minutes. */
     FULL,
     /** For a test that everything runs: takes less than a minute, and the numbers mean nothing. */
     QUICK
@@ -37,7 +42,10 @@ public final class AllBenchmarks {
     this.effort = effort;
   }
 
-  /** Runs all benchmarks and writes the results; with {@code quick}, prints them only. */
+  /**
+   * Runs the named parts, or all, and writes their results. With {@code quick}, only tries those
+   * that need no other program.
+   */
   public static void main(String[] args) throws RunnerException, IOException, InterruptedException {
     run(List.of(args), System.out);
   }
@@ -46,37 +54,67 @@ public final class AllBenchmarks {
       throws RunnerException, IOException, InterruptedException {
     if (args.equals(List.of("quick"))) {
       out.println(quick());
-    } else {
-      String table = new AllBenchmarks(Effort.FULL).run();
-      Files.writeString(RESULTS, table);
-      out.println(table);
+      return;
     }
+    List<String> all = Stream.concat(IN_PROCESS.stream(), OF_THE_COMMAND.stream()).toList();
+    if (!all.containsAll(args)) {
+      throw new IllegalArgumentException(
+          "the parts must be among %s, were %s".formatted(all, args));
+    }
+    if (!ColdStart.isBuilt()) {
+      throw new IllegalStateException("build samples/cli, and run this in the repository's root");
+    }
+    AllBenchmarks benchmarks = new AllBenchmarks(Effort.FULL);
+    for (String part : args.isEmpty() ? all : args) {
+      benchmarks.measure(part);
+      Files.writeString(RESULTS, benchmarks.results.mergedInto(Files.readString(RESULTS)));
+    }
+    out.println(benchmarks.results.text());
   }
 
   /** Returns the results of a quick run. */
   static String quick() throws RunnerException, IOException, InterruptedException {
-    return new AllBenchmarks(Effort.QUICK).run();
+    AllBenchmarks benchmarks = new AllBenchmarks(Effort.QUICK);
+    for (String part : IN_PROCESS) {
+      benchmarks.measure(part);
+    }
+    return benchmarks.results.text();
   }
 
-  private String run() throws RunnerException, IOException, InterruptedException {
-    RatingRows.add(
-        results, jmh(ExpressionBenchmark.class, 5, 200, 10), jmh(PeerBenchmark.class, 2, 400, 10));
-    ClusterRows.evaluation(results, jmh(EvaluationBenchmark.class, 2, 400, 8));
-    ClusterRows.losses(
-        results,
-        isQuick() ? NodeLossCost.measure(1, 10) : NodeLossCost.measure(10, 200, 2_000, 20_000));
-    ClusterRows.votes(results, SnapshotMemory.ofVote(isQuick() ? 1_000 : 20_000));
-    // Java compiles parsers anew for six seconds: until then they take three to six times as long.
-    ClusterRows.json(results, jmh(JsonBenchmark.class, 2, 1_000, 8));
-    ClusterRows.memory(results, SnapshotMemory.measure(isQuick() ? 1_000 : 100_000));
-    ClusterRows.loading(results, jmh(LoadingBenchmark.class, 2, 1_000, 10));
-    latency();
-    if (ColdStart.isBuilt()) {
-      ProcessRows.coldStart(results, new ColdStart(isQuick() ? 1 : 15).measure());
-    } else {
-      results.note("Cold start is not measured: samples/cli/target/panopticon.jar is not built.");
+  private void measure(String part) throws RunnerException, IOException, InterruptedException {
+    switch (part) {
+      case "rating" ->
+          RatingRows.add(
+              results,
+              jmh(ExpressionBenchmark.class, 5, 200, 10),
+              jmh(PeerBenchmark.class, 2, 400, 10));
+      case "evaluating" ->
+          ClusterRows.evaluation(results, jmh(EvaluationBenchmark.class, 2, 400, 8));
+      case "ordinary" ->
+          OrdinaryCheckCost.measure(results, isQuick() ? 10 : 1_000, isQuick() ? 1 : 1_000);
+      case "losing" -> {
+        ClusterRows.losses(
+            results,
+            isQuick() ? NodeLossCost.measure(1, 10) : NodeLossCost.measure(10, 200, 2_000, 20_000));
+        ClusterRows.votes(results, SnapshotMemory.ofVote(isQuick() ? 1_000 : 20_000));
+      }
+      case "json" -> {
+        // Java compiles parsers anew for six seconds, in which they take up to six times as long.
+        ClusterRows.json(results, jmh(JsonBenchmark.class, 2, 1_000, 8));
+        ClusterRows.memory(results, SnapshotMemory.measure(isQuick() ? 1_000 : 100_000));
+      }
+      case "loading" -> ClusterRows.loading(results, jmh(LoadingBenchmark.class, 2, 1_000, 10));
+      case "snapshot" -> latency();
+      case "start" -> ProcessRows.coldStart(results, new ColdStart(15).measure());
+      case "site-20" -> sites(20);
+      case "site-200" -> sites(200);
+      default -> throw new IllegalArgumentException("there is no part named " + part);
     }
-    return results.text();
+  }
+
+  private void sites(int services) throws IOException, InterruptedException {
+    SiteCost.measure(results, Instrumentation.SPRING, services);
+    SiteCost.measure(results, Instrumentation.OPEN_TELEMETRY, services);
   }
 
   /** Starts with many rounds without latency, as a warm-up for the others. */

@@ -10,7 +10,7 @@ final class ClusterRows {
   private ClusterRows() {}
 
   static void evaluation(Results results, JmhResults measured) {
-    results.section("Evaluating a cluster with 20 checks");
+    results.section("Evaluating a cluster with 20 checks on the fast path");
     double least = Double.MAX_VALUE;
     double most = 0;
     for (String nodes : sizes(measured, "evaluate")) {

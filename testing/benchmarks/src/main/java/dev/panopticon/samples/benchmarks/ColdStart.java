@@ -7,16 +7,14 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /** Measures the run time of whole processes: the command line on recorded samples. */
 final class ColdStart {
   static final String JAVA = Path.of(System.getProperty("java.home"), "bin/java").toString();
 
-  private static final Path JAR = Path.of("samples/cli/target/panopticon.jar");
+  static final Path JAR = Path.of("samples/cli/target/panopticon.jar");
   private static final Path LAUNCHER = Path.of("samples/cli/target/panopticon");
   private static final List<String> STATUS =
       List.of("status", "rules/swarm-cluster.yaml", "--samples", "samples/lab/leader-lost");
@@ -36,14 +34,14 @@ final class ColdStart {
 
   /** Returns whether the command line is built, and this is the root of the repository. */
   static boolean isBuilt() {
-    return Files.isRegularFile(JAR) && Files.isExecutable(LAUNCHER);
+    return Files.isRegularFile(JAR);
   }
 
   /** Measures all three in turn. */
   Processes measure() throws IOException, InterruptedException {
-    Path folder = Files.createTempDirectory("cold");
-    copy(EmptyMain.class, folder);
-    try {
+    try (TempFolder temp = TempFolder.create()) {
+      Path folder = temp.path();
+      copy(EmptyMain.class, folder);
       double[][] millis = new double[3][rounds];
       for (int round = 0; round < rounds; round++) {
         millis[0][round] =
@@ -52,8 +50,6 @@ final class ColdStart {
         millis[2][round] = launcher();
       }
       return new Processes(median(millis[0]), median(millis[1]), median(millis[2]));
-    } finally {
-      delete(folder);
     }
   }
 
@@ -65,14 +61,6 @@ final class ColdStart {
   /** Returns the milliseconds of one {@code status} from the launcher. */
   static double launcher() throws IOException, InterruptedException {
     return run(List.of(LAUNCHER.toString()), STATUS, CRITICAL);
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
   }
 
   /** Copies a class file to an empty folder, as a large class path slows down the start. */

@@ -9,11 +9,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Prints the processor time of {@code panopticon init} with a heap of 256 MiB, against a
@@ -58,17 +55,11 @@ public final class InitCost {
     Path jar = Path.of(args.get(0)).toAbsolutePath();
     out.println("| targets | user (s) | system (s) | result |");
     for (String targets : args.subList(1, args.size())) {
-      Path folder = Files.createTempDirectory("init-cost");
-      try (ServerProcess server = start(folder)) {
+      try (TempFolder folder = TempFolder.create();
+          ServerProcess server = start(folder.path())) {
         fill(server.uri(), Integer.parseInt(targets) / 2);
-        String row = ExportCost.output("bash", "-c", TIMED_INIT, folder, jar, server.uri());
+        String row = ExportCost.output("bash", "-c", TIMED_INIT, folder.path(), jar, server.uri());
         out.printf("| %s | %s |%n", targets, row);
-      } finally {
-        try (Stream<Path> files = Files.walk(folder)) {
-          for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-            Files.delete(file);
-          }
-        }
       }
     }
   }

@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -28,12 +27,13 @@ import java.util.stream.Stream;
  */
 final class MergedQueryCost {
   private static final int BLOCKS = 5;
+  private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
   /** As many clusters as a pool of watches fetches together. */
   private static final int POOL_BATCH = 100;
 
   private final Results results = new Results();
-  private final HttpClient client = HttpClient.newHttpClient();
+
   private final Path temp;
   private final int rounds;
 
@@ -57,9 +57,8 @@ final class MergedQueryCost {
   /** Measures a number of services, ten times as many, and a number of clusters. */
   static String measure(int rounds, int services, int clusters)
       throws IOException, InterruptedException {
-    Path temp = Files.createTempDirectory("merged-query-cost");
-    try {
-      MergedQueryCost cost = new MergedQueryCost(temp, rounds);
+    try (TempFolder temp = TempFolder.create()) {
+      MergedQueryCost cost = new MergedQueryCost(temp.path(), rounds);
       double[] few = cost.measure(new ManyServices(1, services));
       double[] many = cost.measure(new ManyServices(1, 10 * services));
       cost.results.atMost(
@@ -70,12 +69,6 @@ final class MergedQueryCost {
           "heap in use, against a tenth of the services", many[2] / few[2], 12, " times");
       double[] unused = cost.measure(new ManyServices(clusters, 1));
       return cost.results.text();
-    } finally {
-      try (Stream<Path> files = Files.walk(temp)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
     }
   }
 
@@ -186,11 +179,11 @@ final class MergedQueryCost {
   }
 
   /** Asks for a compressed response, as a source does. */
-  private void send(URI server, String query) {
+  static void send(URI server, String query) {
     URI address = server.resolve("/api/v1/query?query=" + URLEncoder.encode(query, UTF_8));
     HttpRequest request = HttpRequest.newBuilder(address).header("Accept-Encoding", "gzip").build();
     try {
-      if (client.send(request, BodyHandlers.discarding()).statusCode() != 200) {
+      if (CLIENT.send(request, BodyHandlers.discarding()).statusCode() != 200) {
         throw new IOException("Prometheus rejects " + query);
       }
     } catch (IOException e) {

@@ -34,6 +34,6 @@ final class ProcessRows {
     results.atMost(
         "java -jar compared with an empty main", processes.jar() / processes.empty(), 30, " x");
     results.atMost(
-        "launcher compared with an empty main", processes.launcher() / processes.empty(), 20, " x");
+        "launcher compared with an empty main", processes.launcher() / processes.empty(), 10, " x");
   }
 }

@@ -6,25 +6,25 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 
 /** Collects results in a Markdown page with their targets. */
 final class Results {
   private final StringBuilder text = new StringBuilder();
 
-  Results() {
-    text.append("# Benchmark results\n\n");
-    text.append(
-        "`AllBenchmarks` writes this file; [README.md](README.md) has the method. Compare figures of one run");
-    text.append(" only.\n\n");
-    text.append("- when: ").append(LocalDate.now(ZoneOffset.UTC)).append('\n');
-    text.append("- machine: ").append(processor()).append(", ");
-    text.append(Runtime.getRuntime().availableProcessors()).append(" processors, ");
-    text.append(property("os.name")).append(' ').append(property("os.arch")).append('\n');
-    text.append("- Java: ").append(property("java.vm.name")).append(' ');
-    text.append(property("java.vm.version")).append('\n');
-    text.append("- load of the machine before the run: ").append(load()).append('\n');
-  }
+  /** When and where this run takes place. */
+  private final String run =
+      "%s; %s, %d processors, %s %s; Java %s; load before the run: %s"
+          .formatted(
+              LocalDate.now(ZoneOffset.UTC),
+              processor(),
+              Runtime.getRuntime().availableProcessors(),
+              property("os.name"),
+              property("os.arch"),
+              property("java.version"),
+              load());
 
   private static String property(String name) {
     return System.getProperty(name, "unknown");
@@ -50,7 +50,7 @@ final class Results {
 
   /** Starts a table. */
   void section(String title) {
-    text.append("\n## ").append(title).append("\n\n");
+    text.append("\n## ").append(title).append("\n\n").append(run).append("\n\n");
     text.append("| what | measured | target | |\n|---|---|---|---|\n");
   }
 
@@ -61,23 +61,18 @@ final class Results {
 
   /** Adds a number with a minimum. */
   void atLeast(String what, double measured, double target, String unit) {
-    judge(what, measured, "at least " + number(target) + unit, unit, measured >= target);
+    judge(what, number(measured) + unit, "at least " + number(target) + unit, measured >= target);
   }
 
   /** Adds a number with a maximum. */
   void atMost(String what, double measured, double target, String unit) {
-    judge(what, measured, "at most " + number(target) + unit, unit, measured <= target);
+    judge(what, number(measured) + unit, "at most " + number(target) + unit, measured <= target);
   }
 
-  private void judge(String what, double measured, String target, String unit, boolean isMet) {
+  /** Adds a row with a target. */
+  void judge(String what, String measured, String target, boolean isMet) {
     text.append(
-        "| %s | %s%s | %s | %s |\n"
-            .formatted(what, number(measured), unit, target, isMet ? "met" : "**not met**"));
-  }
-
-  /** Adds a sentence. */
-  void note(String sentence) {
-    text.append('\n').append(sentence).append('\n');
+        "| %s | %s | %s | %s |\n".formatted(what, measured, target, isMet ? "met" : "**missed**"));
   }
 
   /** Returns a number with a sensible number of digits. */
@@ -90,6 +85,15 @@ final class Results {
   /** Returns the median of some numbers. */
   static double median(double... numbers) {
     return Arrays.stream(numbers).sorted().toArray()[numbers.length / 2];
+  }
+
+  /** Returns a page in which these sections replace those with the same title, or are appended. */
+  String mergedInto(String page) {
+    Map<String, String> sections = new LinkedHashMap<>();
+    for (String section : (page + text).split("(?=\n## )", -1)) {
+      sections.put(section.strip().lines().findFirst().orElse(""), section);
+    }
+    return String.join("", sections.values());
   }
 
   String text() {

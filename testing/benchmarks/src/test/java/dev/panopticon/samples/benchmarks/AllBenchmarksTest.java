@@ -9,13 +9,27 @@ class AllBenchmarksTest {
   void quick_everyPart_standsInTheTable() throws Exception {
     assertThat(AllBenchmarks.quick())
         .contains(
-            "- Java: ",
+            "; Java ",
+            "| two joined queries | ",
             "| compiled compared with Easy Rules | ",
             "| compiled compared with Drools | ")
         .contains(
             "| 10 nodes | ", "| adapter compared with databind | ", "| memory of the samples | ")
         .contains("| 10 components with 10 checks each | ", "| 50 ms each | ")
         .contains(" ms for fault tolerance | ", "| memory of a vote that was read | ");
+  }
+
+  @Test
+  void mergedInto_page_replacesOnlyTheMeasuredSections() {
+    Results results = new Results();
+    results.section("B");
+    results.atMost("time", 11, 10, " x");
+    results.section("D");
+
+    assertThat(results.mergedInto("# Title\n\n## A\n\nfirst\n\n## B\n\noutdated\n\n## C\n\nlast\n"))
+        .startsWith("# Title\n\n## A\n\nfirst\n\n## B\n")
+        .contains("| time | 11 x | at most 10 x | **missed** |\n\n## C\n\nlast\n\n## D\n")
+        .doesNotContain("outdated");
   }
 
   @Test

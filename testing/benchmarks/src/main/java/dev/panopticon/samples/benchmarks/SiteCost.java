@@ -1,0 +1,191 @@
+package dev.panopticon.samples.benchmarks;
+
+import static dev.panopticon.samples.benchmarks.Results.number;
+
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.samples.lab.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.DoubleSummaryStatistics;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The processor time that a real Prometheus needs to rate a {@link SiteHistory} with the unedited
+ * rules from {@code init}, compared with five grouped alerts. A wrong verdict ends the run.
+ */
+final class SiteCost {
+  /** A watch keeps answers about the past for ten minutes, which are 40 rounds. */
+  private static final int STEADY_ROUNDS = 40;
+
+  private static final int FIRST_ROUNDS = 2;
+  private static final int OUTAGE_ROUNDS = 6;
+  private static final int DEFAULT_DEADLINE_SECONDS = 10;
+
+  /** Runs the command with the launcher's compiler, and prints its exit code and its times. */
+  private static final String TIMED_COMMAND =
+      """
+      cd "$0" && TIMEFORMAT='%U %S' && LC_NUMERIC=C
+      { time "$1" -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar "$2" $3 >out 2>&1; } 2>time
+      echo "$? $(cat time)"
+      """;
+
+  private final Results results;
+  private final Instrumentation kind;
+  private final int services;
+  private final Path folder;
+  private final ServerProcess server;
+
+  /** The processor time of Prometheus and of its client. */
+  private record Cost(double serverMillis, double clientMillis) {
+    Cost plus(Cost other) {
+      return new Cost(serverMillis + other.serverMillis, clientMillis + other.clientMillis);
+    }
+
+    Cost times(double factor) {
+      return new Cost(serverMillis * factor, clientMillis * factor);
+    }
+
+    String text() {
+      return "Prometheus %s ms, Java %s ms".formatted(number(serverMillis), number(clientMillis));
+    }
+  }
+
+  private record Round(ClusterStatus status, Cost cost, double elapsedSeconds) {}
+
+  private SiteCost(
+      Results results, Instrumentation kind, int services, Path folder, ServerProcess server) {
+    this.results = results;
+    this.kind = kind;
+    this.services = services;
+    this.folder = folder;
+    this.server = server;
+  }
+
+  /** Adds a section for one site. It uses the {@code prometheus} on the path. */
+  static void measure(Results results, Instrumentation kind, int services)
+      throws IOException, InterruptedException {
+    results.section("A site with %d %s services".formatted(services, kind.title()));
+    Instant now = Instant.now();
+    try (TempFolder folder = TempFolder.create();
+        ServerProcess server = new SiteHistory(kind, services).serve(folder.path(), now)) {
+      new SiteCost(results, kind, services, folder.path(), server)
+          .run(now.plus(SiteHistory.UNTIL_OUTAGE));
+    }
+  }
+
+  private void run(Instant outage) throws IOException, InterruptedException {
+    Cost unused = command("init", "--force --cluster site");
+    Cost status = command("status", "cluster.yaml");
+    Cluster rules = RuleFiles.load(folder.resolve("cluster.yaml"));
+    Instant start =
+        outage.minus(SimulatedWatch.INTERVAL.multipliedBy(FIRST_ROUNDS + STEADY_ROUNDS));
+    try (SimulatedWatch watch = new SimulatedWatch(rules, server.uri(), start.plusSeconds(1))) {
+      for (int i = 0; i < FIRST_ROUNDS; i++) {
+        unused = healthyRound(watch);
+      }
+      Cost steady = new Cost(0, 0);
+      DoubleSummaryStatistics alerts = new DoubleSummaryStatistics();
+      // In turns, so that a change in the machine's load affects both. Cheap alerts are repeated
+      // more often, because processor time is counted in steps of 10 ms.
+      for (int i = 0; i < STEADY_ROUNDS; i++) {
+        steady = steady.plus(healthyRound(watch).times(1.0 / STEADY_ROUNDS));
+        if (services < 100 || i % 4 == 0) {
+          alerts.accept(sendAlerts());
+        }
+      }
+      double alertsMillis = alerts.getAverage();
+      results.row("a steady round", steady.text());
+      results.row("five grouped alerts", "Prometheus %s ms".formatted(number(alertsMillis)));
+      results.atMost(
+          "`status` compared with the alerts", status.serverMillis() / alertsMillis, 8, " x");
+      results.atMost(
+          "a steady round compared with the alerts", steady.serverMillis() / alertsMillis, 3, " x");
+      measureOutage(watch, alertsMillis);
+    }
+  }
+
+  private void measureOutage(SimulatedWatch watch, double alertsMillis) {
+    Cost mean = new Cost(0, 0);
+    double slowestSeconds = 0;
+    Set<String> unnoticed = new TreeSet<>(SiteHistory.failingJobs(services));
+    for (int i = 0; i < OUTAGE_ROUNDS; i++) {
+      Round round = round(watch);
+      mean = mean.plus(round.cost().times(1.0 / OUTAGE_ROUNDS));
+      slowestSeconds = Math.max(slowestSeconds, round.elapsedSeconds());
+      unnoticed.removeIf(
+          job -> round.status().component(job).orElseThrow().rating() == Rating.CRITICAL);
+    }
+    if (!unnoticed.isEmpty()) {
+      throw new IllegalStateException("these services must be critical: " + unnoticed);
+    }
+    results.row("a round in which a quarter of the services fail", mean.text());
+    results.row(
+        "such a round compared with the alerts", number(mean.serverMillis() / alertsMillis) + " x");
+    results.atMost(
+        "the slowest such round, elapsed", slowestSeconds, DEFAULT_DEADLINE_SECONDS, " s");
+  }
+
+  private Cost healthyRound(SimulatedWatch watch) {
+    Round round = round(watch);
+    if (round.status().rating() != Rating.HEALTHY) {
+      throw new IllegalStateException(
+          "the site must be healthy, but:\n" + round.status().explain());
+    }
+    return round.cost();
+  }
+
+  private Round round(SimulatedWatch watch) {
+    Duration serverBefore = server.processorTime();
+    Duration clientBefore = VerdictReader.processorTime();
+    long beganNanos = System.nanoTime();
+    ClusterStatus status = watch.round();
+    double seconds = (System.nanoTime() - beganNanos) / 1e9;
+    double clientMillis = (double) VerdictReader.processorTime().minus(clientBefore).toMillis();
+    return new Round(status, new Cost(millisSince(serverBefore), clientMillis), seconds);
+  }
+
+  private double sendAlerts() {
+    Duration before = server.processorTime();
+    kind.alerts().forEach(query -> MergedQueryCost.send(server.uri(), query));
+    return millisSince(before);
+  }
+
+  /** Measures a command with its default deadline, or if that fails, with a long one. */
+  private Cost command(String verb, String options) throws IOException, InterruptedException {
+    for (String deadline : new String[] {"", " --deadline 5m"}) {
+      String words = "%s %s --prometheus %s%s".formatted(verb, options, server.uri(), deadline);
+      Duration before = server.processorTime();
+      String[] figures =
+          ExportCost.output(
+                  "bash",
+                  "-c",
+                  TIMED_COMMAND,
+                  folder,
+                  ColdStart.JAVA,
+                  ColdStart.JAR.toAbsolutePath(),
+                  words)
+              .split(" ", -1);
+      if (figures[0].equals("0")
+          && Files.readString(folder.resolve("out")).contains("site: HEALTHY")) {
+        double seconds = Double.parseDouble(figures[1]) + Double.parseDouble(figures[2]);
+        Cost cost = new Cost(millisSince(before), 1_000 * seconds);
+        results.judge(
+            "`" + verb + "`", cost.text(), "the default deadline, 256 MiB", deadline.isEmpty());
+        return cost;
+      }
+    }
+    throw new IllegalStateException(
+        "the site must be healthy, but:\n" + Files.readString(folder.resolve("out")));
+  }
+
+  private double millisSince(Duration before) {
+    return (double) server.processorTime().minus(before).toMillis();
+  }
+}

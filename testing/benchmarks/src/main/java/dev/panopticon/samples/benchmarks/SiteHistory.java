@@ -1,0 +1,205 @@
+package dev.panopticon.samples.benchmarks;
+
+import dev.panopticon.samples.benchmarks.StorageBlock.Label;
+import dev.panopticon.samples.benchmarks.StorageBlock.Series;
+import dev.panopticon.samples.lab.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The series of a site with a scrape every 15 seconds, from 26 hours ago until 45 minutes from now.
+ *
+ * <p>A service has three instances, 20 routes and three status codes, and calls up to three others.
+ * Its routes get less and less traffic, and one service in ten fails a request now and then. Each
+ * host runs six instances.
+ */
+final class SiteHistory {
+  /** The time from now until a quarter of the services start to fail half of their requests. */
+  static final Duration UNTIL_OUTAGE = Duration.ofMinutes(35);
+
+  private static final int INSTANCES = 3;
+  private static final int ROUTES = 20;
+  private static final int CALLEES = 3;
+  private static final int SCRAPES_PER_HOUR = 3_600_000 / ChunkFile.STEP_MILLIS;
+
+  /** The index of the current scrape. It is in the middle of a chunk, as it is on average. */
+  private static final int NOW = 26 * SCRAPES_PER_HOUR + ChunkFile.SAMPLES_PER_CHUNK / 2;
+
+  private static final int OUTAGE_START =
+      NOW + (int) (UNTIL_OUTAGE.toMillis() / ChunkFile.STEP_MILLIS);
+  private static final int RECENT_BLOCK_START = 24 * SCRAPES_PER_HOUR;
+  private static final int END = 27 * SCRAPES_PER_HOUR;
+
+  private static final String JVM_GAUGES =
+      """
+      jvm_gc_overhead 0.004
+      jvm_memory_max_bytes,area=heap,id=Tenured 2e9
+      jvm_memory_used_bytes,area=heap,id=Tenured 6e8
+      process_files_max_files 1048576
+      process_files_open_files 240
+      """;
+  private static final String HOST_GAUGES =
+      """
+      up 1
+      node_boot_time_seconds 1.6e9
+      node_filefd_allocated 5000
+      node_filefd_maximum 9e6
+      node_load15 2.5
+      node_memory_MemAvailable_bytes 40e9
+      node_memory_MemTotal_bytes 64e9
+      node_nf_conntrack_entries 3000
+      node_nf_conntrack_entries_limit 262144
+      node_timex_maxerror_seconds 0.02
+      node_timex_offset_seconds 0.0001
+      node_timex_sync_status 1
+      node_vmstat_oom_kill 0
+      """;
+  private static final String DISK_GAUGES =
+      """
+      node_filesystem_avail_bytes 300e9
+      node_filesystem_device_error 0
+      node_filesystem_files 30e6
+      node_filesystem_files_free 28e6
+      node_filesystem_readonly 0
+      node_filesystem_size_bytes 500e9
+      """;
+
+  private final Instrumentation kind;
+  private final Set<String> failing;
+  private final List<Series> series = new ArrayList<>();
+  private final Map<Curve, double[]> values = new HashMap<>();
+  private final Map<String, Label> labels = new HashMap<>();
+
+  /** A value that grows by {@code size} for each event. Events come at a rate per second. */
+  private record Curve(double first, double size, double usualRate, double outageRate) {
+    static Curve counter(double rate) {
+      return new Curve(0, 1, rate, rate);
+    }
+
+    double[] values() {
+      Random random = new Random(Double.hashCode(usualRate));
+      double[] values = new double[END];
+      long events = 0;
+      for (int i = 0; i < END; i++) {
+        double mean = (i < OUTAGE_START ? usualRate : outageRate) * ChunkFile.STEP_MILLIS / 1_000;
+        events += (long) (mean * random.nextDouble(0.8, 1.2) + random.nextDouble());
+        values[i] = first + size * (double) events;
+      }
+      return values;
+    }
+  }
+
+  SiteHistory(Instrumentation kind, int services) {
+    this.kind = kind;
+    this.failing = failingJobs(services);
+    int hosts = Math.max(INSTANCES, services / 2);
+    for (int host = 0; host < hosts; host++) {
+      addHost("job=node,instance=host-%d:9100".formatted(host));
+    }
+    for (int instance = 0; instance < services * INSTANCES; instance++) {
+      int service = instance / INSTANCES;
+      String address = "host-%d:%d".formatted(instance % hosts, 10_000 + service);
+      addInstance("job=%s,instance=%s".formatted(job(service), address), service, services);
+    }
+  }
+
+  static Set<String> failingJobs(int services) {
+    return IntStream.range(0, services / 4)
+        .mapToObj(i -> job(4 * i + 3))
+        .collect(Collectors.toSet());
+  }
+
+  private static String job(int service) {
+    return "service-" + service;
+  }
+
+  /** Starts the {@code prometheus} on the path with these series. */
+  ServerProcess serve(Path folder, Instant now) throws IOException {
+    Path data = folder.resolve("data");
+    long startMillis = now.toEpochMilli() - (long) NOW * ChunkFile.STEP_MILLIS;
+    StorageBlock.write(data, series, startMillis, 0, RECENT_BLOCK_START);
+    StorageBlock.write(data, series, startMillis, RECENT_BLOCK_START, END);
+    String noCompaction = "--storage.tsdb.max-block-duration=2h";
+    return ServerProcess.startPrometheus(
+        ExportCost.program("prometheus"), "", folder, ServerProcess.freePort(), noCompaction);
+  }
+
+  private void addInstance(String target, int service, int services) {
+    addGauges("up 1\nprocess_start_time_seconds 1.6e9", target);
+    if (kind.equals(Instrumentation.SPRING)) {
+      addGauges(JVM_GAUGES, target);
+    }
+    for (int route = 1; route <= ROUTES; route++) {
+      String own = "%s,%s=/api/resource-%d".formatted(target, kind.route(), route);
+      addRequests(kind.served(), own, 5.0 / route, service);
+    }
+    int firstCallee = CALLEES * service + 1;
+    for (int callee = firstCallee; callee < Math.min(services, firstCallee + CALLEES); callee++) {
+      addRequests(kind.sent(), "%s,%s=%s".formatted(target, kind.callee(), job(callee)), 5, callee);
+    }
+  }
+
+  /** Adds the requests that a service answers, as it or its caller counts them. */
+  private void addRequests(String timer, String own, double rate, int service) {
+    double rare = service % 10 == 0 ? rate / 2_000 : 0;
+    double lost = failing.contains(job(service)) ? rate / 2 : 0;
+    addTimer(timer, own + "," + kind.labels(200), rate, rate - lost);
+    addTimer(timer, own + "," + kind.labels(404), rate / 100, rate / 100);
+    addTimer(timer, own + "," + kind.labels(500), rare, rare + lost);
+  }
+
+  private void addTimer(String timer, String own, double usualRate, double outageRate) {
+    add(timer + "_count", own, new Curve(1, 1, usualRate, outageRate));
+    add(timer + "_sum", own, new Curve(0.04, 0.04, usualRate, outageRate));
+  }
+
+  private void addHost(String target) {
+    addGauges(HOST_GAUGES, target);
+    for (String disk : List.of("", "home", "srv", "var")) {
+      addGauges(
+          DISK_GAUGES,
+          "%s,fstype=xfs,device=/dev/vg/lv%2$s,mountpoint=/%2$s".formatted(target, disk));
+    }
+    for (String mode : "idle iowait irq nice softirq steal system user".split(" ", -1)) {
+      double ticks = mode.equals("idle") ? 70 : mode.equals("user") ? 24 : 1;
+      for (int cpu = 0; cpu < 8; cpu++) {
+        String own = "%s,cpu=%d,mode=%s".formatted(target, cpu, mode);
+        add("node_cpu_seconds_total", own, new Curve(0, 0.01, ticks, ticks));
+      }
+    }
+    for (String metric : List.of("node_network_receive", "node_network_transmit")) {
+      add(metric + "_packets_total", target + ",device=eth0", Curve.counter(2_000));
+      add(metric + "_errs_total", target + ",device=eth0", Curve.counter(0));
+    }
+  }
+
+  private void addGauges(String table, String own) {
+    for (String line : table.lines().toList()) {
+      String[] columns = line.split(" ", 2);
+      add(columns[0], own, new Curve(Double.parseDouble(columns[1]), 0, 0, 0));
+    }
+  }
+
+  private void add(String metric, String own, Curve curve) {
+    Stream<Label> all =
+        Stream.of(("__name__=" + metric + "," + own).split(",", -1))
+            .map(pair -> labels.computeIfAbsent(pair, SiteHistory::label));
+    series.add(new Series(all, values.computeIfAbsent(curve, Curve::values)));
+  }
+
+  private static Label label(String pair) {
+    String[] parts = pair.split("=", 2);
+    return new Label(parts[0], parts[1]);
+  }
+}
