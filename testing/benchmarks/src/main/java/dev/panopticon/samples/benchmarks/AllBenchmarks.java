@@ -32,7 +32,7 @@ public final class AllBenchmarks {
 
   /** The effort of a run. */
   private enum Effort {
-    /** For real measurements: takes about 15 minutes. */
+    /** For real measurements. */
     FULL,
     /** For a test that everything runs: takes less than a minute, and the numbers mean nothing. */
     QUICK
@@ -91,7 +91,7 @@ public final class AllBenchmarks {
       case "evaluating" ->
           ClusterRows.evaluation(results, jmh(EvaluationBenchmark.class, 2, 400, 8));
       case "ordinary" ->
-          OrdinaryCheckCost.measure(results, isQuick() ? 10 : 1_000, isQuick() ? 1 : 1_000);
+          OrdinaryCheckCost.measure(results, isQuick() ? 10 : 1_000, isQuick() ? 1 : 500);
       case "losing" -> {
         ClusterRows.losses(
             results,

@@ -36,12 +36,14 @@ final class SimulatedWatch implements AutoCloseable {
             PrometheusSource.at(relay.uri()).withDeadline(ExportCost.PATIENCE), now::get);
   }
 
-  ClusterStatus round() {
+  /** Lets this many intervals pass, and runs a round. */
+  ClusterStatus round(int intervals) {
+    now.updateAndGet(time -> time.plus(INTERVAL.multipliedBy(intervals)));
     discovered = rules.discover(source, discovered);
     Round round = tracker.track(discovered, source.fetch(discovered.queries())).orElseThrow();
     long endNanos = System.nanoTime() + LOOKUP_TIME.toNanos();
     Round explained = tracker.lookUpChanges(round, source, () -> System.nanoTime() - endNanos > 0);
-    now.updateAndGet(time -> time.plus(INTERVAL));
+
     return explained.status();
   }
 

@@ -12,7 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -25,7 +27,7 @@ final class SiteCost {
   private static final int STEADY_ROUNDS = 40;
 
   private static final int FIRST_ROUNDS = 2;
-  private static final int OUTAGE_ROUNDS = 6;
+  private static final int MAX_OUTAGE_ROUNDS = 8;
   private static final int DEFAULT_DEADLINE_SECONDS = 10;
 
   /** Runs the command with the launcher's compiler, and prints its exit code and its times. */
@@ -85,21 +87,20 @@ final class SiteCost {
     Cost status = command("status", "cluster.yaml");
     Cluster rules = RuleFiles.load(folder.resolve("cluster.yaml"));
     Instant start =
-        outage.minus(SimulatedWatch.INTERVAL.multipliedBy(FIRST_ROUNDS + STEADY_ROUNDS));
+        outage.minus(SimulatedWatch.INTERVAL.multipliedBy(FIRST_ROUNDS + STEADY_ROUNDS + 1));
     try (SimulatedWatch watch = new SimulatedWatch(rules, server.uri(), start.plusSeconds(1))) {
       for (int i = 0; i < FIRST_ROUNDS; i++) {
-        unused = healthyRound(watch);
+        unused = healthyRound(watch, 1);
       }
-      Cost steady = new Cost(0, 0);
+      int stride = services < 100 ? 2 : 4;
+      List<Cost> rounds = new ArrayList<>();
       DoubleSummaryStatistics alerts = new DoubleSummaryStatistics();
-      // In turns, so that a change in the machine's load affects both. Cheap alerts are repeated
-      // more often, because processor time is counted in steps of 10 ms.
-      for (int i = 0; i < STEADY_ROUNDS; i++) {
-        steady = steady.plus(healthyRound(watch).times(1.0 / STEADY_ROUNDS));
-        if (services < 100 || i % 4 == 0) {
-          alerts.accept(sendAlerts());
-        }
+      // In turns, so that a change in the machine's load affects both.
+      for (int i = 0; i < STEADY_ROUNDS; i += stride) {
+        rounds.add(healthyRound(watch, stride));
+        alerts.accept(sendAlerts());
       }
+      Cost steady = meanWithSkipped(rounds);
       double alertsMillis = alerts.getAverage();
       results.row("a steady round", steady.text());
       results.row("five grouped alerts", "Prometheus %s ms".formatted(number(alertsMillis)));
@@ -111,13 +112,26 @@ final class SiteCost {
     }
   }
 
+  /** A refresh that is due in a skipped round is made in the next, so those count as the median. */
+  private static Cost meanWithSkipped(List<Cost> measured) {
+    Cost median =
+        new Cost(
+            Results.median(measured.stream().mapToDouble(Cost::serverMillis).toArray()),
+            Results.median(measured.stream().mapToDouble(Cost::clientMillis).toArray()));
+    Cost skipped = median.times((double) STEADY_ROUNDS - measured.size());
+    return measured.stream().reduce(skipped, Cost::plus).times(1.0 / STEADY_ROUNDS);
+  }
+
+  /** Adds the dearest round until all failing services are critical. */
   private void measureOutage(SimulatedWatch watch, double alertsMillis) {
-    Cost mean = new Cost(0, 0);
+    Cost dearest = new Cost(0, 0);
     double slowestSeconds = 0;
     Set<String> unnoticed = new TreeSet<>(SiteHistory.failingJobs(services));
-    for (int i = 0; i < OUTAGE_ROUNDS; i++) {
-      Round round = round(watch);
-      mean = mean.plus(round.cost().times(1.0 / OUTAGE_ROUNDS));
+    for (int i = 0; i < MAX_OUTAGE_ROUNDS && !unnoticed.isEmpty(); i++) {
+      Round round = round(watch, 1);
+      if (round.cost().serverMillis() > dearest.serverMillis()) {
+        dearest = round.cost();
+      }
       slowestSeconds = Math.max(slowestSeconds, round.elapsedSeconds());
       unnoticed.removeIf(
           job -> round.status().component(job).orElseThrow().rating() == Rating.CRITICAL);
@@ -125,15 +139,16 @@ final class SiteCost {
     if (!unnoticed.isEmpty()) {
       throw new IllegalStateException("these services must be critical: " + unnoticed);
     }
-    results.row("a round in which a quarter of the services fail", mean.text());
+    results.row("a round in which a quarter of the services fail", dearest.text());
     results.row(
-        "such a round compared with the alerts", number(mean.serverMillis() / alertsMillis) + " x");
+        "such a round compared with the alerts",
+        number(dearest.serverMillis() / alertsMillis) + " x");
     results.atMost(
         "the slowest such round, elapsed", slowestSeconds, DEFAULT_DEADLINE_SECONDS, " s");
   }
 
-  private Cost healthyRound(SimulatedWatch watch) {
-    Round round = round(watch);
+  private Cost healthyRound(SimulatedWatch watch, int intervals) {
+    Round round = round(watch, intervals);
     if (round.status().rating() != Rating.HEALTHY) {
       throw new IllegalStateException(
           "the site must be healthy, but:\n" + round.status().explain());
@@ -141,11 +156,11 @@ final class SiteCost {
     return round.cost();
   }
 
-  private Round round(SimulatedWatch watch) {
+  private Round round(SimulatedWatch watch, int intervals) {
     Duration serverBefore = server.processorTime();
     Duration clientBefore = VerdictReader.processorTime();
     long beganNanos = System.nanoTime();
-    ClusterStatus status = watch.round();
+    ClusterStatus status = watch.round(intervals);
     double seconds = (System.nanoTime() - beganNanos) / 1e9;
     double clientMillis = (double) VerdictReader.processorTime().minus(clientBefore).toMillis();
     return new Round(status, new Cost(millisSince(serverBefore), clientMillis), seconds);
