@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 /** What is left after very many rounds in which much goes wrong: nothing. */
 @Tag("own-jvm") // counts the threads of the whole JVM
 class LeaksTest {
-  private static final int ROUNDS = TestSize.of(10_000);
+  private static final int ROUNDS = TestSize.isQuick() ? 300 : 10_000;
+  private static final int ROUNDS_PER_SLOW_ONE = TestSize.isQuick() ? 15 : 100;
   private static final int MOST_IN_FLIGHT = 4;
 
   /** Short, because the query fails whether or not the client has read the headers by then. */
@@ -64,7 +65,7 @@ class LeaksTest {
               .withRetries(new RetryPolicy(System::nanoTime, random::nextDouble, pause -> {}));
       int unclosed = 0;
       for (int round = 0; round < ROUNDS; round++) {
-        boolean isSlow = round % 100 == 0;
+        boolean isSlow = round % ROUNDS_PER_SLOW_ONE == 0;
         List<Query> queries = queries(random, isSlow);
         Duration deadline = isSlow ? Duration.ofMillis(30) : Duration.ofSeconds(20);
 

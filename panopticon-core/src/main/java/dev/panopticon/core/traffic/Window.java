@@ -5,13 +5,16 @@ import dev.panopticon.core.traffic.TrafficRule.Numbers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A period in which requests are counted.
  *
- * @param pattern gives the name of a query, with {@code %s} for what it counts
+ * @param names the names of its queries, by what they count
  */
-public record Window(Duration length, String pattern) {
+public record Window(Duration length, Map<String, String> names) {
   /** The name of the count of all requests. */
   public static final String REQUESTS = "requests";
 
@@ -22,17 +25,26 @@ public record Window(Duration length, String pattern) {
   public static final String SECONDS = "seconds";
 
   /** The window for voters with few requests. */
-  public static final Window MEDIUM = new Window(Duration.ofMinutes(5), "%s_5m");
+  public static final Window MEDIUM = new Window(Duration.ofMinutes(5), namesLike("%s_5m"));
 
   /** The window for voters with very few requests. */
-  public static final Window LONG = new Window(Duration.ofMinutes(30), "%s_30m");
+  public static final Window LONG = new Window(Duration.ofMinutes(30), namesLike("%s_30m"));
 
   /** The number of requests from which a window needs no longer one. */
   public static final int ENOUGH = 20;
 
+  private static final Map<String, String> RECENT_NAMES = namesLike("recent_%s");
+
+  private static Map<String, String> namesLike(String pattern) {
+    return Stream.of(REQUESTS, FAILED, SECONDS, LatencyRule.QUICK)
+        .collect(
+            Collectors.toUnmodifiableMap(
+                counted -> counted, counted -> pattern.replace("%s", counted)));
+  }
+
   /** Returns the short window. */
   public static Window recent(Duration length) {
-    return new Window(length, "recent_%s");
+    return new Window(length, RECENT_NAMES);
   }
 
   /**
@@ -65,7 +77,7 @@ public record Window(Duration length, String pattern) {
 
   /** Returns the name of the query that counts something in this window. */
   public String name(String counted) {
-    return pattern.replace("%s", counted);
+    return Objects.requireNonNull(names.get(counted), counted);
   }
 
   double requests(Numbers numbers) {

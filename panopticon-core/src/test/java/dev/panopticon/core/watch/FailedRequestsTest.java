@@ -16,6 +16,7 @@ import dev.panopticon.testing.TestSize;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FailedRequestsTest {
   private static final int MINUTE = 60;
   private static final int HOUR = 3_600;
-  private static final int TRIALS = TestSize.isQuick() ? 5 : 21;
+  private static final int TRIALS = 21;
+  private static final int LONG_TRIALS = TestSize.isQuick() ? 3 : TRIALS;
 
   private static final Check WHOLE =
       check(Voters.wholeCluster()).warning(0.05).failures(0.01).build();
@@ -60,8 +62,8 @@ class FailedRequestsTest {
             .count();
   }
 
-  private static int median(IntUnaryOperator trial) {
-    return IntStream.range(0, TRIALS).map(trial).sorted().toArray()[TRIALS / 2];
+  private static int median(int trials, IntUnaryOperator trial) {
+    return IntStream.range(0, trials).map(trial).sorted().toArray()[trials / 2];
   }
 
   @ParameterizedTest
@@ -90,13 +92,11 @@ class FailedRequestsTest {
   @CsvSource({"10800, 0.1, 90", "360, 0.3, 300", "20, 1, 900"})
   void faultOfTwoHours_isUsuallyCriticalInTime_andOneAlarm(int perHour, double share, int seconds) {
     double rate = (double) perHour / HOUR;
-    List<List<ClusterStatus>> trials =
-        IntStream.range(0, TRIALS)
-            .mapToObj(seed -> sound(rate, seed).traffic(rate, share).run(2 * HOUR))
-            .toList();
+    IntFunction<SimulatedRequests> failing = seed -> sound(rate, seed).traffic(rate, share);
 
-    assertThat(median(i -> secondsUntil(CRITICAL, trials.get(i)))).isLessThanOrEqualTo(seconds);
-    assertThat(median(i -> alarms(trials.get(i)))).isEqualTo(1);
+    assertThat(median(TRIALS, seed -> secondsUntil(CRITICAL, failing.apply(seed).run(seconds))))
+        .isLessThanOrEqualTo(seconds);
+    assertThat(median(LONG_TRIALS, seed -> alarms(failing.apply(seed).run(2 * HOUR)))).isEqualTo(1);
   }
 
   @Test

@@ -98,29 +98,29 @@ public final class ReplicaQueries {
    * @param ask sends queries to one server, all for the same time
    */
   public Map<Query, Answer> ask(Function<Set<Query>, Map<Query, Answer>> ask, Set<Query> queries) {
-    List<Query> computed = queries.stream().filter(ReplicaQueries::isComputed).toList();
+    boolean hasComputed = queries.stream().anyMatch(ReplicaQueries::isComputed);
     Set<Query> first = new LinkedHashSet<>(queries);
     hasNoLabels |=
         !hasNoLabels
             && detection.isEmpty()
-            && !computed.isEmpty()
+            && hasComputed
             && queries.size() >= MIN_QUERIES_FOR_PRECHECK
             && ask.apply(Set.of(precheck)).get(precheck) instanceof Answer.Samples found
             && found.samples().isEmpty()
             && !found.isPartial();
-    if (!computed.isEmpty() && !hasNoLabels && detection.isEmpty()) {
+    if (hasComputed && !hasNoLabels && detection.isEmpty()) {
       first.add(servers);
     }
     Map<Query, Answer> answers = new LinkedHashMap<>(ask.apply(first));
-    if (computed.isEmpty() && answers.values().stream().anyMatch(this::hasLabel)) {
+    if (!hasComputed && answers.values().stream().anyMatch(this::hasLabel)) {
       answers.putAll(ask.apply(Set.of(servers)));
     }
     answers.putAll(detection);
     Optional.ofNullable(answers.get(servers)).ifPresent(found -> detection.put(servers, found));
     Set<Query> ofEach = new LinkedHashSet<>();
     for (Labels replica : find(answers).all()) {
-      for (Query query : computed) {
-        if (answers.get(query) instanceof Answer.Samples) {
+      for (Query query : queries) {
+        if (answers.get(query) instanceof Answer.Samples && isComputed(query)) {
           of(query, replica).ifPresent(ofEach::add);
         }
       }

@@ -9,14 +9,13 @@ import dev.panopticon.core.text.Durations;
 import dev.panopticon.core.text.Names;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BinaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -98,11 +97,16 @@ final class ScrapedJobs {
 
   /** Returns the shortest range in a query, but at most five minutes. */
   static Duration window(Query query) {
-    return RANGE
-        .matcher(query.text())
-        .results()
-        .flatMap(range -> Durations.parse(range.group(1)).stream())
-        .reduce(MAX_WINDOW, BinaryOperator.minBy(Comparator.naturalOrder()));
+    String text = query.text();
+    Matcher range = RANGE.matcher(text);
+    Duration shortest = MAX_WINDOW;
+    for (int at = text.indexOf('['); at >= 0; at = text.indexOf('[', at + 1)) {
+      if (range.region(at, text.length()).lookingAt()) {
+        Duration length = Durations.parse(range.group(1)).orElse(MAX_WINDOW);
+        shortest = length.compareTo(shortest) < 0 ? length : shortest;
+      }
+    }
+    return shortest;
   }
 
   private static boolean isWhole(Selector selector, Query query) {

@@ -11,6 +11,7 @@ import dev.panopticon.prometheus.scrape.ScrapeJob;
 import dev.panopticon.prometheus.scrape.ScrapeSource;
 import dev.panopticon.prometheus.scrape.TargetGroup;
 import dev.panopticon.testing.Polling;
+import dev.panopticon.testing.TestSize;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -38,8 +39,8 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("own-jvm") // counts the threads of the whole JVM
 class ReplacedClientsTest {
-  private static final int FEW_ROUNDS = 50;
-  private static final int MANY_ROUNDS = Integer.getInteger("watch.rounds", 200);
+  private static final int FEW_ROUNDS = TestSize.of(50);
+  private static final int MANY_ROUNDS = Integer.getInteger("watch.rounds", TestSize.of(200));
   private static final Query UP = Query.of("up");
 
   private final AtomicLong nanos = new AtomicLong();

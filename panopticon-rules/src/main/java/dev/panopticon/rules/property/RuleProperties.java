@@ -80,7 +80,7 @@ public final class RuleProperties {
    *     the smallest counterexample found, with the explanation of its status
    */
   public static void check(Cluster cluster) {
-    check(cluster, new Evaluation(cluster::evaluate), RuleProperty.all());
+    check(cluster, SNAPSHOTS);
   }
 
   /**
@@ -118,13 +118,19 @@ public final class RuleProperties {
   }
 
   static void check(Cluster cluster, Evaluation evaluation, List<RuleProperty> properties) {
-    new RuleProperties(cluster, evaluation).check(properties);
+    new RuleProperties(cluster, evaluation).check(properties, SNAPSHOTS);
   }
 
-  private void check(List<RuleProperty> properties) {
+  /** Checks the built-in properties on another number of snapshots. */
+  static void check(Cluster cluster, int snapshots) {
+    new RuleProperties(cluster, new Evaluation(cluster::evaluate))
+        .check(RuleProperty.all(), snapshots);
+  }
+
+  private void check(List<RuleProperty> properties, int snapshots) {
     SnapshotGenerator generator = new SnapshotGenerator(cluster);
     Random random = new Random(SEED);
-    for (int i = 0; i < SNAPSHOTS; i++) {
+    for (int i = 0; i < snapshots; i++) {
       Snapshot snapshot = generator.generate(random).snapshot();
       try {
         check(snapshot, properties, random);

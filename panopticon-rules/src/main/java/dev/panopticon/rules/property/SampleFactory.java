@@ -141,7 +141,7 @@ final class SampleFactory {
         if (number != null) {
           Labels whole =
               input.split().map(split -> labels.with(split.label(), name)).orElse(labels);
-          numbered(whole, number, isFlag(query))
+          numbered(whole, number, query)
               .map(sample -> query.isTimed() ? sample.at(SnapshotGenerator.NOON) : sample)
               .forEach(ofQuery::add);
         }
@@ -151,8 +151,8 @@ final class SampleFactory {
   }
 
   /** Returns one sample with this number, or as many as it says: where flags are added up, too. */
-  private Stream<Sample> numbered(Labels labels, double number, boolean isFlag) {
-    if (!isCount() && !(isFlag && isSum() && number > 1)) {
+  private Stream<Sample> numbered(Labels labels, double number, Query query) {
+    if (!isCount() && !(isSum() && number > 1 && isFlag(query))) {
       return Stream.of(Sample.of(labels, number));
     }
     Sample first = Sample.of(labels, 1);

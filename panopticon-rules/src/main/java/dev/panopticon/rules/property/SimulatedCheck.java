@@ -29,8 +29,7 @@ final class SimulatedCheck {
   private final String hostLabel;
   private final SampleFactory samples;
   private final Thresholds thresholds;
-  private final Map<Vote, List<VoterValues>> valuesByVote;
-  private final List<VoterValues> idleValues;
+  private volatile BoundaryValues.@Nullable Found found;
 
   private SimulatedCheck(
       String component,
@@ -43,9 +42,16 @@ final class SimulatedCheck {
     this.hostLabel = hostLabel;
     this.samples = samples;
     this.thresholds = thresholds;
-    BoundaryValues.Found found = BoundaryValues.of(check, hostLabel, samples, thresholds);
-    this.valuesByVote = found.byVote();
-    this.idleValues = found.idle();
+  }
+
+  /** The search rates thousands of values, and many properties need it for only a few checks. */
+  private BoundaryValues.Found found() {
+    BoundaryValues.Found known = found;
+    if (known == null) {
+      known = BoundaryValues.of(check, hostLabel, samples, thresholds);
+      found = known;
+    }
+    return known;
   }
 
   /** Returns all checks, in the order of the cluster. */
@@ -122,22 +128,22 @@ final class SimulatedCheck {
 
   /** Returns the votes that some values lead to. */
   Set<Vote> votes() {
-    return valuesByVote.keySet();
+    return found().byVote().keySet();
   }
 
   /** Returns the values that lead to a vote, simple ones first; none if none were found. */
   List<VoterValues> values(Vote vote) {
-    return valuesByVote.getOrDefault(vote, List.of());
+    return found().byVote().getOrDefault(vote, List.of());
   }
 
   /** Returns the healthy values at which there is nothing to measure, simple ones first. */
   List<VoterValues> idleValues() {
-    return idleValues;
+    return found().idle();
   }
 
   /** Returns the simplest values for each vote. */
   List<VoterValues> oneOfEachVote() {
-    return valuesByVote.values().stream().map(ofVote -> ofVote.get(0)).toList();
+    return found().byVote().values().stream().map(ofVote -> ofVote.get(0)).toList();
   }
 
   /** Rates the series. */

@@ -22,6 +22,7 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.testing.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,8 @@ class RulePropertiesTest {
     }
     Cluster cluster = Cluster.of("test", List.of(pods.build()));
 
-    assertThatCode(() -> RuleProperties.check(cluster)).doesNotThrowAnyException();
+    assertThatCode(() -> RuleProperties.check(cluster, TestSize.of(1_000)))
+        .doesNotThrowAnyException();
   }
 
   /** A second leader is a better vote, and does harm. */
@@ -103,7 +105,7 @@ class RulePropertiesTest {
   void check_exactlyOneHealthyVote_passes() {
     Cluster one = cluster(row -> row.value() == 1, Combination.exactly(1));
 
-    assertThatCode(() -> RuleProperties.check(one)).doesNotThrowAnyException();
+    assertThatCode(() -> RuleProperties.check(one, TestSize.of(1_000))).doesNotThrowAnyException();
   }
 
   @Test
@@ -352,6 +354,6 @@ class RulePropertiesTest {
                             .build())
                     .build()));
 
-    assertThatCode(() -> RuleProperties.check(mild)).doesNotThrowAnyException();
+    assertThatCode(() -> RuleProperties.check(mild, TestSize.of(1_000))).doesNotThrowAnyException();
   }
 }

@@ -24,6 +24,7 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.lint.ExactBands;
 import dev.panopticon.rules.lint.ExactBands.Band;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -282,7 +283,7 @@ class SnapshotsTest {
     assertThat(ratings.get("a/disk")).contains(Rating.HEALTHY, Rating.WARNING, Rating.CRITICAL);
     assertThat(ratings.get("a/joined")).containsExactly(Rating.values());
     assertThat(ratings.get("a/whole")).containsExactly(Rating.values());
-    RuleProperties.check(odd);
+    RuleProperties.check(odd, TestSize.of(1_000));
   }
 
   /** Two checks of one query, and a sum of servers that has to fit to both. */

@@ -43,8 +43,13 @@ public final class Queries {
 
   /** Returns a query as a selector that saved samples can answer, if it is one. */
   public static Optional<Selector> plain(Query query) {
+    String text = ExcusedTargets.withoutFilter(query.text());
+    int parenthesis = text.indexOf('(');
+    if (parenthesis >= 0 && text.lastIndexOf('{', parenthesis) < 0) {
+      return Optional.empty(); // spares most computed queries the cost of an exception
+    }
     try {
-      return Optional.of(Selector.parse(ExcusedTargets.withoutFilter(query.text())));
+      return Optional.of(Selector.parse(text));
     } catch (IllegalArgumentException computed) {
       return Optional.empty();
     }
