@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -28,6 +30,8 @@ class LinksTest {
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.*)$");
   private static final Pattern PACKAGE_ROW = Pattern.compile("(?m)^\\| `([a-z.]+)` \\|");
+
+  private static final Map<Path, Set<String>> ANCHORS = new HashMap<>();
 
   static List<Path> pages() throws IOException {
     List<Path> pages = new ArrayList<>();
@@ -75,12 +79,16 @@ class LinksTest {
   }
 
   private static boolean has(Path page, String anchor) {
+    return ANCHORS.computeIfAbsent(page, LinksTest::anchorsOf).contains(anchor);
+  }
+
+  private static Set<String> anchorsOf(Path page) {
     try {
       String text =
           Pattern.compile("(?ms)^```.*?^```$").matcher(Files.readString(page)).replaceAll("");
-      return anchors(text).contains(anchor);
+      return anchors(text);
     } catch (IOException unreadable) {
-      return false;
+      return Set.of();
     }
   }
 
