@@ -3,7 +3,6 @@ package dev.panopticon.rules.export;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.core.promql.LowTrafficQuery;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.sample.Answer;
@@ -204,7 +203,7 @@ class PackExportIT {
 
   /** Exported rules do not ask for the quietest hours. */
   private static boolean isOfLostTraffic(Map.Entry<Query, Answer> one) {
-    return LowTrafficQuery.parse(one.getKey().text()).isPresent()
+    return one.getKey().text().startsWith("quantile_over_time(0.1")
         && one.getValue() instanceof Answer.Samples found
         && !found.samples().isEmpty();
   }
