@@ -204,9 +204,15 @@ public record FailureRule(
 
   /** Returns the window that explains the rating. */
   private Window shown(Numbers numbers) {
-    return proof(limits.warning().orElse(limits.healthy()), numbers)
-        .or(() -> proof(limits.healthy(), numbers))
-        .orElseGet(() -> latest(numbers));
+    Window proving =
+        proof(limits.warning().orElse(limits.healthy()), numbers)
+            .or(() -> proof(limits.healthy(), numbers))
+            .orElseGet(() -> latest(numbers));
+    // After a repair, the share must not jump back to that of the whole outage.
+    Window recent = Window.recent(window);
+    boolean isEnding =
+        recent.hasEnough(numbers) && share(recent, numbers) < share(proving, numbers) / 2;
+    return isEnding ? recent : proving;
   }
 
   @Override
