@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -26,6 +28,8 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
   /** The label by which a sample of a probe gives the index of its form. */
   private static final String FORM = "stored_form";
 
+  private static final Pattern JOB = Pattern.compile("\\{job=\"[\\w./-]+\"");
+
   private final Function<Set<Query>, Map<Query, Answer>> send;
 
   /** Wraps a function that sends queries to one server, all for the same time. */
@@ -36,13 +40,16 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
   @Override
   public Map<Query, Answer> apply(Set<Query> queries) {
     Map<Query, List<Form>> forms = new LinkedHashMap<>();
-    queries.forEach(query -> forms.put(query, StoredForms.of(query.text())));
+    Map<String, List<Form>> byShape = new LinkedHashMap<>();
+    for (Query query : queries) {
+      forms.put(query, byShape.computeIfAbsent(withoutJob(query.text()), StoredForms::of));
+    }
     forms.values().removeIf(List::isEmpty);
     if (forms.isEmpty()) {
       return send.apply(queries);
     }
     Map<Query, List<Form>> probes =
-        probes(forms.values().stream().flatMap(List::stream).distinct().toList());
+        probes(byShape.values().stream().flatMap(List::stream).distinct().toList());
     Set<Query> first = new LinkedHashSet<>(probes.keySet());
     first.addAll(queries);
     Map<Query, Answer> answers = new LinkedHashMap<>(send.apply(first));
@@ -74,6 +81,12 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
               }
             });
     return answers;
+  }
+
+  /** The forms do not depend on the job, so the queries of all services are parsed only once. */
+  private static String withoutJob(String query) {
+    Matcher job = JOB.matcher(query);
+    return job.find() ? query.replace(job.group(), "{job=\"\"") : query;
   }
 
   /** No engine evaluates both native histograms and ranges, though Prometheus can store both. */

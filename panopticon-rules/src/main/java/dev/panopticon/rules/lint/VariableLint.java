@@ -102,7 +102,10 @@ final class VariableLint implements CheckLint {
   }
 
   private static List<String> labelValues(String query) {
-    if (!VARIABLE.matcher(query).find() && !UNSEEN.matcher(query).find()) {
+    // The patterns are slow, and a large site has megabytes of queries.
+    boolean mayHaveVariable =
+        query.replace("$1", "").contains("$") || query.contains("[[") || query.contains("{{");
+    if (!mayHaveVariable && query.chars().allMatch(c -> c < 128)) {
       return List.of();
     }
     return Queries.selectors(query).stream()

@@ -26,9 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads one component: its checks, dependencies and members. */
@@ -224,10 +223,18 @@ final class ComponentReader {
   }
 
   private static Set<String> jobs(Check check) {
-    return check.queries().stream()
-        .flatMap(query -> JOB.matcher(query.text()).results())
-        .map(MatchResult::group)
-        .collect(Collectors.toSet());
+    Set<String> jobs = new HashSet<>();
+    for (Query query : check.queries()) {
+      String text = query.text();
+      // Much quicker than find(), in the long queries of request checks.
+      Matcher job = JOB.matcher(text).useTransparentBounds(true);
+      for (int at = text.indexOf("job"); at >= 0; at = text.indexOf("job", at + 1)) {
+        if (job.region(at, text.length()).lookingAt()) {
+          jobs.add(job.group());
+        }
+      }
+    }
+    return jobs;
   }
 
   /**

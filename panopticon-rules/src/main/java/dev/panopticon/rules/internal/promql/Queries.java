@@ -37,7 +37,8 @@ public final class Queries {
 
   /** Returns whether a query is nothing but a selector of this metric. */
   public static boolean selects(Query query, String metric) {
-    return parse(query.text()).orElse(null) instanceof PromqlExpression.Selector selector
+    return query.text().contains(metric)
+        && parse(query.text()).orElse(null) instanceof PromqlExpression.Selector selector
         && selector.name().equals(Optional.of(metric));
   }
 
