@@ -56,14 +56,17 @@ record RequestPlan(Check check, TrafficRule rule, Map<String, Stage> stages) {
       case SteadyRule.USUAL -> Stage.PAST;
       case SteadyRule.EARLIER, SteadyRule.QUIET_LAST_WEEK, SteadyRule.QUIETEST -> Stage.LOW_TRAFFIC;
       case SteadyRule.UNLESS ->
-          RangeDurations.hasLongRange(query(input).text()) ? Stage.EXCUSES : Stage.PRESENT;
+          queries(input).stream().map(Query::text).anyMatch(RangeDurations::hasLongRange)
+              ? Stage.EXCUSES
+              : Stage.PRESENT;
       default -> Stage.PRESENT;
     };
   }
 
-  /** Only the usual rate has a second alternative, and that is also an input of its own. */
-  private static Query query(Input input) {
-    return input.alternatives().get(0);
+  /** The second alternative of the usual rate is also an input of its own, in a later stage. */
+  private static List<Query> queries(Input input) {
+    List<Query> all = input.alternatives();
+    return input.name().equals(SteadyRule.USUAL) ? all.subList(0, 1) : all;
   }
 
   private Stream<Input> inputs(Stage stage) {
@@ -71,7 +74,7 @@ record RequestPlan(Check check, TrafficRule rule, Map<String, Stage> stages) {
   }
 
   List<Query> unconditional() {
-    return inputs(Stage.PRESENT).map(RequestPlan::query).toList();
+    return inputs(Stage.PRESENT).flatMap(input -> queries(input).stream()).toList();
   }
 
   /**
@@ -97,17 +100,19 @@ record RequestPlan(Check check, TrafficRule rule, Map<String, Stage> stages) {
       for (Query query : input.alternatives()) {
         Answer answer = current.answers().get(query);
         if (own.compareTo(stage) < 0) {
-          if (answer instanceof Answer.Failed && query.equals(query(input))) {
+          if (answer instanceof Answer.Failed && queries(input).contains(query)) {
             return Map.of();
           }
           voters.add(input.name(), answer);
         } else if (own == Stage.LONGER_WINDOWS) {
-          voters.add(input.name(), answer == null ? earlier.get(query) : answer);
+          voters.add(input.name(), answer instanceof Answer.Samples ? answer : earlier.get(query));
         }
       }
     }
     Map<Query, Need> needs = new LinkedHashMap<>();
-    inputs(stage).forEach(input -> needs.put(query(input), voters.need(input.name())));
+    for (Input input : inputs(stage).toList()) {
+      queries(input).forEach(query -> needs.put(query, voters.need(input.name())));
+    }
     FailureGuard guard =
         check.question().value().flatMap(value -> FailureGuard.of(value.formula())).orElse(null);
     if (guard != null) {
@@ -124,11 +129,13 @@ record RequestPlan(Check check, TrafficRule rule, Map<String, Stage> stages) {
     boolean hasEarlier =
         inputs(Stage.LONGER_WINDOWS)
             .filter(input -> input.name().startsWith(Window.REQUESTS))
-            .allMatch(input -> earlier.containsKey(query(input)));
+            .limit(1) // the longest window
+            .allMatch(input -> earlier.keySet().containsAll(queries(input)));
     Map<Query, Need> needs = new LinkedHashMap<>();
     inputs(Stage.LONGER_WINDOWS)
         .filter(input -> !hasEarlier && !input.name().equals(FailureRule.RETRIED))
-        .forEach(input -> needs.put(query(input), Need.EARLIER_RESULT));
+        .flatMap(input -> queries(input).stream())
+        .forEach(query -> needs.put(query, Need.EARLIER_RESULT));
     return needs;
   }
 

@@ -1,0 +1,117 @@
+package dev.panopticon.prometheus.adapt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Question;
+import dev.panopticon.core.check.Question.Input;
+import dev.panopticon.core.check.RequestCheck;
+import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.plan.QueryPlan;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.Snapshot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Rounds on a server that cannot answer everything. Each counter has 100 requests and no failure.
+ */
+class StagedQueriesTest {
+  private final Map<Query, StagedQueries.Kept> kept = new HashMap<>();
+  private final List<String> sent = new ArrayList<>();
+  private final Check errors = counter("errors").failedCounter("failures").failures(0.01).build();
+
+  private static RequestCheck counter(String id) {
+    return RequestCheck.builder(id, Voters.wholeCluster()).counter("requests");
+  }
+
+  private static Answer answer(Query query) {
+    return query.text().contains("(requests[") && !query.text().contains("offset")
+        ? Answer.of(new Sample(Labels.none(), 100, 0))
+        : Answer.of();
+  }
+
+  private List<Rating> round(int minute, BiPredicate<Query, Set<Query>> fails, Check... checks) {
+    Component.Builder web = Component.builder("web");
+    Stream.of(checks).forEach(web::check);
+    Cluster cluster = Cluster.of("site", List.of(web.build()));
+    Instant now = Instant.ofEpochSecond(60L * minute);
+    StagedQueries staged = new StagedQueries(new QueryPlan(List.of(cluster.queries())), kept, now);
+    Map<Query, Answer> answers =
+        staged.ask(
+            all ->
+                all.stream()
+                    .collect(
+                        Collectors.toMap(
+                            one -> one,
+                            one -> fails.test(one, all) ? Answer.failed("slow") : answer(one))),
+            snapshot -> snapshot);
+    sent.clear();
+    answers.keySet().forEach(query -> sent.add(query.text()));
+    Snapshot snapshot = staged.complete(new Snapshot(now, answers), cluster.queries());
+    return cluster.evaluate(snapshot).components().get(0).checks().stream()
+        .map(CheckStatus::rating)
+        .toList();
+  }
+
+  private static BiPredicate<Query, Set<Query>> failing(String part) {
+    return (query, all) -> query.text().contains(part);
+  }
+
+  @Test
+  void refresh_thatFails_hidesNoVerdictForAWhile() {
+    assertThat(round(0, failing("nothing"), errors)).containsOnly(Rating.HEALTHY);
+    assertThat(round(5, failing("requests[30m]"), errors)).containsOnly(Rating.HEALTHY);
+    assertThat(sent).anyMatch(query -> query.contains("requests[30m]"));
+    assertThat(round(5, failing("requests[30m]"), errors)).containsOnly(Rating.HEALTHY);
+    assertThat(sent).noneMatch(query -> query.contains("requests[30m]"));
+    assertThat(round(15, failing("requests[30m]"), errors)).containsOnly(Rating.UNKNOWN);
+  }
+
+  @Test
+  void shortWindow_thatFails_isNeverReplaced() {
+    Check traffic = counter("traffic").steady(0.2).build();
+
+    assertThat(round(0, failing("nothing"), errors, traffic)).containsOnly(Rating.HEALTHY);
+    assertThat(round(1, failing("requests[5m]"), errors, traffic)).endsWith(Rating.UNKNOWN);
+    assertThat(round(2, failing("[1m]"), errors)).containsOnly(Rating.UNKNOWN);
+  }
+
+  @Test
+  void server_thatCannotAnswerAllAtOnce_getsSmallerStages() {
+    BiPredicate<Query, Set<Query>> overloaded = (query, all) -> all.size() > 4;
+
+    assertThat(round(0, overloaded, errors)).containsOnly(Rating.UNKNOWN);
+    assertThat(round(1, overloaded, errors)).containsOnly(Rating.HEALTHY);
+    assertThat(round(2, overloaded, errors)).containsOnly(Rating.HEALTHY);
+    assertThat(sent).hasSize(3);
+  }
+
+  @Test
+  void excuse_withAlternatives_isSentWhole() {
+    Check plain = counter("traffic").unless(Query.of("first")).steady(0.2).build();
+    Question old = plain.question();
+    List<Input> inputs = new ArrayList<>(old.inputs());
+    inputs.set(inputs.size() - 1, Input.of("unless", Query.of("first"), Query.of("second")));
+    Question question = new Question(inputs, old.value(), old.joinOn(), old.fold(), old.absent());
+    Check check = Check.builder("traffic", question, plain.voters(), plain.bands()).build();
+
+    assertThat(round(0, failing("nothing"), check)).containsOnly(Rating.HEALTHY);
+    assertThat(sent).contains("first", "second");
+  }
+}
