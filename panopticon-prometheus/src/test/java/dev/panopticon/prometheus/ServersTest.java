@@ -23,6 +23,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -425,10 +426,10 @@ class ServersTest {
   @Test
   void fetch_machineFailsWhileAServerIsTried_isToldAndTheServerTriedAgain() throws Exception {
     AtomicBoolean isUp = new AtomicBoolean();
-    AtomicBoolean isBroken = new AtomicBoolean();
+    AtomicInteger readsUntilFailure = new AtomicInteger();
     InstantSource clock =
         () -> {
-          if (isBroken.getAndSet(false)) {
+          if (readsUntilFailure.decrementAndGet() == 0) {
             throw new InternalError("no thread");
           }
           return NOW;
@@ -443,7 +444,7 @@ class ServersTest {
       PrometheusSource source = source(one, two).withClock(clock.withZone(ZoneOffset.UTC));
       source.fetch(QUERIES);
       pass(Duration.ofSeconds(15));
-      isBroken.set(true);
+      readsUntilFailure.set(2); // the first read is before a server is chosen
       assertThat(source.fetch(QUERIES).answers().values())
           .containsOnly(
               Answer.failed(

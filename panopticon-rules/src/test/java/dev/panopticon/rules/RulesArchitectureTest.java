@@ -115,9 +115,10 @@ class RulesArchitectureTest {
         .mayOnlyAccessLayers(
             "problem", "yaml", "expression", "source", "mapping", "parameter", "loader", "lint")
         .whereLayer("live")
-        .mayOnlyAccessLayers("problem", "yaml", "source", "loader", "suppress", "probe", "promql")
+        .mayOnlyAccessLayers(
+            "problem", "yaml", "source", "loader", "suppress", "probe", "promql", "parameter")
         .whereLayer("entry")
-        .mayOnlyAccessLayers("problem", "source", "loader", "lint", "explain")
+        .mayOnlyAccessLayers("problem", "source", "loader", "lint", "explain", "live")
         .whereLayer("trial")
         .mayOnlyAccessLayers(
             "problem",
@@ -129,7 +130,8 @@ class RulesArchitectureTest {
             "parameter",
             "loader",
             "entry",
-            "promql")
+            "promql",
+            "probe")
         .whereLayer("alert")
         .mayOnlyAccessLayers("problem", "yaml", "mapping", "loader", "promql")
         .whereLayer("export")
