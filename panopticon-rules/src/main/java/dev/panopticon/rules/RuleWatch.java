@@ -151,10 +151,7 @@ public final class RuleWatch implements AutoCloseable {
         .map(
             rules ->
                 LiveCheck.hidingFaults(
-                    rules.withMembersOf(status.cluster()),
-                    LocalDate.now(ZoneId.systemDefault()),
-                    status,
-                    source))
+                    rules, LocalDate.now(ZoneId.systemDefault()), status, source))
         .orElse(List.of());
   }
 

@@ -1,10 +1,12 @@
 package dev.panopticon.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Problem;
+import dev.panopticon.rules.trial.RuleTest;
 import dev.panopticon.rules.trial.RuleTests;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,6 +75,7 @@ class HiddenFaultsTest {
           query: tls_cert_expiry @, healthy: value > 86400 | `` | - time() | a Unix time
           query: job_last_success_timestamp, healthy: value > @ | 3600 | 0 | a Unix time
           queries: { t: job_last_run_timestamp }, value: @, healthy: value < 900 | t - now | now - t | never above 0
+          query: @, healthy: value < 900 | last_success_timestamp - time() | time() - last_success_timestamp | never above 0
           query: time() - job_last_run_timestamp_ms @, healthy: value < 900 | `` | / 1000 | never above 0
           query: time() - job_last_run_timestamp, healthy: value < @ | 86400000 | 86400 | many milliseconds
           query: db_lag_seconds, healthy: value < @ | 5000 | 3600 | many milliseconds
@@ -144,6 +147,7 @@ class HiddenFaultsTest {
       textBlock =
           """
           each: { query: up, label: job }, voters: 1, checks: { c: { query: 'q{app=~"@"}', healthy: value < 1 } } | pay | ${name} | for every member
+          each: { query: up, label: job }, voters: 1, checks: { c: { query: 'q{app="@"}', healthy: value < 1 } } | $name | ${name} | with the braces
           jobs: a, checks: { c: { query: q @, voters: 0, healthy: value < 1 } }, voters: 1 | > 1 | `` | missing metric looks healthy
           """)
   void mistakeInAComponent_isReported_andItsRepairIsNot(
@@ -184,6 +188,63 @@ class HiddenFaultsTest {
     assertThat(RuleTests.check(tests))
         .hasSize(hint == null ? 0 : 1)
         .allMatch(problem -> problem.message().endsWith(hint));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          remove: 'info{job="cart"}', expect: { all: unknown } | at-least: 2 | at-least: 1
+          samples: 'info{job="pay"} 1', expect: { all: unknown } | at-least: 2 | at-least: 1
+          remove: 'up{instance="c"}', expect: { cart/up: warning } | { at-least: 3 } | any
+          traffic: { 'cart{method="POST"}': 20 a second and all fail }, expect: { cart: critical } | method!="HEAD" | method="GET"
+          """)
+  void ruleTestOfAFamily_passes_andFindsAMistake(String test, String right, String wrong)
+      throws IOException {
+    String rules =
+        """
+        panopticon: 1
+        cluster: shop
+        components:
+          web: { jobs: web, voters: 1, depends-on: { cart: soft } }
+          all:
+            each: { query: info, label: job, at-least: 2 }
+            jobs: "${name}"
+            voters: { at-least: 3 }
+            checks:
+              errors:
+                requests: http_total{job="${name}",method!="HEAD"}
+                failed: { code: 5xx }
+                by: whole-cluster
+                healthy: 1%
+        """;
+    Path tests =
+        Files.writeString(
+            folder.resolve("tests.yaml"),
+            """
+            panopticon-tests: 1
+            rules: shop.yaml
+            samples: |
+              info{job="cart"} 1
+              info{job="pay"} 1
+              up{job="cart",instance="a"} 1
+              up{job="cart",instance="b"} 1
+              up{job="cart",instance="c"} 1
+              http_total{job="cart",method="GET",code="200"} 1
+            traffic: { cart: 20 a second }
+            tests:
+              calm: { expect: { all: healthy, cart: healthy } }
+              fault: { %s }
+            """
+                .formatted(test));
+
+    Files.writeString(folder.resolve("shop.yaml"), rules);
+    RuleTests.load(tests).tests().forEach(RuleTest::verifyStrictly);
+    Files.writeString(folder.resolve("shop.yaml"), rules.replace(right, wrong));
+    RuleTest fault = RuleTests.load(tests).tests().get(1);
+    assertThatThrownBy(fault::verifyStrictly).isInstanceOf(AssertionError.class);
   }
 
   @Test

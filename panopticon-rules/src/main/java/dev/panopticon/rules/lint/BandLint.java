@@ -118,7 +118,7 @@ final class BandLint implements CheckLint {
       check.report(
           Code.ALARM_CONDITION,
           place,
-          "'warning' accepts only samples that are healthy, so no sample is ever a warning%s; relax it: 'warning' must accept more than 'healthy'"
+          "'warning' accepts only samples that are healthy, so no sample is ever a warning%s; 'warning' must accept more than 'healthy': relax it, or reverse both if they describe the fault"
               .formatted(bands));
     } else if (!usable.stream().allMatch(outcome -> isHealthy(outcome) || isWarning(outcome))) {
       return false;

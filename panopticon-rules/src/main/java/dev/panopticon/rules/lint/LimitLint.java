@@ -46,8 +46,11 @@ final class LimitLint implements CheckLint {
       }
     }
     String query = check.asQuery(bands.number());
+    // In 'timestamp - time()' the query is reversed, and the condition is right.
+    boolean isNegatedAge = ValueRange.of(query).max() <= 0 && !check.map().has("absent");
     // With a warning, the two conditions may contradict each other, which BandLint reports.
     if ((!check.map().has("warning") || rated.size() == 3)
+        && !isNegatedAge
         && isReversed(query, measured, bands, rated)) {
       check.report(
           Code.ALARM_CONDITION,

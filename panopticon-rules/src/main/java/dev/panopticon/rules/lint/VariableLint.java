@@ -61,10 +61,12 @@ final class VariableLint implements CheckLint {
     if (isInQuery && variable.group().startsWith("${")) {
       return; // in a query, this is how a parameter is written
     }
-    String advice =
-        isInQuery
-            ? "declare a parameter and write ${%s}".formatted(name(variable))
-            : "write the value itself";
+    String advice = "write the value itself";
+    if (variable.group().equals("$name") && check.owner().source().map().has("each")) {
+      advice = "write ${name}, with the braces";
+    } else if (isInQuery) {
+      advice = "declare a parameter and write ${%s}".formatted(name(variable));
+    }
     check.report(
         Code.FOREIGN_VARIABLE,
         place,

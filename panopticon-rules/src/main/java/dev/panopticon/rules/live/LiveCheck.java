@@ -17,6 +17,8 @@ import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.loader.UnratedJobs;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.suppress.Findings;
+import dev.panopticon.rules.internal.yaml.Node;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problem;
@@ -39,6 +41,7 @@ import java.util.stream.Collectors;
  * where the rules do not match the samples that come back.
  */
 public final class LiveCheck {
+  private final LoadedCluster rules;
   private final LoadedCluster loaded;
   private final Snapshot snapshot;
   private final Findings findings;
@@ -53,8 +56,9 @@ public final class LiveCheck {
   /** The unanswered queries, by cause. */
   private final Map<String, Set<Query>> unanswered = new LinkedHashMap<>();
 
-  private LiveCheck(LoadedCluster loaded, LocalDate today, SampleSource source, Problems problems) {
-    this.loaded = loaded;
+  private LiveCheck(LoadedCluster rules, LocalDate today, SampleSource source, Problems problems) {
+    this.rules = rules;
+    this.loaded = rules.discover(source);
     this.findings = Findings.of(loaded, today, problems);
     SampleSource lenient = queries -> withEmptyAnswers(source.fetch(queries));
     this.snapshot = lenient.fetch(loaded.cluster().queries());
@@ -104,8 +108,7 @@ public final class LiveCheck {
     Problems problems = new Problems();
     Optional<LoadedCluster> loaded = new ClusterLoader(problems).load(clusterFile, parameters);
     try {
-      loaded.ifPresent(
-          cluster -> new LiveCheck(cluster.discover(source), today, source, problems).inspect());
+      loaded.ifPresent(cluster -> new LiveCheck(cluster, today, source, problems).inspect());
     } catch (Problems.Ended limitExceeded) {
       return problems.sorted(); // includes the exceeded limit
     }
@@ -161,10 +164,11 @@ public final class LiveCheck {
    */
   @SuppressWarnings("exports") // only this module calls it
   public static List<Problem> hidingFaults(
-      LoadedCluster loaded, LocalDate today, ClusterStatus status, SampleSource source) {
+      LoadedCluster rules, LocalDate today, ClusterStatus status, SampleSource source) {
+    LoadedCluster loaded = rules.withMembersOf(status.cluster());
     Problems problems = new Problems();
     try {
-      hidingFaults(loaded, Findings.of(loaded, today, problems), status, source);
+      hidingFaults(rules, loaded, Findings.of(loaded, today, problems), status, source);
     } catch (Problems.Ended limitExceeded) {
       // The warnings up to the limit are enough.
     }
@@ -172,7 +176,11 @@ public final class LiveCheck {
   }
 
   private static void hidingFaults(
-      LoadedCluster loaded, Findings findings, ClusterStatus status, SampleSource source) {
+      LoadedCluster rules,
+      LoadedCluster loaded,
+      Findings findings,
+      ClusterStatus status,
+      SampleSource source) {
     MisspeltSelectors selectors = new MisspeltSelectors(status.scenario().snapshot());
     UncountedFailures uncounted = new UncountedFailures(loaded);
     CappedQuantiles quantiles = new CappedQuantiles();
@@ -194,6 +202,16 @@ public final class LiveCheck {
           uncounted.add(component, check, ofCheck);
           quantiles.add(component, check, ofCheck);
         }
+      }
+    }
+    for (LoadedComponent template : rules.components()) {
+      Mapping keys = template.source().map();
+      Optional<Node> each = keys.section("each").get("query");
+      if (each.isPresent()) {
+        loaded.cluster().component(template.component().id()).stream()
+            .flatMap(family -> family.checks().stream())
+            .flatMap(discovery -> discovery.queries().stream())
+            .forEach(query -> selectors.addLists(query, each.get().place(), findings.within(keys)));
       }
     }
     selectors.report(queries -> withEmptyAnswers(source.fetch(queries)));
@@ -229,7 +247,7 @@ public final class LiveCheck {
     missing.report();
     counters.report(source);
     failures.report(source);
-    hidingFaults(loaded, findings, loaded.cluster().evaluate(snapshot), source);
+    hidingFaults(rules, loaded, findings, loaded.cluster().evaluate(snapshot), source);
     for (String message :
         new UntrustedSamples(source, snapshot, loaded.cluster().queries()).messages()) {
       findings.add(Code.NOT_JOINABLE, Place.whole(loaded.root().place().source()), message);

@@ -22,15 +22,21 @@ import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.problem.Code;
+import dev.panopticon.rules.problem.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Finds the selectors of users that match nothing by mistake, in checks that tolerate that. */
+/** Finds the selectors of users, and the alternatives in them, that match nothing unnoticed. */
 final class MisspeltSelectors {
 
   private final Snapshot snapshot;
   private final List<Candidate> candidates = new ArrayList<>();
+  private final List<ValueList> lists = new ArrayList<>();
+
+  /** A pattern with alternatives, and the query for the values that the other matchers allow. */
+  private record ValueList(Matcher matcher, Query values, Place place, Findings findings) {}
 
   /**
    * A selector that may match nothing.
@@ -52,10 +58,7 @@ final class MisspeltSelectors {
     Query labels() {
       List<String> labels =
           selector.matchers().stream().map(Matcher::unquotedLabel).distinct().toList();
-      return Query.of(
-          "group by (%s) (last_over_time(%s{%s}[1h]))"
-              .formatted(
-                  Names.labels(labels), selector.metric().orElseThrow(), String.join(",", scope)));
+      return valuesOf(labels, selector, scope);
     }
 
     /** Without targets, only the start of the name keeps the query small. */
@@ -82,6 +85,9 @@ final class MisspeltSelectors {
             .toList();
     List<String> targets = jobs.size() == 1 ? jobs.get(0) : List.of();
     for (QueryLocation location : QueryLocation.of(check)) {
+      if (!check.isRequestCheck() || isOfAllRequests(location)) {
+        addLists(location.query(), location.place(), findings);
+      }
       if (Packs.contain(location.place()) || !mayMatchNothing(check, location)) {
         continue;
       }
@@ -99,6 +105,30 @@ final class MisspeltSelectors {
             new Candidate(selector, location, scope, targets, isRequired, isBusy, findings));
       }
     }
+  }
+
+  /** Remembers the patterns of a query in which one alternative can hide that another is wrong. */
+  void addLists(Query query, Place place, Findings findings) {
+    if (Packs.contain(place) || !query.text().contains("|")) {
+      return;
+    }
+    for (Selector selector : Queries.selectors(query.text())) {
+      for (Matcher matcher : selector.matchers()) {
+        if (selector.metric().isPresent() && !NearMisses.alternatives(matcher).isEmpty()) {
+          List<String> scope = new ArrayList<>(Queries.matchers(selector));
+          scope.remove(Queries.text(matcher));
+          Query values = valuesOf(List.of(matcher.unquotedLabel()), selector, scope);
+          lists.add(new ValueList(matcher, values, place, findings));
+        }
+      }
+    }
+  }
+
+  private static Query valuesOf(List<String> labels, Selector selector, List<String> scope) {
+    return Query.of(
+        "group by (%s) (last_over_time(%s{%s}[1h]))"
+            .formatted(
+                Names.labels(labels), selector.metric().orElseThrow(), String.join(",", scope)));
   }
 
   private boolean mayMatchNothing(LoadedCheck check, QueryLocation location) {
@@ -137,10 +167,22 @@ final class MisspeltSelectors {
   }
 
   void report(SampleSource source) {
-    if (candidates.isEmpty()) {
+    if (candidates.isEmpty() && lists.isEmpty()) {
       return;
     }
-    Snapshot labels = source.fetch(candidates.stream().map(Candidate::labels).distinct().toList());
+    Snapshot labels =
+        source.fetch(
+            Stream.concat(
+                    candidates.stream().map(Candidate::labels),
+                    lists.stream().map(ValueList::values))
+                .distinct()
+                .toList());
+    for (ValueList one : lists) {
+      if (labels.answer(one.values()) instanceof Answer.Samples found && !found.isPartial()) {
+        NearMisses.ofAlternative(one.matcher(), series(found))
+            .ifPresent(message -> one.findings().add(Code.NO_SAMPLES, one.place(), message));
+      }
+    }
     List<Candidate> unknown = new ArrayList<>();
     for (Candidate one : candidates) {
       Answer answer = labels.answer(one.labels());

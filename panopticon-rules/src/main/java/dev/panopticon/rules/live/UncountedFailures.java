@@ -13,6 +13,7 @@ import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.probe.NearMisses;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.suppress.Findings;
@@ -49,7 +50,7 @@ final class UncountedFailures {
   private final List<Selection> counted;
   private final Map<Rates, Candidate> candidates = new LinkedHashMap<>();
 
-  private record Candidate(Place place, Findings findings) {}
+  private record Candidate(Place place, LoadedCheck check, Findings findings) {}
 
   /**
    * The queries for the series of failures that no check counts, and for the sum of all requests.
@@ -90,7 +91,8 @@ final class UncountedFailures {
                 selections(check)
                     .flatMap(one -> rates(one).stream())
                     .forEach(
-                        rates -> candidates.putIfAbsent(rates, new Candidate(place, findings))));
+                        rates ->
+                            candidates.putIfAbsent(rates, new Candidate(place, check, findings))));
   }
 
   private Optional<Rates> rates(Selection selection) {
@@ -164,13 +166,27 @@ final class UncountedFailures {
     if (share >= MIN_SHARE) {
       Labels most =
           ofUsers.stream().max(Comparator.comparingDouble(Sample::value)).orElseThrow().labels();
+      Optional<String> matcher =
+          selections(one.check())
+              .limit(1)
+              .flatMap(selection -> Queries.selectors(selection.counter()).stream())
+              .flatMap(selector -> NearMisses.unmet(selector, List.of(most)))
+              .map(Queries::text)
+              .findFirst();
+      Optional<Place> counter =
+          matcher
+              .flatMap(any -> one.check().map().get("requests"))
+              .map(Node::place)
+              .filter(place -> !Packs.contain(place));
+      String advice = counter.isPresent() ? matcher.orElseThrow() + " leaves out" : "include";
       one.findings()
           .add(
               Code.LABEL_UNSEEN,
-              one.place(),
-              "%d %% of the requests are failing, and no check counts them; include those with %s"
+              counter.orElse(one.place()),
+              "%d %% of the requests are failing, and no check counts them; %s those with %s"
                   .formatted(
                       Math.round(100 * share),
+                      Text.visible(advice),
                       Text.visible(most.without(List.of("instance", "pod")).toString())));
     }
   }

@@ -145,7 +145,8 @@ final class ChangeReader {
 
   /** Returns the samples with further traffic. It is spread over the instances that are up. */
   TestSamples traffic(List<Entry> entries) {
-    Map<Scalar, TrafficStatement> stated = new TrafficReader(cluster, problems).read(entries);
+    Map<Scalar, TrafficStatement> stated =
+        new TrafficReader(cluster, changed.recorded().samples(), problems).read(entries);
     if (stated.isEmpty() && changed.traffic().statements().isEmpty()) {
       return changed;
     }

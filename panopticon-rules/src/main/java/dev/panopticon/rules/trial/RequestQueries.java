@@ -110,7 +110,7 @@ record RequestQueries(
     return Queries.selectors(query.text()).stream()
         .map(part -> query.text().substring(part.start(), part.end()))
         .distinct()
-        .collect(Collectors.joining(" "));
+        .collect(Collectors.joining(" or "));
   }
 
   private static List<PromqlExpression> parts(Query query) {

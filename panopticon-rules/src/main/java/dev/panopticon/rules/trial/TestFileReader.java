@@ -106,7 +106,7 @@ final class TestFileReader {
     }
     given.answers().ifPresent(this::requireAsked);
     if (!tested.isEmpty()) {
-      new TrafficReader(tested.get(0).cluster(), problems)
+      new TrafficReader(tested.get(0).cluster(), List.of(), problems)
           .read(
               given.traffic().stream()
                   .filter(entry -> tested.stream().noneMatch(one -> has(one, entry)))
@@ -115,9 +115,11 @@ final class TestFileReader {
     return read;
   }
 
-  /** The tests of a file may find different members of a family. */
+  /** The tests of a file may find different members. A missing one has no request checks. */
   private static boolean has(ChangeReader.Rules rules, Entry traffic) {
-    return rules.cluster().component(TrafficReader.component(traffic)).isPresent();
+    return rules.cluster().component(TrafficReader.component(traffic)).stream()
+        .flatMap(component -> component.checks().stream())
+        .anyMatch(check -> RequestQueries.rule(check).isPresent());
   }
 
   /** Parameters can change a query, so it is enough that the rules of one test have it. */

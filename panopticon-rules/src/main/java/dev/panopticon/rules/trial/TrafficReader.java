@@ -3,10 +3,14 @@ package dev.panopticon.rules.trial;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.sample.SampleTextException;
 import dev.panopticon.core.traffic.FailureRule;
 import dev.panopticon.core.traffic.LatencyRule;
+import dev.panopticon.rules.internal.probe.NearMisses;
+import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Code;
@@ -27,7 +31,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Reads the entries of {@code traffic}. */
-record TrafficReader(Cluster cluster, Problems problems) {
+record TrafficReader(Cluster cluster, List<Sample> samples, Problems problems) {
   private static final String EXAMPLE = "'20 a second, 30 % fail, 3 s each'";
 
   /** Returns the id of the component that a key is about. */
@@ -96,7 +100,7 @@ record TrafficReader(Cluster cluster, Problems problems) {
   }
 
   private Optional<TrafficStatement> statement(
-      Entry entry, List<RequestQueries> checks, Map<String, String> labels) {
+      Entry entry, List<RequestQueries> named, Map<String, String> labels) {
     String instance = "";
     for (String label : List.of("host", cluster.hostLabel(), "instance")) {
       instance = labels.containsKey(label) ? labels.remove(label) : instance;
@@ -105,12 +109,24 @@ record TrafficReader(Cluster cluster, Problems problems) {
     cluster.component(component(entry)).stream()
         .flatMap(component -> component.checks().stream())
         .forEach(check -> known.addAll(check.voters().by()));
-    for (String label : labels.keySet()) {
-      if (!known.contains(label)) {
+    List<RequestQueries> checks = new ArrayList<>(named);
+    for (Map.Entry<String, String> stated : labels.entrySet()) {
+      String label = stated.getKey();
+      if (known.contains(label)) {
+        continue;
+      }
+      if (!isOfCounter(label, named)) {
         return refuse(
             Code.TEST_SERIES_UNASKED,
             entry.key(),
             "no check rates requests by '%s'%s".formatted(label, Suggestion.of(label, known)));
+      }
+      checks.removeIf(check -> leavesOut(check, label, stated.getValue()));
+      if (checks.isEmpty()) {
+        return refuse(
+            Code.TEST_SERIES_UNASKED,
+            entry.key(),
+            "no check counts these requests: a matcher on '%s' leaves them out".formatted(label));
       }
     }
     Map<Fact, Double> facts =
@@ -161,6 +177,27 @@ record TrafficReader(Cluster cluster, Problems problems) {
             labels,
             instance,
             facts));
+  }
+
+  /** Returns whether the samples show that the counter of some check has a label. */
+  private boolean isOfCounter(String label, List<RequestQueries> checks) {
+    Set<String> metrics =
+        checks.stream()
+            .flatMap(check -> Queries.selectors(check.counter()).stream())
+            .flatMap(selector -> selector.name().stream())
+            .collect(Collectors.toSet());
+    return samples.stream()
+        .map(Sample::labels)
+        .anyMatch(one -> metrics.contains(one.metric()) && !one.value(label).isEmpty());
+  }
+
+  private static boolean leavesOut(RequestQueries check, String label, String value) {
+    List<Labels> series = List.of(Labels.none().with(label, value));
+    return Queries.selectors(check.counter()).stream()
+        .allMatch(
+            selector ->
+                NearMisses.unmet(selector, series)
+                    .anyMatch(one -> one.unquotedLabel().equals(label)));
   }
 
   /**

@@ -125,11 +125,13 @@ record Family(
             new Condition.Limit(
                 0, problem.isEmpty() ? limit : -1, Truth.HOLDS, Truth.HOLDS, Truth.FAILS),
             List.of());
+    // A rule test discovers once and then changes its samples, so its voters count the members.
+    int expected = found.isAsWritten() && each.remember().isZero() ? atLeast : Math.min(1, atLeast);
     Voters voters =
         new Voters(
             List.of(found.isAsWritten() ? label() : VOTER),
             // Remembered members must not hide that all series are gone.
-            atLeast > 0 && problem.isEmpty() ? 1 : 0,
+            problem.isEmpty() ? expected : 0,
             List.of(),
             Optional.of(Rating.UNKNOWN),
             true);

@@ -52,6 +52,36 @@ public final class NearMisses {
         .findFirst();
   }
 
+  /** Returns the alternatives of a pattern such as {@code a|b}, or none for any other matcher. */
+  public static List<String> alternatives(Matcher matcher) {
+    if (!matcher.operator().equals("=~") || !matcher.value().contains("|")) {
+      return List.of();
+    }
+    String list = matcher.unquotedValue().replaceFirst("^\\^?\\((?:\\?:)?(.*)\\)\\$?$", "$1");
+    return list.contains("(") || list.contains("[") ? List.of() : List.of(list.split("\\|", -1));
+  }
+
+  /**
+   * Returns a message if an alternative matches nothing, and is close to a value that is left out.
+   */
+  public static Optional<String> ofAlternative(Matcher matcher, List<Labels> series) {
+    List<String> values = values(matcher.unquotedLabel(), series);
+    return alternatives(matcher).stream()
+        .filter(wanted -> !values.contains(wanted))
+        .flatMap(
+            wanted ->
+                values.stream()
+                    .filter(
+                        value -> isTypo(wanted, value) && !matchesAny(matcher, Stream.of(value)))
+                    .map(
+                        value ->
+                            "no series has %s=%s; did you mean %s, which the pattern leaves out?"
+                                .formatted(
+                                    matcher.label(), Names.quoted(wanted), Names.quoted(value))))
+        .map(Text::visible)
+        .findFirst();
+  }
+
   /** Returns the matchers of a selector that none of the series meets. */
   public static Stream<Matcher> unmet(Selector selector, List<Labels> series) {
     return selector.matchers().stream()

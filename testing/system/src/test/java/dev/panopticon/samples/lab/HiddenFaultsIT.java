@@ -47,6 +47,7 @@ class HiddenFaultsIT {
         queue_length{queue="orders"} 5000
         http_requests_total{handler="/",method="GET",code="200"} 3
         http_requests_total{handler="/pay",method="POST",code="503"} 1
+        queue_length{queue="mail",team="b"} 1
         wait_bucket{le="10"} 0
         wait_bucket{le="+Inf"} 1
         """;
@@ -78,6 +79,10 @@ class HiddenFaultsIT {
           """
           query: @, voters: 0, healthy: value < 9 | queue_lenght | queue_errors | did you mean 'queue_length'?
           query: 'queue_length{queue="@"}', voters: 0, healthy: value < 9 | order | dead | "orders"
+          query: 'queue_length{queue=~"@"}', healthy: value < 9 | `order|mail` | `dead|mail` | did you mean "orders"
+          query: 'queue_length{queue=~"@"}', healthy: value < 9 | `^(Orders|mail)$` | `mails|mail` | did you mean "orders"
+          `query: 'queue_length{queue=~"order|mail",@}', healthy: value < 9` | job="web" | team="b" | did you mean "orders"
+          requests: 'http_requests_total{method="@"}', failed: { code: 5xx }, healthy: 1% | GET | POST | method="GET" leaves out
           queries: { a: up, b: @ }, absent: 0, healthy: b < a | queue_size | queue_errors | 'queue_length'
           query: 'sum(http_requests_total{@}) or vector(0)', by: [], healthy: value < 1 | status="429" | code="429" | no label status
           query: 'sum(http_requests_total{code=~"@"}) or vector(0)', by: [], healthy: value < 1 | 4xx | 4.. | "200"
@@ -98,6 +103,7 @@ class HiddenFaultsIT {
       textBlock =
           """
           extends: 'classpath:http-service.yaml', with: { http_job: web, http_instances: 1, http_ignored: [@] } | /pay | /health | 25 % of the requests
+          each: { query: 'queue_length{queue=~"@"}', label: queue }, jobs: web, voters: 1 | `order|mail` | `dead|mail` | did you mean "orders"
           extends: 'classpath:service.yaml', with: { service_job: web, service_requests: http_requests_total @ } | , service_durations: took | `` | took_count
           """)
   void mistake_isReported_andALookAlikeIsNot(
