@@ -3,7 +3,6 @@ package dev.panopticon.samples.benchmarks;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The samples of a {@link StorageBlock}, in Prometheus's XOR encoding. Series with the same array
@@ -18,7 +17,7 @@ final class ChunkFile {
   private static final int XOR_ENCODING = 1;
 
   private final BitBuffer file = new BitBuffer().int32(MAGIC).bits(VERSION, 8).padTo(8);
-  private final Map<double[], List<Chunk>> written = new IdentityHashMap<>();
+  private final IdentityHashMap<double[], List<Chunk>> written = new IdentityHashMap<>();
   private final long startMillis;
 
   /** The times of a chunk's first and last sample, and its position in the file. */
