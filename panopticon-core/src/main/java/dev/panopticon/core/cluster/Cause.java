@@ -173,7 +173,7 @@ public final class Cause {
 
   /**
    * Returns a sentence on what changed just before it began; empty if nothing is known. Without a
-   * change of its own, this can be a harmless one of an affected service, which nobody needs to
+   * change of its own, this can be a harmless one of an affected service, which the user need not
    * roll back.
    */
   public String change() {

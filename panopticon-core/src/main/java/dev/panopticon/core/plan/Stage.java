@@ -8,7 +8,7 @@ public enum Stage {
   LONGER_WINDOWS,
   /** The traffic of yesterday, and ordinary queries that read several hours. */
   PAST,
-  /** What is needed to rate traffic that is lower than yesterday. */
+  /** The queries that rate traffic which is lower than yesterday. */
   LOW_TRAFFIC,
   /** Expensive queries for traffic that is meant to stop. */
   EXCUSES

@@ -1,6 +1,6 @@
 package dev.panopticon.core.traffic;
 
-/** What a rule needs from one of its queries, from the least to the most. */
+/** The result that a rule needs from a query: none, an earlier one, or the current one. */
 public enum Need {
   /** No result could change the rating. */
   NOTHING,

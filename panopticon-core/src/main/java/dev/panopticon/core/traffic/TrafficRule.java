@@ -45,7 +45,7 @@ public sealed interface TrafficRule permits FailureRule, LatencyRule, SteadyRule
   Rating next(Rating last, Numbers numbers);
 
   /**
-   * Returns what a voter needs from the query with this name, whatever its last rating was.
+   * Returns the kind of result that a voter needs from this query, whatever its last rating was.
    *
    * @param numbers the results of the cheaper queries, and earlier results of the longer windows
    */

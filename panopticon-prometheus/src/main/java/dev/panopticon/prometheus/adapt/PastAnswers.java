@@ -12,6 +12,7 @@ import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Durations;
+import dev.panopticon.prometheus.query.FailoverFetch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ public final class PastAnswers {
       queries.forEach(one -> (isExpensive(one) ? past : present).add(one));
       Map<Query, Answer> answers =
           new LinkedHashMap<>(present.isEmpty() ? Map.of() : send.apply(present));
-      if (!answers.isEmpty() && answers.values().stream().allMatch(StagedQueries::isMissing)) {
+      if (!answers.isEmpty() && answers.values().stream().allMatch(FailoverFetch::isMissing)) {
         // A server that answers nothing must not seem to answer in part.
         Answer failure = answers.values().iterator().next();
         past.forEach(query -> answers.put(query, failure));
@@ -104,7 +105,7 @@ public final class PastAnswers {
       }
       if (!isSilent
           && hasSteps(batch.iterator().next())
-          && sent.values().stream().allMatch(StagedQueries::isMissing)) {
+          && sent.values().stream().allMatch(FailoverFetch::isMissing)) {
         isSilent = true;
         silence = sent.values().iterator().next();
       }

@@ -6,6 +6,7 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.traffic.Need;
+import dev.panopticon.prometheus.query.FailoverFetch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -75,7 +76,7 @@ public final class StagedQueries {
                   due.add(query);
                 }
               });
-      if (!answers.isEmpty() && answers.values().stream().allMatch(StagedQueries::isMissing)) {
+      if (!answers.isEmpty() && answers.values().stream().allMatch(FailoverFetch::isMissing)) {
         Answer failure = answers.values().iterator().next();
         due.forEach(query -> answers.put(query, failure));
       } else if (!due.isEmpty()) {
@@ -89,10 +90,6 @@ public final class StagedQueries {
   private boolean isDue(Query query, Need need) {
     return need == Need.CURRENT_RESULT
         || (need == Need.EARLIER_RESULT && !upToDate.contains(query));
-  }
-
-  static boolean isMissing(Answer answer) {
-    return answer instanceof Answer.Failed failed && failed.trouble() == Answer.Trouble.NO_ANSWER;
   }
 
   /** Adds answers for the queries that were not sent, and keeps those that may be reused. */

@@ -150,7 +150,7 @@ record LintedCheck(
 
   /**
    * Returns one of its numbers as a single query, with the named queries inserted into the formula.
-   * The result is empty if that is no PromQL, or too large to examine.
+   * The result is empty if that is not valid PromQL, or too large to examine.
    */
   String asQuery(String number) {
     Map<String, String> queries = new HashMap<>(Map.of("now", "time()"));
