@@ -9,6 +9,9 @@ module dev.panopticon.core {
       dev.panopticon.prometheus,
       dev.panopticon.rules;
   exports dev.panopticon.core.insight;
+  exports dev.panopticon.core.lazy to
+      dev.panopticon.prometheus,
+      dev.panopticon.rules;
   exports dev.panopticon.core.machine to
       dev.panopticon.rules;
   exports dev.panopticon.core.node to

@@ -28,12 +28,12 @@ class CoreArchitectureTest {
       """
       lazy
       text
-      promql text
+      promql lazy text
       sample text promql
       rating text promql
       machine text sample
       pairing text promql sample
-      traffic text promql sample rating
+      traffic lazy text promql sample rating
       check lazy text promql sample rating machine pairing traffic
       plan promql sample traffic check
       evidence text promql sample rating traffic check

@@ -1,5 +1,5 @@
 /**
- * Values that are only computed if they are read. Not API.
+ * Values that are only computed if they are read, and then kept. Not API.
  *
  * <p>Start with {@link dev.panopticon.core.lazy.Memoized}.
  */

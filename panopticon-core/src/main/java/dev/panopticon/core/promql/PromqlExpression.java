@@ -167,6 +167,11 @@ public sealed interface PromqlExpression {
       return PromqlLexer.unquote(value, valueStart());
     }
 
+    /** Returns the matcher as PromQL without spaces. */
+    public String text() {
+      return label + operator + value;
+    }
+
     /** Returns the index of the opening quote of the value. */
     public int valueStart() {
       return end - value.length();

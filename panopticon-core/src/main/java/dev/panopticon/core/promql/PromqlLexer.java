@@ -86,6 +86,10 @@ public final class PromqlLexer {
   private static final String ESCAPED = "\007\b\f\n\r\t\013\\\"'";
 
   private final String query;
+
+  /** The same text. Without the optimizing compiler, an array is much faster to read. */
+  private final char[] chars;
+
   private final Mode mode;
   private int at;
 
@@ -94,6 +98,7 @@ public final class PromqlLexer {
 
   PromqlLexer(String query, Mode mode) {
     this.query = query;
+    this.chars = query.toCharArray();
     this.mode = mode;
   }
 
@@ -115,16 +120,16 @@ public final class PromqlLexer {
   Token next() {
     skipSpaces();
     int start = at;
-    if (at == query.length()) {
+    if (at == chars.length) {
       return token(Kind.END, start);
     }
-    char c = query.charAt(at);
+    char c = chars[at];
     if (isQuote(c)) {
       return string(c, start);
     }
     if (mode == Mode.LENIENT && query.startsWith("${", at)) {
       int close = query.indexOf('}', at);
-      at = close < 0 ? query.length() : close + 1;
+      at = close < 0 ? chars.length : close + 1;
       return token(close < 0 ? Kind.UNCLOSED : Kind.PARAMETER, start);
     }
     if (isDigit(at) || (c == '.' && (mode == Mode.LENIENT || isDigit(at + 1)))) {
@@ -152,8 +157,8 @@ public final class PromqlLexer {
 
   private void skipSpaces() {
     boolean isComment = false;
-    for (; at < query.length(); at++) {
-      char c = query.charAt(at);
+    for (; at < chars.length; at++) {
+      char c = chars[at];
       boolean endsLine = c == '\n' || (c == '\r' && mode == Mode.STRICT);
       isComment = (isComment || (c == '#' && mode != Mode.SELECTOR)) && !endsLine;
       boolean isSpace = mode == Mode.SELECTOR ? Character.isWhitespace(c) : isSpace(c);
@@ -165,25 +170,25 @@ public final class PromqlLexer {
 
   private Token string(char quote, int start) {
     at++;
-    while (at < query.length() && query.charAt(at) != quote) {
-      at += query.charAt(at) == '\\' && quote != '`' ? 2 : 1;
+    while (at < chars.length && chars[at] != quote) {
+      at += chars[at] == '\\' && quote != '`' ? 2 : 1;
     }
-    boolean isClosed = at < query.length();
+    boolean isClosed = at < chars.length;
     if (!isClosed && mode != Mode.LENIENT) {
       throw new PromqlException("a string has no closing quote", start);
     }
-    at = isClosed ? at + 1 : query.length();
+    at = isClosed ? at + 1 : chars.length;
     return token(isClosed ? Kind.STRING : Kind.UNCLOSED, start);
   }
 
   private Token number(int start) {
     boolean isHexadecimal = query.startsWith("0x", at) || query.startsWith("0X", at);
-    while (at < query.length() && (Names.isPart(query.charAt(at)) || query.charAt(at) == '.')) {
+    while (at < chars.length && (Names.isPart(chars[at]) || chars[at] == '.')) {
       boolean isSignedExponent =
           !isHexadecimal
               && isDigit(at + 2)
-              && "eE".indexOf(query.charAt(at)) >= 0
-              && "+-".indexOf(query.charAt(at + 1)) >= 0;
+              && "eE".indexOf(chars[at]) >= 0
+              && "+-".indexOf(chars[at + 1]) >= 0;
       at += isSignedExponent ? 2 : 1;
     }
     Token number = token(Kind.NUMBER, start);
@@ -197,7 +202,7 @@ public final class PromqlLexer {
   }
 
   private Token symbol(char c, int start) {
-    boolean isPair = at + 1 < query.length() && isPair(c, query.charAt(at + 1));
+    boolean isPair = at + 1 < chars.length && isPair(c, chars[at + 1]);
     at += isPair ? 2 : Character.charCount(query.codePointAt(at));
     Token symbol = token(Kind.SYMBOL, start);
     if (mode == Mode.STRICT) {
@@ -231,7 +236,7 @@ public final class PromqlLexer {
   }
 
   private boolean isDigit(int index) {
-    return index < query.length() && query.charAt(index) >= '0' && query.charAt(index) <= '9';
+    return index < chars.length && chars[index] >= '0' && chars[index] <= '9';
   }
 
   private static boolean isSpace(char c) {
@@ -252,6 +257,9 @@ public final class PromqlLexer {
   static String unquote(String token, int start) {
     if (token.isEmpty() || !isQuote(token.charAt(0))) {
       return token;
+    }
+    if (token.indexOf('\\') < 0) {
+      return token.substring(1, token.length() - 1);
     }
     StringBuilder value = new StringBuilder();
     int at = 1;

@@ -1,5 +1,6 @@
 package dev.panopticon.core.traffic;
 
+import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
@@ -18,6 +19,9 @@ import java.util.function.UnaryOperator;
  * @param text the PromQL
  */
 public record Counter(String text) {
+  /** Each window of each check of a service is written from the same counters. */
+  private static final WeakCache<Counter, List<Selector>> SELECTORS = new WeakCache<>();
+
   /**
    * Parses a counter.
    *
@@ -101,10 +105,14 @@ public record Counter(String text) {
 
   /** Returns the expression with a function applied to a range of each selector. */
   String apply(String function, String range) {
-    return eachSelector(selector -> "%s(%s[%s])".formatted(function, selector, range));
+    return eachSelector(selector -> function + "(" + selector + "[" + range + "])");
   }
 
   List<Selector> selectors() {
+    return SELECTORS.get(this, Counter::parseSelectors);
+  }
+
+  private List<Selector> parseSelectors() {
     return PromqlParser.parse(text).all().stream()
         .filter(Selector.class::isInstance)
         .map(Selector.class::cast)

@@ -71,16 +71,18 @@ public record FailedSeries(List<Selection> selections) {
   private static Optional<Selection> selection(Counter requests, Selector failed) {
     for (Selector all : requests.selectors()) {
       List<String> shared = texts(all);
+      if (!all.name().equals(failed.name()) || !texts(failed).containsAll(shared)) {
+        continue;
+      }
       List<LabelCondition> conditions =
           failed.matchers().stream()
-              .filter(one -> !shared.contains(LabelCondition.text(List.of(one))))
-              .filter(one -> all.name().equals(failed.name()) && texts(failed).containsAll(shared))
+              .filter(one -> !shared.contains(one.text()))
               .map(Matcher::label)
               .distinct()
               .map(
                   label ->
                       failed.matchers().stream().filter(one -> one.label().equals(label)).toList())
-              .map(same -> new LabelCondition(failed.name().orElse(""), same))
+              .map(same -> LabelCondition.of(failed.name().orElse(""), same))
               .toList();
       if (!conditions.isEmpty()) {
         return Optional.of(
@@ -91,7 +93,7 @@ public record FailedSeries(List<Selection> selections) {
   }
 
   private static List<String> texts(Selector selector) {
-    return selector.matchers().stream().map(one -> LabelCondition.text(List.of(one))).toList();
+    return selector.matchers().stream().map(Matcher::text).toList();
   }
 
   /** Returns the conditions of all selections. */

@@ -1,5 +1,7 @@
 package dev.panopticon.core.traffic;
 
+import dev.panopticon.core.lazy.Memoized;
+import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Selector;
@@ -36,31 +38,43 @@ public final class LabelCondition {
   private static final Pattern LETTER = Pattern.compile("[a-zA-Z&&[^dxX]]");
   private static final Pattern CODE_LIKE = Pattern.compile("(?<![0-9.])[1-5][0-9xX.]{2}(?![0-9.])");
 
+  /**
+   * All services of a pack have the same conditions, and examining one tries hundreds of values.
+   */
+  private static final WeakCache<List<String>, LabelCondition> KNOWN = new WeakCache<>();
+
   private final String metric;
   private final String label;
   private final List<Matcher> matchers;
   private final Selector selector;
+  private final Memoized<Boolean> isOnAllRequests = new Memoized<>(this::computeIsOnAllRequests);
+  private final Memoized<Boolean> isImpossible = new Memoized<>(this::computeIsImpossible);
+  private final Memoized<String> notation = new Memoized<>(this::computeNotation);
+  private final Memoized<Optional<String>> otherSpellings =
+      new Memoized<>(this::computeOtherSpellings);
 
-  /**
-   * Creates the condition of some matchers that all have the same label.
-   *
-   * @throws IllegalArgumentException if only a server can evaluate one of the patterns
-   */
-  LabelCondition(String metric, List<Matcher> matchers) {
+  private LabelCondition(String metric, List<Matcher> matchers) {
     this.metric = metric;
     this.label = matchers.get(0).unquotedLabel();
     this.matchers = List.copyOf(matchers);
     this.selector = Selector.parse("m{" + text(matchers) + "}");
   }
 
+  /**
+   * Returns the condition of some matchers that all have the same label.
+   *
+   * @throws IllegalArgumentException if only a server can evaluate one of the patterns
+   */
+  static LabelCondition of(String metric, List<Matcher> matchers) {
+    return KNOWN.get(List.of(metric, text(matchers)), key -> new LabelCondition(metric, matchers));
+  }
+
   private static Stream<String> numbers(int first, int last) {
     return IntStream.rangeClosed(first, last).mapToObj(Integer::toString);
   }
 
-  static String text(List<Matcher> matchers) {
-    return matchers.stream()
-        .map(one -> one.label() + one.operator() + one.value())
-        .collect(Collectors.joining(","));
+  private static String text(List<Matcher> matchers) {
+    return matchers.stream().map(Matcher::text).collect(Collectors.joining(","));
   }
 
   /** Returns whether the name of a label suggests that requests that succeed lack it. */
@@ -105,6 +119,10 @@ public final class LabelCondition {
 
   /** Returns whether requests that succeed have the label too, unlike {@code error_type}. */
   public boolean isOnAllRequests() {
+    return isOnAllRequests.get();
+  }
+
+  private boolean computeIsOnAllRequests() {
     return !OF_FAILURES.matcher(label).find()
         && !matches("")
         && !matches(ANY_VALUE)
@@ -128,6 +146,10 @@ public final class LabelCondition {
 
   /** Returns whether the condition is meant for status codes, but matches none. */
   boolean isImpossible() {
+    return isImpossible.get();
+  }
+
+  private boolean computeIsImpossible() {
     boolean isHttp = metric.contains("http") || label.contains("http");
     boolean isMeant =
         wanted()
@@ -147,6 +169,10 @@ public final class LabelCondition {
    * have too. For example, {@code 5xx} taken literally expects {@code 2xx}, and not {@code 200}.
    */
   String notation() {
+    return notation.get();
+  }
+
+  private String computeNotation() {
     if (wanted().anyMatch(LETTER.asPredicate())) {
       return ".+";
     }
@@ -168,6 +194,10 @@ public final class LabelCondition {
    * DEADLINE_EXCEEDED} is of {@code DeadlineExceeded}. Empty if the condition has no words.
    */
   Optional<String> otherSpellings() {
+    return otherSpellings.get();
+  }
+
+  private Optional<String> computeOtherSpellings() {
     String words = String.join("|", words());
     return Optional.of(words)
         .filter(all -> !all.isEmpty())

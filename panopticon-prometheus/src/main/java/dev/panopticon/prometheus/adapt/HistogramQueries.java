@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.adapt;
 
+import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.promql.StoredForms;
 import dev.panopticon.core.promql.StoredForms.Form;
 import dev.panopticon.core.sample.Answer;
@@ -30,6 +31,8 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
 
   private static final Pattern JOB = Pattern.compile("\\{job=\"[\\w./-]+\"");
 
+  private static final WeakCache<Query, List<Form>> FORMS = new WeakCache<>();
+
   private final Function<Set<Query>, Map<Query, Answer>> send;
 
   /** Wraps a function that sends queries to one server, all for the same time. */
@@ -42,14 +45,17 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
     Map<Query, List<Form>> forms = new LinkedHashMap<>();
     Map<String, List<Form>> byShape = new LinkedHashMap<>();
     for (Query query : queries) {
-      forms.put(query, byShape.computeIfAbsent(withoutJob(query.text()), StoredForms::of));
+      forms.put(
+          query,
+          FORMS.get(
+              query, key -> byShape.computeIfAbsent(withoutJob(key.text()), StoredForms::of)));
     }
     forms.values().removeIf(List::isEmpty);
     if (forms.isEmpty()) {
       return send.apply(queries);
     }
     Map<Query, List<Form>> probes =
-        probes(byShape.values().stream().flatMap(List::stream).distinct().toList());
+        probes(forms.values().stream().distinct().flatMap(List::stream).distinct().toList());
     Set<Query> first = new LinkedHashSet<>(probes.keySet());
     first.addAll(queries);
     Map<Query, Answer> answers = new LinkedHashMap<>(send.apply(first));

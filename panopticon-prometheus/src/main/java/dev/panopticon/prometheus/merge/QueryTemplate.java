@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.merge;
 
+import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
@@ -23,6 +24,11 @@ record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean i
   /** Limits the depth of the recursion, and the time for the analysis. */
   private static final int MAX_PARTS = 500;
 
+  /** A watch sends the same queries in each round, and a large site has megabytes of them. */
+  private static final WeakCache<Query, Analysis> ANALYSES = new WeakCache<>();
+
+  private record Analysis(QueryTemplate template, List<String> values) {}
+
   /** A query, with its value for each variable of its template. */
   record Member(Query query, List<String> values) {}
 
@@ -30,24 +36,39 @@ record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean i
   static Map<QueryTemplate, List<Member>> group(Collection<Query> queries) {
     Map<QueryTemplate, List<Member>> groups = new LinkedHashMap<>();
     Map<QueryTemplate, List<List<Integer>>> variablesByShape = new HashMap<>();
+    Map<QueryTemplate, QueryTemplate> templates = new HashMap<>();
     for (Query query : queries) {
-      Optional<PromqlExpression> whole = parse(query.text());
-      Map<Integer, ValueMatcher> matchers = new LinkedHashMap<>();
-      whole.map(ValueMatcher::in).orElse(List.of()).forEach(one -> matchers.put(one.index(), one));
-      // The variables depend on which values are equal, but not on the values themselves.
-      QueryTemplate shape = of(query, matchers, sameBy(matchers.values(), ValueMatcher::value));
-      List<List<Integer>> variables =
-          matchers.isEmpty()
-              ? List.of()
-              : variablesByShape.computeIfAbsent(
-                  shape, key -> variables(query.text(), whole.orElseThrow(), matchers));
-      List<String> values =
-          variables.stream().map(indexes -> pick(matchers, indexes).get(0).value()).toList();
+      Analysis analysis = ANALYSES.get(query, key -> analyse(key, variablesByShape, templates));
       groups
-          .computeIfAbsent(of(query, matchers, variables), key -> new ArrayList<>())
-          .add(new Member(query, values));
+          .computeIfAbsent(analysis.template(), key -> new ArrayList<>())
+          .add(new Member(query, analysis.values()));
     }
     return groups;
+  }
+
+  /**
+   * The maps hold what other queries have found, so that similar ones share the work and the
+   * memory.
+   */
+  private static Analysis analyse(
+      Query query,
+      Map<QueryTemplate, List<List<Integer>>> variablesByShape,
+      Map<QueryTemplate, QueryTemplate> templates) {
+    Optional<PromqlExpression> whole = parse(query.text());
+    Map<Integer, ValueMatcher> matchers = new LinkedHashMap<>();
+    whole.map(ValueMatcher::in).orElse(List.of()).forEach(one -> matchers.put(one.index(), one));
+    // The variables depend on which values are equal, but not on the values themselves.
+    QueryTemplate shape = of(query, matchers, sameBy(matchers.values(), ValueMatcher::value));
+    List<List<Integer>> variables =
+        matchers.isEmpty()
+            ? List.of()
+            : variablesByShape.computeIfAbsent(
+                shape, key -> variables(query.text(), whole.orElseThrow(), matchers));
+    QueryTemplate template =
+        variables.equals(shape.variables()) ? shape : of(query, matchers, variables);
+    return new Analysis(
+        templates.computeIfAbsent(template, first -> first),
+        variables.stream().map(indexes -> pick(matchers, indexes).get(0).value()).toList());
   }
 
   static Optional<PromqlExpression> parse(String query) {

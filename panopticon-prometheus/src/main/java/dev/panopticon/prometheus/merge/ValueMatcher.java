@@ -67,7 +67,8 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
       java.util.regex.Matcher group = IN_GROUP.matcher(text);
       boolean isGroup = group.matches();
       String domain = isGroup ? group.group(2) : "";
-      return onlyValue(isGroup ? group.group(1) : text, needsName(selector, matcher))
+      return onlyValue(
+              isGroup ? group.group(1) : text, text.contains("|") && needsName(selector, matcher))
           .filter(value -> domain.isEmpty() || (isDomain(domain) && !value.contains(".")))
           .map(value -> new ValueMatcher(index, matcher, label, value, domain));
     } catch (PromqlException invalidEscape) {
@@ -142,16 +143,13 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
 
   /** An empty value also matches series without the label. */
   private boolean isSafe() {
-    return !value.isEmpty()
-        && !label.startsWith("__")
-        && !BUCKET_LABELS.contains(label)
-        && value
-            .codePoints()
-            .noneMatch(
-                c ->
-                    Character.isISOControl(c)
-                        || Character.getType(c) == Character.SURROGATE
-                        || c == 0xFFFD);
+    for (int at = 0; at < value.length(); at += Character.charCount(value.codePointAt(at))) {
+      int c = value.codePointAt(at);
+      if (Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE || c == 0xFFFD) {
+        return false;
+      }
+    }
+    return !value.isEmpty() && !label.startsWith("__") && !BUCKET_LABELS.contains(label);
   }
 
   /** Returns a matcher that selects the series of all these values. */

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.query;
 
+import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.promql.ExcusedTargets;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression.Selector;
@@ -26,6 +27,8 @@ final class ScrapedJobs {
   private static final Duration MAX_WINDOW = Duration.ofMinutes(5);
   private static final Pattern RATE = Pattern.compile("\\b(rate|increase)\\(");
   private static final Pattern RANGE = Pattern.compile("\\[(\\d\\w+)]");
+
+  private static final WeakCache<Query, Duration> WINDOWS = new WeakCache<>();
 
   private final Collection<Query> queries;
   private final Set<String> all = new LinkedHashSet<>();
@@ -97,6 +100,10 @@ final class ScrapedJobs {
 
   /** Returns the shortest range in a query, but at most five minutes. */
   static Duration window(Query query) {
+    return WINDOWS.get(query, ScrapedJobs::findWindow);
+  }
+
+  private static Duration findWindow(Query query) {
     String text = query.text();
     Matcher range = RANGE.matcher(text);
     Duration shortest = MAX_WINDOW;

@@ -2,7 +2,6 @@ package dev.panopticon.rules.lint;
 
 import static dev.panopticon.rules.internal.promql.Queries.bare;
 
-import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlExpression.Binary;
@@ -28,8 +27,8 @@ final class AlertQueryLint implements CheckLint {
 
   @Override
   public void inspect(LintedCheck check) {
-    Map<Input, QueryLocation> last = new LinkedHashMap<>();
-    QueryLocation.of(check.loaded()).forEach(query -> last.put(query.input(), query));
+    Map<String, QueryLocation> last = new LinkedHashMap<>();
+    QueryLocation.of(check.loaded()).forEach(query -> last.put(query.input().name(), query));
     boolean mayBeAbsent = check.check().question().absent().isPresent();
     for (QueryLocation query : last.values()) {
       if (query.isFirst()

@@ -112,7 +112,8 @@ record Measurement(Scale scale, String metric) {
         metric.equals(whole.metric)
             ? metric.matches(".*_(total|count)")
             : WHOLE.matcher(whole.metric).matches();
-    return isPart && scale == whole.scale && !equals(UNKNOWN) ? in(Scale.SHARE) : UNKNOWN;
+    boolean isKnown = scale != Scale.OTHER || !metric.isEmpty();
+    return isPart && scale == whole.scale && isKnown ? in(Scale.SHARE) : UNKNOWN;
   }
 
   private static Scale scale(String metric) {

@@ -23,7 +23,7 @@ record ParameterLint(LintedCluster cluster) {
     Set<String> declared = new LinkedHashSet<>();
     for (LoadedComponent component : cluster.components()) {
       ParameterReferences used =
-          new ParameterReferences().addAll(component.written()).addAll(component.source().map());
+          inCluster.another().addAll(component.written()).addAll(component.source().map());
       component.source().bases().forEach(base -> used.addAll(base.keys()));
       for (Entry given : component.source().with().values()) {
         boolean isInCluster =

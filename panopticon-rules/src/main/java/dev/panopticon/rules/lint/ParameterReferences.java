@@ -5,6 +5,8 @@ import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -57,6 +59,22 @@ final class ParameterReferences {
 
   private final Set<String> names = new HashSet<>();
 
+  /** The names of each check that was seen. Components that extend one pack share its checks. */
+  private final Map<Mapping, Set<String>> namesOfParts;
+
+  ParameterReferences() {
+    this(new IdentityHashMap<>());
+  }
+
+  private ParameterReferences(Map<Mapping, Set<String>> namesOfParts) {
+    this.namesOfParts = namesOfParts;
+  }
+
+  /** Returns an empty instance that does not search the same checks again. */
+  ParameterReferences another() {
+    return new ParameterReferences(namesOfParts);
+  }
+
   /** Adds the words of a cluster, component or check. */
   ParameterReferences addAll(Mapping map) {
     for (Entry entry : map) {
@@ -78,7 +96,8 @@ final class ParameterReferences {
 
   private void addPart(Entry part) {
     if (part.value() instanceof Mapping map) {
-      addAll(map);
+      names.addAll(
+          namesOfParts.computeIfAbsent(map, key -> new ParameterReferences().addAll(key).names));
     }
   }
 

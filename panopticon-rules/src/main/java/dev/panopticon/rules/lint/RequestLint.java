@@ -114,6 +114,9 @@ final class RequestLint implements CheckLint {
   private static boolean hasWrongUnit(
       LintedCheck check, TrafficRule rule, String key, double limit) {
     Place place = check.origin(key);
+    if (Packs.contain(place)) {
+      return false;
+    }
     String written =
         place
             .source()
@@ -142,7 +145,7 @@ final class RequestLint implements CheckLint {
         advice = "m means minutes, so write %ss".formatted(written);
       }
     }
-    if (advice.isEmpty() || Packs.contain(place)) {
+    if (advice.isEmpty()) {
       return false;
     }
     check.report(
@@ -161,6 +164,9 @@ final class RequestLint implements CheckLint {
           "the check is unknown, because " + guard.impossibility().get());
       return;
     }
+    if (Packs.contain(place)) {
+      return;
+    }
     List<FailedSeries> all =
         check.owner().checks().stream()
             .flatMap(one -> one.guard().stream())
@@ -175,7 +181,7 @@ final class RequestLint implements CheckLint {
             .sorted()
             .toList();
     // One or two codes may be left out on purpose.
-    if (missed.size() > 2 && !Packs.contain(place)) {
+    if (missed.size() > 2) {
       check.report(
           Code.UNCOUNTED_FAILURES,
           place,

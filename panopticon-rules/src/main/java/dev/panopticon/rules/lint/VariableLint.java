@@ -103,11 +103,24 @@ final class VariableLint implements CheckLint {
     return variable.group(variable.start(1) >= 0 ? 1 : variable.start(2) >= 0 ? 2 : 3);
   }
 
+  /**
+   * Rules out most queries quickly. The patterns are slow, and a large site has megabytes of
+   * queries.
+   */
+  private static boolean isPlain(String query) {
+    char previous = ' ';
+    for (int i = 0; i < query.length(); i++) {
+      char c = query.charAt(i);
+      if (c >= 128 || (previous == '$' && c != '1') || (c == previous && (c == '[' || c == '{'))) {
+        return false;
+      }
+      previous = c;
+    }
+    return true;
+  }
+
   private static List<String> labelValues(String query) {
-    // The patterns are slow, and a large site has megabytes of queries.
-    boolean mayHaveVariable =
-        query.replace("$1", "").contains("$") || query.contains("[[") || query.contains("{{");
-    if (!mayHaveVariable && query.chars().allMatch(c -> c < 128)) {
+    if (isPlain(query)) {
       return List.of();
     }
     return Queries.selectors(query).stream()

@@ -231,15 +231,13 @@ final class QueryTemplate {
   /** Escapes for the pattern first, then for the quoted text. */
   private String quoted(String value, String special) {
     StringBuilder escaped = new StringBuilder();
-    value
-        .codePoints()
-        .forEach(
-            c -> {
-              if (isPattern && special.indexOf(c) >= 0) {
-                appendQuoted('\\', escaped);
-              }
-              appendQuoted(c, escaped);
-            });
+    for (int i = 0; i < value.length(); i++) {
+      char c = value.charAt(i);
+      if (isPattern && special.indexOf(c) >= 0) {
+        appendQuoted('\\', escaped);
+      }
+      appendQuoted(c, escaped);
+    }
     return escaped.toString();
   }
 

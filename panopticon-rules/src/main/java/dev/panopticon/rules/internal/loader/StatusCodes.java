@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.lazy.WeakCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,8 @@ final class StatusCodes {
   private static final Pattern WILDCARD = Pattern.compile("([1-5][0-9]?)(?:[xX*]{1,2}|\\?\\?|%)");
   private static final Pattern LITERAL = Pattern.compile("0|[1-5][0-9.][0-9.]");
 
+  private static final WeakCache<String, Optional<String>> TRANSLATED = new WeakCache<>();
+
   private StatusCodes() {}
 
   /**
@@ -28,10 +31,14 @@ final class StatusCodes {
    * or a list of these. Any other text is a regular expression already, and stays as it is.
    */
   static String pattern(String text) {
+    return TRANSLATED.get(text, StatusCodes::translate).orElse(text);
+  }
+
+  private static Optional<String> translate(String text) {
     // Exporters write either 5xx or 503. Taken literally, the first would miss the second.
     String bare = text.replaceFirst("^[(\\[]([^()\\[\\]]*)[)\\]]$", "$1");
     if (text.length() > MAX_LENGTH || bare.matches("(?s).*[()\\[{\\\\].*")) {
-      return text;
+      return Optional.empty();
     }
     List<String> parts = new ArrayList<>();
     for (String alternative : bare.split("\\|", -1)) {
@@ -49,7 +56,7 @@ final class StatusCodes {
               : alternative);
     }
     String pattern = String.join("|", parts);
-    return pattern.equals(bare) ? text : pattern;
+    return pattern.equals(bare) ? Optional.empty() : Optional.of(pattern);
   }
 
   private static Optional<String> item(String text) {

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.promql;
 
+import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.promql.Precedence;
 import dev.panopticon.core.promql.PromqlLexer;
 import dev.panopticon.core.promql.PromqlLexer.Kind;
@@ -29,9 +30,13 @@ public record PromqlMistake(String message, int offset, int length, String inste
   private static final Set<String> KEYWORDS =
       Set.of("and", "or", "unless", "bool", "on", "ignoring", "by", "without", "offset");
 
+  /** A query of a pack is read once for each component that uses the pack. */
+  private static final WeakCache<String, Optional<PromqlMistake>> KNOWN = new WeakCache<>();
+
   /** Returns the first mistake in a query as it is written in a rule file, with its parameters. */
   public static Optional<PromqlMistake> in(String query) {
-    return new Search(query).first().map(mistake -> mistake.withRepairOf(query));
+    return KNOWN.get(
+        query, text -> new Search(text).first().map(mistake -> mistake.withRepairOf(text)));
   }
 
   static PromqlMistake spanning(Token first, Token last, String message, String instead) {

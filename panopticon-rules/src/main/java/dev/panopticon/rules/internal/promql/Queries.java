@@ -65,7 +65,7 @@ public final class Queries {
 
   /** Returns a matcher as PromQL without spaces. */
   public static String text(PromqlExpression.Matcher matcher) {
-    return matcher.label() + matcher.operator() + matcher.value();
+    return matcher.text();
   }
 
   /** Returns the matchers of a selector as PromQL without spaces. */
