@@ -240,6 +240,27 @@ class FamilyTest {
     assertUnknown(second, message);
   }
 
+  @Test
+  void discover_pastFailsWhileRoundsGoOn_keepsWhatItKnows() {
+    shop.pastServices.add("gone");
+    shop.calls.add(List.of("cart", "mail"));
+    shop.discovery = (query, answer) -> query.contains("[1d:") ? Answer.failed("timeout") : answer;
+    Cluster cluster = rules(", remember: 1h", "").discover(shop);
+    shop.discovery =
+        (query, answer) -> query.contains("last_over_time") ? Answer.failed("timeout") : answer;
+
+    for (int round = 0; round < 40; round++) {
+      assertThat(cluster.discovery().orElseThrow().problems()).isEmpty();
+      cluster = cluster.discover(shop);
+    }
+
+    assertThat(ids(cluster)).contains("gone");
+    assertThat(edges(cluster, "cart")).hasSize(1);
+    assertThat(shop.asked)
+        .filteredOn(query -> query.contains("last_over_time(deployed"))
+        .hasSizeBetween(2, 10);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "Order_Service, order-service",

@@ -53,7 +53,7 @@ final class FamilyDiscovery implements Discovery {
         previous instanceof FamilyDiscovery known && known.lookups.isPresent() ? known : this;
     Optional<FamilyDiscovery> ofSameRules = Optional.of(last).filter(one -> one.rules == rules);
     Lookups asker = ofSameRules.flatMap(one -> one.lookups).orElseGet(Lookups::new);
-    Map<Lookup, Lookups.Result> results = asker.run(rules.lookups(), source);
+    Map<Lookup, Lookups.Result> results = asker.run(rules.lookups(), rules.calls(), source);
     Map<String, FamilyFindings> found = new LinkedHashMap<>();
     int room = Overrides.MAX_CHECKS;
     for (Family family : rules.families().values()) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The rules of a cluster that has families. Immutable.
@@ -28,6 +29,12 @@ record FamilyRules(
         .flatMap(family -> family.lookups().stream())
         .distinct()
         .toList();
+  }
+
+  Set<Lookup> calls() {
+    return families.values().stream()
+        .flatMap(family -> family.calls().stream())
+        .collect(Collectors.toSet());
   }
 
   /** Returns whether the files say that there is no component with this id. */

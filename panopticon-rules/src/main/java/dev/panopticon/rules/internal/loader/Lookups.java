@@ -22,10 +22,16 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>A query that looks back for a day reads thousands of times as many samples as one for the
  * present. Its result is therefore kept for a while, and the current rows are added to it in each
- * round. The only effect is that a row is forgotten slightly later.
+ * round. The only effect is that a row is forgotten slightly later. If reading the past again
+ * fails, the known rows stay.
  */
 final class Lookups {
   private static final Duration MAX_REUSE = Duration.ofMinutes(10);
+
+  private static final Duration RETRY = Duration.ofMinutes(1);
+
+  /** Prometheus returns a series for this long after its last sample. */
+  private static final Duration MAX_GAP = Duration.ofMinutes(5);
 
   /** Every source that can compute answers this query. */
   private static final Query COMPUTED = Query.of("vector(1)");
@@ -48,17 +54,21 @@ final class Lookups {
   record Result(Instant at, Set<List<String>> rows, String failure, boolean isAsWritten) {}
 
   /** The rows of the period before an instant, and those that were seen since. */
-  private record Remembered(Instant at, Set<List<String>> rows) {
+  private record Remembered(Instant at, Duration reuse, Instant updated, Set<List<String>> rows) {
     boolean isUsable(Lookup lookup, Instant now) {
       Duration age = Duration.between(at, now);
       return !age.isNegative()
-          && age.compareTo(MAX_REUSE) < 0
+          && age.compareTo(reuse) < 0
           && age.compareTo(lookup.remember().dividedBy(10)) < 0;
     }
   }
 
-  /** Runs the lookups with one fetch, or with two if the past must be read. */
-  Map<Lookup, Result> run(Collection<Lookup> lookups, SampleSource source) {
+  /**
+   * Runs the lookups with one fetch, or with two if the past must be read.
+   *
+   * @param ofCalls those that can do without their past, because no rating depends on it
+   */
+  Map<Lookup, Result> run(Collection<Lookup> lookups, Set<Lookup> ofCalls, SampleSource source) {
     Snapshot now = source.fetch(lookups.stream().map(Lookup::current).distinct().toList());
     Map<Lookup, Query> further = new HashMap<>();
     for (Lookup lookup : lookups) {
@@ -75,6 +85,12 @@ final class Lookups {
     if (now.answers().values().stream().anyMatch(answer -> is(answer, Answer.Trouble.REJECTED))) {
       queries.add(COMPUTED);
     }
+    if (!further.isEmpty()
+        && further.keySet().stream().allMatch(one -> isFollowed(one, now.at()))) {
+      // A source recognizes a round by its repeated queries, and then does not wait long for the
+      // past.
+      queries.addAll(now.answers().keySet());
+    }
     Snapshot more = queries.isEmpty() ? now : source.fetch(queries);
     boolean isSaved = is(more.answer(COMPUTED), Answer.Trouble.REJECTED);
     Map<Lookup, Result> results = new HashMap<>();
@@ -85,7 +101,7 @@ final class Lookups {
           lookup,
           isSaved && is(current, Answer.Trouble.REJECTED)
               ? saved(lookup, now.at(), second.orElse(current))
-              : result(lookup, now.at(), current, second));
+              : result(lookup, now.at(), current, second, ofCalls.contains(lookup)));
     }
     return results;
   }
@@ -102,9 +118,19 @@ final class Lookups {
         due.add(name);
       }
     }
-    return Targets.distantPast(family.each(), due)
-        .map(query -> rows(family.each(), source.fetch(List.of(query)).answer(query)))
-        .orElse(Set.of());
+    List<Query> queries = Targets.distantPast(family.each(), due);
+    Set<List<String>> rows = new LinkedHashSet<>();
+    if (!queries.isEmpty()) {
+      Snapshot past = source.fetch(queries);
+      queries.forEach(query -> rows.addAll(rows(family.each(), past.answer(query))));
+    }
+    return rows;
+  }
+
+  /** Returns whether the last round was so recent that the past can hardly have an unknown row. */
+  private boolean isFollowed(Lookup lookup, Instant now) {
+    Remembered known = remembered.get(lookup);
+    return known != null && Duration.between(known.updated(), now).abs().compareTo(MAX_GAP) <= 0;
   }
 
   private Result saved(Lookup lookup, Instant at, Answer answer) {
@@ -118,21 +144,28 @@ final class Lookups {
     return new Result(at, rows, failure(answer), answer instanceof Answer.Samples);
   }
 
-  private Result result(Lookup lookup, Instant at, Answer current, Optional<Answer> second) {
+  private Result result(
+      Lookup lookup, Instant at, Answer current, Optional<Answer> second, boolean isOfCalls) {
     if (is(current, Answer.Trouble.REJECTED)) {
       return new Result(at, Set.of(), failure(current), false);
     }
     Set<List<String>> rows = rows(lookup, current);
     String failure = failure(current);
     Remembered known = remembered.get(lookup);
-    if (second.isPresent()) {
+    boolean isUnread =
+        second.orElse(null) instanceof Answer.Failed failed
+            && !failed.isWrongQuery()
+            && !failure(failed).isEmpty();
+    if (isUnread && (isOfCalls || isFollowed(lookup, at))) {
+      known = new Remembered(at, RETRY, at, known == null ? Set.of() : known.rows());
+    } else if (second.isPresent()) {
       rows.addAll(rows(lookup, second.get()));
       failure = failure.isEmpty() ? failure(second.get()) : failure;
-      known = new Remembered(at, Set.of());
+      known = new Remembered(at, MAX_REUSE, at, Set.of());
     }
     if (known != null && failure.isEmpty()) {
       rows.addAll(known.rows());
-      remembered.put(lookup, new Remembered(known.at(), rows));
+      remembered.put(lookup, new Remembered(known.at(), known.reuse(), at, rows));
     }
     return new Result(at, rows, failure, false);
   }

@@ -10,6 +10,7 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +29,9 @@ import java.util.stream.Collectors;
 record Targets(Lookup all, Lookup down, String prefix, String suffix) {
   /** The default retention of Prometheus. */
   private static final Duration LOOK_BACK = Duration.ofDays(15);
+
+  /** Keeps a query below the 16 kB that VictoriaMetrics accepts. */
+  private static final int NAMES_PER_QUERY = 50;
 
   /** Returns the targets, if a query of a template selects {@code up} by the name of a member. */
   static Optional<Targets> of(Query query) {
@@ -78,18 +82,20 @@ record Targets(Lookup all, Lookup down, String prefix, String suffix) {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Returns the query that tells which of a few names were members in the more distant past. */
-  static Optional<Query> distantPast(Lookup each, List<String> names) {
-    if (names.isEmpty()) {
-      return Optional.empty();
-    }
+  /** Returns the queries that tell which of some names were members in the more distant past. */
+  static List<Query> distantPast(Lookup each, List<String> names) {
+    List<Query> queries = new ArrayList<>();
     try {
-      LabelMatcher matcher = new LabelMatcher(each.labels().get(0), names);
-      String query = MatcherInserter.insert(List.of(matcher), each.written().text());
-      Lookup hourly = new Lookup(Query.of(query), each.labels(), LOOK_BACK, Duration.ofHours(1));
-      return Optional.of(Query.of(hourly.subquery()));
+      for (int from = 0; from < names.size(); from += NAMES_PER_QUERY) {
+        List<String> some = names.subList(from, Math.min(names.size(), from + NAMES_PER_QUERY));
+        LabelMatcher matcher = new LabelMatcher(each.labels().get(0), some);
+        String query = MatcherInserter.insert(List.of(matcher), each.written().text());
+        Lookup hourly = new Lookup(Query.of(query), each.labels(), LOOK_BACK, Duration.ofHours(1));
+        queries.add(Query.of(hourly.subquery()));
+      }
+      return queries;
     } catch (PromqlException otherDialect) {
-      return Optional.empty();
+      return List.of();
     }
   }
 }
