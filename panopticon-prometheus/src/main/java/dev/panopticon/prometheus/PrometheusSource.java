@@ -10,12 +10,10 @@ import dev.panopticon.core.watch.LookBack;
 import dev.panopticon.prometheus.access.Access;
 import dev.panopticon.prometheus.access.AccessException;
 import dev.panopticon.prometheus.access.ClientFile;
+import dev.panopticon.prometheus.adapt.FetchMemory;
 import dev.panopticon.prometheus.adapt.HistogramQueries;
-import dev.panopticon.prometheus.adapt.PastAnswers;
 import dev.panopticon.prometheus.adapt.PushedJobs;
 import dev.panopticon.prometheus.adapt.StagedQueries;
-import dev.panopticon.prometheus.adapt.UnusedAlternatives;
-import dev.panopticon.prometheus.adapt.VanishedNames;
 import dev.panopticon.prometheus.exchange.FailureMessages;
 import dev.panopticon.prometheus.query.DataHistory;
 import dev.panopticon.prometheus.query.FailoverFetch;
@@ -44,7 +42,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -69,6 +66,10 @@ import java.util.stream.Stream;
  * short windows of request checks first, and the rest only where it can change a rating. A skipped
  * query gets an empty answer, or one from the last 5 minutes. Pass a copy of the set to have all
  * queries sent.
+ *
+ * <p><b>The past.</b> Queries that read hours or days run in the background, for up to three
+ * deadlines. A fetch that repeats one of the last 90 seconds waits only briefly for them, and
+ * otherwise uses their last answers.
  *
  * <p><b>Tenants.</b> {@link #withHeader} and {@link #withAccess} make a copy for another tenant.
  * All copies share one HTTP client, and one {@linkplain #withMaxInFlight limit of requests in
@@ -123,13 +124,12 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
 
   private final List<Upstream> servers;
   private final FetchOptions options;
-  private final Map<Query, StagedQueries.Kept> kept = new ConcurrentHashMap<>();
-  private final PastAnswers past = new PastAnswers();
-  private final UnusedAlternatives alternatives = new UnusedAlternatives();
+  private final FetchMemory memory;
 
   private PrometheusSource(List<Upstream> servers, FetchOptions options) {
     this.servers = servers;
     this.options = options;
+    this.memory = new FetchMemory(options.clock());
   }
 
   /**
@@ -246,7 +246,8 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
    * a slow one cannot block the rest.
    *
    * <p>The limit can be exceeded in one case. A tenant without any running request does not have to
-   * wait for other tenants' requests that have been running for a second or more.
+   * wait for requests that have been running for a second or more, if they belong to other tenants
+   * or read the past in the background.
    *
    * @throws IllegalArgumentException if the number is less than 1
    */
@@ -344,16 +345,17 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
     Set<Query> distinct = new LinkedHashSet<>();
     queriesOfEachCluster.forEach(queries -> distinct.addAll(List.copyOf(queries)));
     long endNanos = options.retries().nanos() + options.deadline().toNanos();
-    StagedQueries staged =
-        new StagedQueries(new QueryPlan(queriesOfEachCluster), kept, options.clock().instant());
-    UnaryOperator<Snapshot> read = sent -> mergeSent(sent, distinct);
+    StagedQueries staged = memory.staged(new QueryPlan(queriesOfEachCluster));
+    boolean isRound = memory.noteRound(queriesOfEachCluster);
+    UnaryOperator<Snapshot> read = sent -> merge(sent, staged.sent(sent, distinct));
     FailoverFetch.Plan needed =
         (server, asked) ->
             new LateSamples(server, queriesOfEachCluster)
-                .ask(this::sparing, send -> staged.ask(send, read));
+                .ask(
+                    send -> adapted(memory.sparing(send, isRound)), send -> staged.ask(send, read));
     Snapshot all =
         staged.complete(read.apply(ask(QueryRequests::at, needed, distinct, endNanos)), distinct);
-    FailoverFetch.Plan plan = (send, asked) -> sparing(send).apply(asked);
+    FailoverFetch.Plan plan = (send, asked) -> adapted(memory.sparing(send, isRound)).apply(asked);
     Function<Set<Query>, Snapshot> ask = asked -> ask(QueryRequests::at, plan, asked, endNanos);
     List<Snapshot> each = queriesOfEachCluster.stream().map(own -> only(own, all)).toList();
     return new DataHistory(ask.andThen(old -> Collections.nCopies(each.size(), old))).explain(each);
@@ -495,19 +497,6 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
   private Snapshot merge(Snapshot answered, Set<Query> queries) {
     Snapshot ofReplicas = new ReplicaQueries(options.replicaLabels()).merge(answered, queries);
     return MeasuredTimes.merge(ofReplicas, queries);
-  }
-
-  private Snapshot mergeSent(Snapshot answered, Set<Query> queries) {
-    Set<Query> sent = new LinkedHashSet<>(queries);
-    sent.retainAll(answered.answers().keySet());
-    return merge(answered, sent);
-  }
-
-  /** Spares the server the work whose result is known from earlier fetches. */
-  private Function<Set<Query>, Map<Query, Answer>> sparing(FailoverFetch.Sender send) {
-    Instant now = options.clock().instant();
-    return adapted(
-        new VanishedNames(past.around(alternatives.around(send), send::leavingTime, now)));
   }
 
   private Function<Set<Query>, Map<Query, Answer>> adapted(

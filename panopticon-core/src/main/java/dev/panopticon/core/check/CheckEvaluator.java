@@ -44,7 +44,7 @@ final class CheckEvaluator {
     if (!failures.isEmpty()) {
       CheckStatus unanswered =
           CheckStatus.unanswered(check, List.copyOf(failures), List.copyOf(remarks));
-      return isRejected() ? unanswered.rejected() : unanswered;
+      return isRejected() ? unanswered.rejected() : outageInShortWindow().orElse(unanswered);
     }
     Optional<String> objection =
         TrafficFormula.of(check)
@@ -57,6 +57,16 @@ final class CheckEvaluator {
         .of(check)
         .map(votes -> rated(votes, lazyVoters(fastCounter.reporting())))
         .orElseGet(this::evaluateVoters);
+  }
+
+  /** An outage that the short window proves must not be hidden by the failure of a longer one. */
+  private Optional<CheckStatus> outageInShortWindow() {
+    return TrafficFormula.of(check)
+        .flatMap(formula -> formula.withoutLongerWindows(check.question(), snapshot))
+        .map(shorter -> new CheckEvaluator(check, shorter, hosts).evaluateVoters())
+        .filter(status -> status.rating() == Rating.CRITICAL)
+        .filter(status -> status.votes().filter(votes -> votes.silent() == 0).isPresent())
+        .map(status -> status.withRemark("the longer windows could not be read"));
   }
 
   private CheckStatus evaluateVoters() {

@@ -5,6 +5,7 @@ import dev.panopticon.core.rating.Distance;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Votes;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.traffic.SteadyRule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -185,7 +186,9 @@ public final class CheckStatus {
     if (check.idle().isEmpty() || votes.isEmpty()) {
       return this;
     }
-    List<VoterStatus> kept = voters().stream().map(one -> one.after(last.apply(one))).toList();
+    boolean mayRecover = !SteadyRule.lacksPast(remarks());
+    List<VoterStatus> kept =
+        voters().stream().map(one -> one.after(last.apply(one), mayRecover)).toList();
     if (kept.equals(voters())) {
       return this;
     }

@@ -1,10 +1,15 @@
 package dev.panopticon.core.check;
 
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.traffic.FailureGuard;
 import dev.panopticon.core.traffic.TrafficRule;
+import dev.panopticon.core.traffic.Window;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -36,6 +41,29 @@ record TrafficFormula(TrafficRule rule, List<String> names, Optional<FailureGuar
             .flatMap(value -> FailureGuard.of(value.formula()))
             .flatMap(FailureGuard::probe);
     return Stream.concat(question.queries().stream(), probe.stream()).toList();
+  }
+
+  /**
+   * Returns the answers to a question as if the counter had begun with the short window. It is
+   * empty if one of those has failed too.
+   */
+  Optional<Snapshot> withoutLongerWindows(Question question, Snapshot snapshot) {
+    Map<Query, Answer> answers = new HashMap<>();
+    question.queries().forEach(query -> answers.put(query, snapshot.answer(query)));
+    Map<String, Query> byName = new HashMap<>();
+    question.inputs().forEach(input -> byName.put(input.name(), input.alternatives().get(0)));
+    for (Window longer : List.of(Window.MEDIUM, Window.LONG)) {
+      for (String counted : longer.names().keySet()) {
+        Query query = byName.get(longer.name(counted));
+        Query recent = byName.get(Window.recent(rule.window()).name(counted));
+        if (query != null && recent != null) {
+          answers.put(query, snapshot.answer(recent));
+        }
+      }
+    }
+    return answers.values().stream().allMatch(Answer.Samples.class::isInstance)
+        ? Optional.of(snapshot.with(answers))
+        : Optional.empty();
   }
 
   @Override

@@ -92,13 +92,14 @@ public final class VoterStatus {
   }
 
   /** Returns the status of this voter if its last rating is known. Only evidence changes that. */
-  VoterStatus after(Rating last) {
+  VoterStatus after(Rating last, boolean mayRecover) {
     if (row == null || vote == Vote.SILENT) {
       return this;
     }
     TrafficFormula formula = TrafficFormula.of(check).orElse(null);
     Rating ofIdle = isIdle() ? last : rating();
-    Rating next = formula == null ? ofIdle : formula.rule().next(last, formula.numbers(row));
+    Rating byRule = formula == null ? ofIdle : formula.rule().next(last, formula.numbers(row));
+    Rating next = mayRecover ? byRule : Rating.worst(last, byRule);
     Doubt why = next.isHealthy() ? Doubt.IDLE : Doubt.KEPT;
     return next == rating()
         ? this

@@ -23,6 +23,7 @@ import java.util.function.BinaryOperator;
 public final class QueryPlan {
   private final Map<Stage, Set<Query>> unconditional = new EnumMap<>(Stage.class);
   private final List<RequestPlan> requests = new ArrayList<>();
+  private final Map<Query, Query> substitutes = new HashMap<>();
 
   /** Plans a fetch. Queries that are not {@link CheckQueries} are all sent at once. */
   public QueryPlan(List<? extends Collection<Query>> queriesOfEachCluster) {
@@ -33,18 +34,31 @@ public final class QueryPlan {
         unconditional(Stage.PRESENT).addAll(queries);
       }
     }
+    steady().forEach(plan -> substitutes.put(plan.yesterday(), plan.bound()));
+  }
+
+  List<SteadyPlan> steady() {
+    return requests.stream()
+        .filter(SteadyPlan.class::isInstance)
+        .map(SteadyPlan.class::cast)
+        .toList();
+  }
+
+  /** Returns the cheaper queries whose answers stand in for those of queries that are not sent. */
+  public Map<Query, Query> substitutes() {
+    return substitutes;
   }
 
   private void add(Check check) {
     Optional<RequestPlan> plan = RequestPlan.of(check);
     plan.ifPresent(requests::add);
-    for (Query query : plan.map(RequestPlan::unconditional).orElse(check.queries())) {
+    for (Query query : plan.map(own -> own.queries(Stage.PRESENT)).orElseGet(check::queries)) {
       boolean canWait = plan.isEmpty() && RangeDurations.hasLongRange(query.text());
       unconditional(canWait ? Stage.PAST : Stage.PRESENT).add(query);
     }
   }
 
-  private Set<Query> unconditional(Stage stage) {
+  Set<Query> unconditional(Stage stage) {
     return unconditional.computeIfAbsent(stage, first -> new LinkedHashSet<>());
   }
 

@@ -2,11 +2,11 @@ package dev.panopticon.core.plan;
 
 /** The order in which queries are sent. The answers of each stage may make later ones needless. */
 public enum Stage {
-  /** Ordinary queries, the short windows, and the failures of the last half hour. */
+  /** Ordinary queries, and the counts that show whether anything fails. */
   PRESENT,
   /** The other queries on failures and latency. */
   LONGER_WINDOWS,
-  /** The traffic of yesterday, and ordinary queries that read several hours. */
+  /** An upper bound of the traffic of yesterday, and ordinary queries that read several hours. */
   PAST,
   /** The queries that rate traffic which is lower than yesterday. */
   LOW_TRAFFIC,

@@ -12,6 +12,7 @@ import dev.panopticon.core.traffic.TrafficRule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,11 @@ final class VoterNumbers {
 
   boolean anyHas(String name) {
     return voters.values().stream().anyMatch(results -> results.containsKey(name));
+  }
+
+  /** Returns whether there are voters, none can be missing, and all of them pass a test. */
+  boolean all(Predicate<TrafficRule.Numbers> test) {
+    return !isPartial && !isEmpty() && voters.values().stream().map(Results::new).allMatch(test);
   }
 
   /** Returns the most that any voter needs from a query. */

@@ -12,15 +12,19 @@ public final class RangeDurations {
   /** Prometheus counts durations in nanoseconds, in 64 bits. */
   private static final double MAX_SECONDS = Long.MAX_VALUE / 1e9;
 
-  private static final Pattern HOURS_OR_DAYS = Pattern.compile("\\[(?:[2-9]h|\\d\\d+h|\\d+[dwy])");
+  private static final Pattern HOURS_OR_DAYS = Pattern.compile("[2-9]h|\\d\\d+h|\\d+[dwy]");
 
   private RangeDurations() {}
 
-  /** Returns whether a query has a range of several hours or days, which is expensive to read. */
+  /** Returns whether a query has a range or an offset of several hours or days. */
   public static boolean hasLongRange(String query) {
+    return hasHoursAfter("[", query) || hasHoursAfter("offset ", query);
+  }
+
+  private static boolean hasHoursAfter(String start, String query) {
     Matcher range = HOURS_OR_DAYS.matcher(query);
-    for (int at = query.indexOf('['); at >= 0; at = query.indexOf('[', at + 1)) {
-      if (range.region(at, query.length()).lookingAt()) {
+    for (int at = query.indexOf(start); at >= 0; at = query.indexOf(start, at + 1)) {
+      if (range.region(at + start.length(), query.length()).lookingAt()) {
         return true;
       }
     }

@@ -50,6 +50,27 @@ public record CounterQueries(List<Counter> alternatives, List<String> labels, St
             .formatted(lowest(6, " offset 23h30m"), sum("rate", Duration.ofMinutes(10), labels)));
   }
 
+  /**
+   * Returns the query for one of the six rates of which {@link #yesterday} takes the lowest. It is
+   * an upper bound of that, and reads far fewer samples.
+   */
+  public static Query upperBound(Query yesterday) {
+    int end = yesterday.text().indexOf("[60m:10m] offset 23h30m)");
+    return end < 0
+        ? yesterday
+        : Query.of(yesterday.text().substring(0, end) + "[10m:10m] offset 1d)");
+  }
+
+  /** Returns the query for the longest window, given the {@link #increase} in another. */
+  public static Query overLongWindow(Query increase, Duration window) {
+    return Query.of(
+        increase
+            .text()
+            .replace(
+                "[" + Durations.print(window) + "]",
+                "[" + Durations.print(Window.LONG.length()) + "]"));
+  }
+
   /** Returns a query that is 1 if the rate was below a limit around this time a week ago. */
   public Query quietLastWeek(double limit) {
     return Query.of(lowest(6, " offset 167h30m") + " < bool " + SampleText.number(limit));

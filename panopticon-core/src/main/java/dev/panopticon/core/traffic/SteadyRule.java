@@ -2,6 +2,7 @@ package dev.panopticon.core.traffic;
 
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The rule for steady traffic that stops. Requests are expected if they were steady at this time
@@ -27,6 +28,9 @@ public record SteadyRule(Duration window, Limits limits, double criticalFrom)
 
   /** The name of the optional query for the requests a second in the last day's quietest hours. */
   public static final String QUIETEST = "quietest";
+
+  /** The warning of an empty answer that stands in for one about the past. */
+  public static final String UNREAD = "the usual traffic could not be read";
 
   /** Traffic has collapsed below this share of both the usual and the quietest. */
   public static final double COLLAPSED = 0.25;
@@ -74,6 +78,7 @@ public record SteadyRule(Duration window, Limits limits, double criticalFrom)
     double usual = numbers.get(USUAL);
     boolean isNeeded =
         switch (name) {
+          case USUAL -> !numbers.has(USUAL) || value(numbers) < usual / 2;
           case EARLIER -> !isAsUsual(numbers);
           case QUIET_LAST_WEEK -> value(numbers) < COLLAPSED * usual;
           case QUIETEST -> value(numbers) < COLLAPSED * usual && usual >= criticalFrom;
@@ -87,6 +92,30 @@ public record SteadyRule(Duration window, Limits limits, double criticalFrom)
     return name.equals(UNLESS) && rate(numbers).isHealthy()
         ? Need.EARLIER_RESULT
         : Need.CURRENT_RESULT;
+  }
+
+  /**
+   * Returns whether traffic shows no new loss, although some queries about the past have failed. If
+   * the usual rate is not known either, there must be more than health checks, and at least half as
+   * many requests as in the longest window.
+   */
+  public boolean flowsWithoutPast(Numbers numbers) {
+    if (numbers.get(UNLESS) > 0) {
+      return true;
+    }
+    if (numbers.has(USUAL)) {
+      return numbers.get(USUAL) < limits.healthy()
+          || value(numbers) >= COLLAPSED * numbers.get(USUAL);
+    }
+    double before = Window.LONG.perSecond(Window.LONG.requests(numbers));
+    double oneRequest = Window.recent(window).perSecond(1);
+    return numbers.has(Window.LONG.name(Window.REQUESTS))
+        && value(numbers) + oneRequest >= Math.max(BUSY, before) / 2;
+  }
+
+  /** Returns whether the remarks of a check say that it was rated without the past. */
+  public static boolean lacksPast(List<String> remarks) {
+    return remarks.stream().anyMatch(remark -> remark.endsWith(UNREAD));
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,11 +38,11 @@ class NeedTest {
     return Stream.of(
         Arguments.of(
             new FailureRule(WINDOW, LIMITS, /* successesProveWork= */ true, 10),
-            List.of("failed_5m", "failing", "retried", "requests_5m", "requests_30m")),
+            List.of(
+                "failed_5m", "failing", "retried", "requests_5m", "requests_30m", "failed_30m")),
         Arguments.of(new LatencyRule(WINDOW, LIMITS, 0.02), List.of("seconds_5m", "requests_5m")),
         Arguments.of(
-            new SteadyRule(WINDOW, steady, 1),
-            List.of("usual", "earlier", "quiet_last_week", "quietest")));
+            new SteadyRule(WINDOW, steady, 1), List.of("earlier", "quiet_last_week", "quietest")));
   }
 
   @ParameterizedTest
@@ -64,6 +65,24 @@ class NeedTest {
       assertThat(findings(rule, few)).as("%s", all).isEqualTo(findings(rule, all));
     }
     assertThat(changed).isGreaterThan(1000);
+  }
+
+  @Test
+  void upperBound_ofUsualTraffic_standsInOnlyWhereNoLowerValueShowsALoss() {
+    SteadyRule rule =
+        new SteadyRule(WINDOW, new Limits(0.2, OptionalDouble.empty(), Rating.WARNING), 1);
+    Random random = new Random(1);
+    int skipped = 0;
+    for (int i = 0; i < 10_000; i++) {
+      Results results = results(random);
+      if (rule.need("usual", results) == Need.NOTHING) {
+        skipped++;
+        assertThat(rule.rate(results)).isEqualTo(Rating.HEALTHY);
+        results.byName().put("usual", results.get("usual") * random.nextDouble());
+        assertThat(rule.rate(results)).isEqualTo(Rating.HEALTHY);
+      }
+    }
+    assertThat(skipped).isGreaterThan(1000);
   }
 
   private static List<Object> findings(TrafficRule rule, Results results) {

@@ -1,192 +1,183 @@
 package dev.panopticon.prometheus.adapt;
 
-import dev.panopticon.core.promql.PromqlException;
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlExpression.Binary;
-import dev.panopticon.core.promql.PromqlExpression.Call;
-import dev.panopticon.core.promql.PromqlExpression.NumberLiteral;
-import dev.panopticon.core.promql.PromqlExpression.Parentheses;
-import dev.panopticon.core.promql.PromqlExpression.Shifted;
-import dev.panopticon.core.promql.PromqlParser;
-import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.text.Durations;
-import dev.panopticon.prometheus.query.FailoverFetch;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * Reuses the answers to queries about the past, such as the traffic of yesterday. Thread-safe.
+ * Reads the past from one server in the background, so that a slow answer can serve a later fetch.
+ * Thread-safe.
  *
- * <p>A server evaluates a subquery at multiples of its step. A query that only reads subqueries
- * like {@code [1h:10m] offset 1d} therefore has the same answer for ten minutes.
- *
- * <p>These and other queries that read hours of samples are sent after those about the present. One
- * that fails is repeated after a pause, which grows from 30 seconds to 5 minutes. If its answer
- * changes only in steps, the last one stands in for up to half an hour.
+ * <p>A query is not sent again while it runs, or while its answer cannot change. After a failure
+ * there is a pause, which grows from 30 seconds to 5 minutes. The last answer stands in for up to
+ * half an hour if it changes only in steps. Any other stands in for 2 minutes, unless the query
+ * fails.
  */
-public final class PastAnswers {
-  private static final Duration STEP = Duration.ofMinutes(10);
+final class PastAnswers {
   private static final Duration MIN_PAUSE = Duration.ofSeconds(30);
   private static final Duration MAX_PAUSE = Duration.ofMinutes(5);
+  private static final Duration MAX_AGE = Duration.ofMinutes(30);
+  private static final Duration MAX_AGE_OF_CHANGING = Duration.ofMinutes(2);
 
-  /** A site that is too large for one deadline is read in several rounds. */
+  /** Each batch has its own deadline, so that a site of any size can be read. */
   private static final int BATCH_SIZE = 100;
 
-  private static final Duration MAX_AGE = Duration.ofMinutes(30);
-  private static final Pattern SUBQUERY = Pattern.compile("\\[(\\w+):(?:10m|1h)] offset (\\w+)$");
+  private final InstantSource clock;
+  private final Map<Query, Kept> kept = new HashMap<>();
+  private final Map<Query, CompletableFuture<Map<Query, Answer>>> running = new HashMap<>();
 
-  private final Map<Query, Kept> kept = new ConcurrentHashMap<>();
-
-  /** An answer from one time, which is used until another. */
-  private record Kept(Answer answer, Instant from, Instant until) {}
+  /** An answer, its time, the time at which to ask again, and how long it may stand in. */
+  private record Kept(Answer answer, Instant from, Instant due, Duration maxAge) {}
 
   /**
-   * Returns a function that only sends the queries whose answer is not known at this time.
+   * The connection of one fetch to the server.
    *
-   * @param send sends the queries about the present
-   * @param sendPast sends those about the past
+   * @param start sends queries in the background
+   * @param await waits for them, and returns the answer for those that have not finished
+   * @param isRound whether another fetch will follow soon, which can use the late answers
    */
-  public Function<Set<Query>, Map<Query, Answer>> around(
-      Function<Set<Query>, Map<Query, Answer>> send,
-      Function<Set<Query>, Map<Query, Answer>> sendPast,
-      Instant now) {
-    kept.values()
-        .removeIf(old -> now.isBefore(old.from()) || now.isAfter(old.from().plus(MAX_AGE)));
+  record Reader(
+      Function<Set<Query>, CompletableFuture<Map<Query, Answer>>> start,
+      Function<CompletableFuture<?>, Answer> await,
+      boolean isRound) {}
+
+  PastAnswers(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  /** Returns a function that sends the queries about the present first, and then reads the past. */
+  Function<Set<Query>, Map<Query, Answer>> around(
+      Function<Set<Query>, Map<Query, Answer>> send, Reader reader) {
+    Instant now = clock.instant();
     return queries -> {
       Set<Query> present = new LinkedHashSet<>();
       Set<Query> past = new LinkedHashSet<>();
-      queries.forEach(one -> (isExpensive(one) ? past : present).add(one));
+      queries.forEach(one -> (PastQueries.readsThePast(one) ? past : present).add(one));
       Map<Query, Answer> answers =
           new LinkedHashMap<>(present.isEmpty() ? Map.of() : send.apply(present));
-      if (!answers.isEmpty() && answers.values().stream().allMatch(FailoverFetch::isMissing)) {
-        // A server that answers nothing must not seem to answer in part.
-        Answer failure = answers.values().iterator().next();
-        past.forEach(query -> answers.put(query, failure));
-      } else {
-        answers.putAll(ask(sendPast, past, now));
-      }
+      // A server that answers nothing must not seem to answer in part.
+      answers.putAll(Replacements.failLike(answers, past).orElseGet(() -> ask(reader, past, now)));
       return answers;
     };
   }
 
-  private Map<Query, Answer> ask(
-      Function<Set<Query>, Map<Query, Answer>> send, Set<Query> queries, Instant now) {
+  private Map<Query, Answer> ask(Reader reader, Set<Query> queries, Instant now) {
+    AtomicBoolean isLate = new AtomicBoolean();
     Map<Query, Answer> answers = new LinkedHashMap<>();
-    Set<Query> due = new LinkedHashSet<>();
-    for (Query query : queries) {
-      Kept old = kept.get(query);
-      if (old != null && now.isBefore(old.until())) {
-        answers.put(query, old.answer());
-      } else {
-        due.add(query);
+    Set<CompletableFuture<Map<Query, Answer>>> awaited = new HashSet<>();
+    synchronized (this) {
+      Instant time = clock.instant();
+      kept.values()
+          .removeIf(
+              old -> time.isBefore(old.from()) || time.isAfter(old.from().plus(old.maxAge())));
+      running.values().removeIf(CompletableFuture::isDone);
+      List<Query> due = new ArrayList<>();
+      for (Query query : queries) {
+        Kept old = kept.get(query);
+        if (old != null) {
+          answers.put(query, old.answer());
+        }
+        CompletableFuture<Map<Query, Answer>> read = running.get(query);
+        if (read == null && (old == null || !time.isBefore(old.due()))) {
+          due.add(query);
+        } else if (read != null && !reader.isRound()) {
+          awaited.add(read);
+        }
       }
+      start(reader, due)
+          .forEach(
+              (batch, sent) -> {
+                var read = sent.thenApply(all -> keepAll(all, now, isLate.get()));
+                batch.forEach(query -> running.put(query, read));
+                awaited.add(read);
+              });
     }
-    Answer silence = Answer.failed("not asked");
-    boolean isSilent = false;
-    for (Set<Query> batch : batches(due)) {
-      Map<Query, Answer> sent = isSilent ? Map.of() : send.apply(batch);
-      for (Query query : batch) {
-        answers.put(query, keep(query, sent.getOrDefault(query, silence), now));
-      }
-      if (!isSilent
-          && hasSteps(batch.iterator().next())
-          && sent.values().stream().allMatch(FailoverFetch::isMissing)) {
-        isSilent = true;
-        silence = sent.values().iterator().next();
-      }
-    }
+    Answer unfinished =
+        reader.await().apply(CompletableFuture.allOf(awaited.toArray(CompletableFuture<?>[]::new)));
+    isLate.set(true);
+    awaited.forEach(read -> answers.putAll(read.getNow(Map.of())));
+    queries.forEach(query -> answers.putIfAbsent(query, unfinished));
+    answers.keySet().retainAll(queries);
     return answers;
   }
 
-  /** Sorting keeps the queries together that can be merged. Those that are not reused go first. */
-  private static List<Set<Query>> batches(Set<Query> queries) {
-    List<Query> reused =
+  /** Sends the queries on usual traffic in one batch after the other, and the rest beside them. */
+  private static Map<Set<Query>, CompletableFuture<Map<Query, Answer>>> start(
+      Reader reader, List<Query> queries) {
+    Map<Set<Query>, CompletableFuture<Map<Query, Answer>>> batches = new LinkedHashMap<>();
+    // Sorting keeps the queries together that can be merged.
+    List<Query> ofTraffic =
         queries.stream()
-            .filter(PastAnswers::hasSteps)
+            .filter(PastQueries::hasSteps)
             .sorted(Comparator.comparing(Query::text))
             .toList();
+    CompletableFuture<Map<Query, Answer>> last = CompletableFuture.completedFuture(Map.of());
+    for (int from = 0; from < ofTraffic.size(); from += BATCH_SIZE) {
+      Set<Query> batch =
+          new LinkedHashSet<>(
+              ofTraffic.subList(from, Math.min(ofTraffic.size(), from + BATCH_SIZE)));
+      last =
+          last.thenCompose(
+              before ->
+                  Replacements.failLike(before, batch)
+                      .map(CompletableFuture::completedFuture)
+                      .orElseGet(() -> reader.start().apply(batch)));
+      batches.put(batch, last);
+    }
     Set<Query> others = new LinkedHashSet<>(queries);
-    reused.forEach(others::remove);
-    List<Set<Query>> batches = new ArrayList<>(others.isEmpty() ? List.of() : List.of(others));
-    for (int from = 0; from < reused.size(); from += BATCH_SIZE) {
-      batches.add(
-          new LinkedHashSet<>(reused.subList(from, Math.min(reused.size(), from + BATCH_SIZE))));
+    ofTraffic.forEach(others::remove);
+    if (!others.isEmpty()) {
+      batches.put(others, reader.start().apply(others));
     }
     return batches;
   }
 
-  /** Notes a new answer, and returns the one to use. */
-  private Answer keep(Query query, Answer answer, Instant now) {
-    if (answer instanceof Answer.Samples && !isAboutThePast(query)) {
-      kept.remove(query);
-      return answer;
+  /** Notes new answers, and returns those to use. */
+  private synchronized Map<Query, Answer> keepAll(
+      Map<Query, Answer> answers, Instant asked, boolean isLate) {
+    Map<Query, Answer> best = new HashMap<>();
+    answers.forEach(
+        (query, answer) -> {
+          Kept next = next(query, answer, asked, isLate);
+          kept.put(query, next);
+          best.put(query, next.answer());
+        });
+    return best;
+  }
+
+  private Kept next(Query query, Answer answer, Instant asked, boolean isLate) {
+    Instant now = clock.instant();
+    boolean isConstant = PastQueries.isConstant(query);
+    if (answer instanceof Answer.Samples && !isConstant) {
+      return new Kept(answer, asked, isLate ? now.plus(MIN_PAUSE) : asked, MAX_AGE_OF_CHANGING);
     }
-    Kept old = kept.getOrDefault(query, new Kept(answer, now, now));
-    Kept next;
     if (answer instanceof Answer.Samples all && !all.isPartial()) {
-      Instant step =
-          Instant.ofEpochSecond(now.getEpochSecond() - now.getEpochSecond() % STEP.toSeconds());
-      next = new Kept(answer, step, step.plus(STEP));
-    } else {
-      Duration age = Duration.between(old.from(), now);
-      Duration pause = Collections.min(List.of(MIN_PAUSE.plus(age), MAX_PAUSE));
-      Answer best = old.answer() instanceof Answer.Samples ? old.answer() : answer;
-      next = new Kept(best, old.from(), now.plus(pause));
+      long seconds = asked.getEpochSecond();
+      Instant step = Instant.ofEpochSecond(seconds - seconds % PastQueries.STEP.toSeconds());
+      return new Kept(answer, step, step.plus(PastQueries.STEP), MAX_AGE);
     }
-    kept.put(query, next);
-    return next.answer();
-  }
-
-  private boolean isExpensive(Query query) {
-    return !query.isTimed()
-        && (kept.containsKey(query)
-            || hasSteps(query)
-            || RangeDurations.hasLongRange(query.text()));
-  }
-
-  private static boolean hasSteps(Query query) {
-    return query.text().contains(":10m] offset ");
-  }
-
-  private static boolean isAboutThePast(Query query) {
-    try {
-      return hasSteps(query) && isConstant(PromqlParser.parse(query.text()), query.text());
-    } catch (PromqlException unreadable) {
-      return false;
+    Kept old = kept.get(query);
+    if (old == null || (!isConstant && old.answer() instanceof Answer.Samples)) {
+      return new Kept(answer, now, now.plus(MIN_PAUSE), MAX_AGE);
     }
-  }
-
-  private static boolean isConstant(PromqlExpression part, String query) {
-    if (part instanceof Shifted) {
-      Matcher subquery = SUBQUERY.matcher(query.substring(part.start(), part.end()));
-      return subquery.find() && isWholeSteps(subquery.group(1)) && isWholeSteps(subquery.group(2));
-    }
-    boolean isPure =
-        part instanceof NumberLiteral
-            || part instanceof Binary
-            || part instanceof Parentheses
-            || (part instanceof Call call
-                && call.name().matches("(min|max|count|quantile)_over_time"));
-    return isPure && part.operands().stream().allMatch(operand -> isConstant(operand, query));
-  }
-
-  private static boolean isWholeSteps(String text) {
-    Optional<Duration> time = Durations.parse(text);
-    return time.filter(one -> !one.isZero() && one.toMillis() % STEP.toMillis() == 0).isPresent();
+    Duration age = Duration.between(old.from(), now);
+    Duration pause = Collections.min(List.of(MIN_PAUSE.plus(age), MAX_PAUSE));
+    Answer best = old.answer() instanceof Answer.Samples ? old.answer() : answer;
+    return new Kept(best, old.from(), now.plus(pause), MAX_AGE);
   }
 }

@@ -2,15 +2,28 @@ package dev.panopticon.prometheus.adapt;
 
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.prometheus.query.FailoverFetch;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Sends queries in the place of others. */
+/** Answers queries with the results of others. */
 final class Replacements {
   private Replacements() {}
+
+  /** Returns the same failure for further queries, if the server gave none of some answers. */
+  static Optional<Map<Query, Answer>> failLike(Map<Query, Answer> answers, Set<Query> further) {
+    if (answers.isEmpty() || !answers.values().stream().allMatch(FailoverFetch::isMissing)) {
+      return Optional.empty();
+    }
+    Answer failure = answers.values().iterator().next();
+    Map<Query, Answer> failures = new LinkedHashMap<>();
+    further.forEach(query -> failures.put(query, failure));
+    return Optional.of(failures);
+  }
 
   /** Sends the values of a map, and returns their answers by the keys. */
   static <K> Map<K, Answer> ask(

@@ -2,11 +2,11 @@ package dev.panopticon.prometheus.adapt;
 
 import dev.panopticon.core.plan.QueryPlan;
 import dev.panopticon.core.plan.Stage;
+import dev.panopticon.core.plan.UnreadPast;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.traffic.Need;
-import dev.panopticon.prometheus.query.FailoverFetch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -34,6 +34,7 @@ public final class StagedQueries {
   private final Map<Query, Kept> kept;
   private final Map<Query, Answer> earlier = new HashMap<>();
   private final Set<Query> upToDate = new HashSet<>();
+  private final UnreadPast unread;
   private final Instant now;
 
   /** An answer that later fetches may reuse, and the time at which they should refresh it. */
@@ -44,7 +45,8 @@ public final class StagedQueries {
    *
    * @param kept a concurrent map that all fetches of a source share
    */
-  public StagedQueries(QueryPlan plan, Map<Query, Kept> kept, Instant now) {
+  public StagedQueries(QueryPlan plan, Map<Query, Kept> kept, UnreadPast unread, Instant now) {
+    this.unread = unread;
     this.plan = plan;
     this.kept = kept;
     this.now = now;
@@ -76,11 +78,8 @@ public final class StagedQueries {
                   due.add(query);
                 }
               });
-      if (!answers.isEmpty() && answers.values().stream().allMatch(FailoverFetch::isMissing)) {
-        Answer failure = answers.values().iterator().next();
-        due.forEach(query -> answers.put(query, failure));
-      } else if (!due.isEmpty()) {
-        answers.putAll(send.apply(due));
+      if (!due.isEmpty()) {
+        answers.putAll(Replacements.failLike(answers, due).orElseGet(() -> send.apply(due)));
         current = read.apply(new Snapshot(now, answers));
       }
     }
@@ -90,6 +89,14 @@ public final class StagedQueries {
   private boolean isDue(Query query, Need need) {
     return need == Need.CURRENT_RESULT
         || (need == Need.EARLIER_RESULT && !upToDate.contains(query));
+  }
+
+  /** Returns those of the queries, and of the plan's substitutes for them, that have an answer. */
+  public Set<Query> sent(Snapshot answered, Set<Query> queries) {
+    Set<Query> sent = new LinkedHashSet<>(queries);
+    sent.addAll(plan.substitutes().values());
+    sent.retainAll(answered.answers().keySet());
+    return sent;
   }
 
   /** Adds answers for the queries that were not sent, and keeps those that may be reused. */
@@ -104,7 +111,9 @@ public final class StagedQueries {
       Need need = needs.get(query);
       Answer standIn =
           need == Need.NOTHING ? Answer.of() : earlier.getOrDefault(query, Answer.of());
-      Answer answer = sent.answers().getOrDefault(query, failures.getOrDefault(query, standIn));
+      Query asked =
+          sent.answers().containsKey(query) ? query : plan.substitutes().getOrDefault(query, query);
+      Answer answer = sent.answers().getOrDefault(asked, failures.getOrDefault(query, standIn));
       if (need == Need.EARLIER_RESULT) {
         Answer best = sent.answers().containsKey(query) ? refresh(query, answer) : answer;
         // One check's long window can be the short window of another, which must be current.
@@ -115,6 +124,9 @@ public final class StagedQueries {
       }
       answers.put(query, answer);
     }
+    Map<Query, Answer> known = new HashMap<>(sent.answers());
+    known.putAll(answers);
+    answers.putAll(unread.standIns(plan, sent.with(known)));
     return sent.with(answers);
   }
 

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
  *
  * <p>The first fetch is sent as it is, because the first probe only pays off in a loop.
  */
-public final class UnusedAlternatives {
+final class UnusedAlternatives {
   /** Keeps the probe below the 16 kB that VictoriaMetrics accepts. */
   private static final int MAX_METRICS = 50;
 
@@ -48,8 +48,7 @@ public final class UnusedAlternatives {
   private final AtomicBoolean isRepeated = new AtomicBoolean();
 
   /** Returns a function that sends shorter queries. */
-  public Function<Set<Query>, Map<Query, Answer>> around(
-      Function<Set<Query>, Map<Query, Answer>> send) {
+  Function<Set<Query>, Map<Query, Answer>> around(Function<Set<Query>, Map<Query, Answer>> send) {
     return isRepeated.getAndSet(true) ? queries -> ask(send, queries) : send;
   }
 

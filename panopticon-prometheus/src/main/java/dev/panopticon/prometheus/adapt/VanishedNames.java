@@ -34,15 +34,18 @@ import java.util.stream.Stream;
  * for others. The label values API would be cheaper still, but it can return names that are days
  * older than the period.
  */
-public final class VanishedNames implements Function<Set<Query>, Map<Query, Answer>> {
+final class VanishedNames implements Function<Set<Query>, Map<Query, Answer>> {
   private static final Pattern LISTING = Pattern.compile("(?s)group by \\((\\w+)\\) \\((.*)\\)");
   private static final Pattern COPY =
       Pattern.compile(",\\s*\"(\\w+)\",\\s*\"\\$1\",\\s*\"(\\w+)\",\\s*\"\\(\\.\\+\\)\"\\)");
 
   private final Function<Set<Query>, Map<Query, Answer>> send;
 
+  private final ListedNames listed;
+
   /** Wraps a function that sends queries to one server, all for the same time. */
-  public VanishedNames(Function<Set<Query>, Map<Query, Answer>> send) {
+  VanishedNames(Function<Set<Query>, Map<Query, Answer>> send, ListedNames listed) {
+    this.listed = listed;
     this.send = send;
   }
 
@@ -60,7 +63,10 @@ public final class VanishedNames implements Function<Set<Query>, Map<Query, Answ
     if (current.isEmpty()) {
       return send.apply(queries);
     }
-    Map<Query, Answer> known = Replacements.ask(send, current);
+    Map<Query, Answer> known = new LinkedHashMap<>();
+    current.forEach((query, now) -> listed.recent(now).ifPresent(names -> known.put(query, names)));
+    current.keySet().removeAll(known.keySet());
+    known.putAll(Replacements.ask(send, current));
     Set<Query> asked = new LinkedHashSet<>(queries);
     asked.removeAll(known.keySet());
     Map<Query, Query> searches = new LinkedHashMap<>();

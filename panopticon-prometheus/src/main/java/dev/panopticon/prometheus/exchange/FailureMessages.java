@@ -47,6 +47,11 @@ public final class FailureMessages {
     return line(name + " gave no answer within the deadline of " + seconds(deadline) + " s");
   }
 
+  /** Returns the cause for a query about the past that goes on in the background. */
+  public String stillReading() {
+    return line(name + " is still reading older samples");
+  }
+
   /** Returns a number of seconds with no more digits than it has. */
   public static String seconds(Duration duration) {
     return BigDecimal.valueOf(duration.toMillis(), 3).stripTrailingZeros().toPlainString();

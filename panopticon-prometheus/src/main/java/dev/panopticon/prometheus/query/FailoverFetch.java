@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +44,7 @@ public final class FailoverFetch {
       ServerClock clock,
       OptionalParameters parameters,
       MergeSupport merging,
+      SmallAnswers smallAnswers,
       RequestQueue queue) {
     /** Returns a server of which nothing is known yet. */
     public static Upstream at(URI base) {
@@ -55,6 +55,7 @@ public final class FailoverFetch {
           new ServerClock(),
           new OptionalParameters(),
           new MergeSupport(),
+          new SmallAnswers(),
           new RequestQueue(RequestQueue.DEFAULT_LIMIT));
     }
 
@@ -66,13 +67,20 @@ public final class FailoverFetch {
     /** Returns a copy whose failures and old samples do not count against this server. */
     public Upstream withOwnBreaker() {
       return new Upstream(
-          server, new Breaker(), new Freshness(), clock, parameters, merging, queue);
+          server, new Breaker(), new Freshness(), clock, parameters, merging, smallAnswers, queue);
     }
 
     /** Returns a copy that has its own limit of requests in flight. */
     public Upstream withMaxInFlight(int maxInFlight) {
       return new Upstream(
-          server, breaker, freshness, clock, parameters, merging, new RequestQueue(maxInFlight));
+          server,
+          breaker,
+          freshness,
+          clock,
+          parameters,
+          merging,
+          smallAnswers,
+          new RequestQueue(maxInFlight));
     }
   }
 
@@ -85,37 +93,6 @@ public final class FailoverFetch {
      * @param send sends queries to the server, all for the same time
      */
     Map<Query, Answer> ask(Sender send, Set<Query> queries);
-  }
-
-  /** Sends queries to one server, all for the same time. */
-  public static final class Sender implements Function<Set<Query>, Map<Query, Answer>> {
-    private final ServerFetch fetch;
-    private final Function<Instant, QueryRequests> requests;
-    private final Instant time;
-
-    private Sender(ServerFetch fetch, Function<Instant, QueryRequests> requests, Instant time) {
-      this.fetch = fetch;
-      this.requests = requests;
-      this.time = time;
-    }
-
-    Instant time() {
-      return time;
-    }
-
-    Sender at(Instant other) {
-      return new Sender(fetch, requests, other);
-    }
-
-    @Override
-    public Map<Query, Answer> apply(Set<Query> queries) {
-      return fetch.ask(requests.apply(time), queries);
-    }
-
-    /** Sends queries that must not use up the time of those that follow. */
-    public Map<Query, Answer> leavingTime(Set<Query> queries) {
-      return fetch.shortened().ask(requests.apply(time), queries);
-    }
   }
 
   /** Returns a fetch that ends at this time of the steady clock. */
@@ -233,7 +210,7 @@ public final class FailoverFetch {
   /** Sends all queries, after a test query if the server failed recently. */
   private Attempt ask(ServerFetch fetch, Upstream server, Breaker.Pass pass, Set<Query> queries) {
     Instant at = now(server);
-    Sender send = new Sender(fetch, time -> requests.of(server.server(), time, fetch.limit()), at);
+    Sender send = new Sender(fetch, requests, at);
     if (pass != Breaker.Pass.ASK) {
       Answer probe = send.apply(Set.of(PROBE)).values().iterator().next();
       if (isMissing(probe)) {

@@ -25,10 +25,10 @@ final class LastScrapes {
 
   private static final Duration MAX_AGE = Duration.ofHours(25);
 
-  private final FailoverFetch.Sender server;
+  private final Sender server;
   private final Map<Query, Answer> answers = new LinkedHashMap<>();
 
-  LastScrapes(FailoverFetch.Sender server) {
+  LastScrapes(Sender server) {
     this.server = server;
   }
 

@@ -35,7 +35,7 @@ public final class LateSamples {
   /** The samples of a punctual job can be this old, so a lower age gets no remark. */
   private static final Duration USUAL_AGE = Duration.ofSeconds(75);
 
-  private final FailoverFetch.Sender server;
+  private final Sender server;
   private final List<ScrapedJobs> clusters;
   private final LastScrapes scrapes;
 
@@ -53,8 +53,7 @@ public final class LateSamples {
   private final Map<Instant, Function<Set<Query>, Map<Query, Answer>>> senders = new HashMap<>();
 
   /** Prepares a fetch of the queries of some clusters. */
-  public LateSamples(
-      FailoverFetch.Sender server, List<? extends Collection<Query>> queriesOfEachCluster) {
+  public LateSamples(Sender server, List<? extends Collection<Query>> queriesOfEachCluster) {
     this.server = server;
     this.clusters = queriesOfEachCluster.stream().map(ScrapedJobs::new).toList();
     this.scrapes = new LastScrapes(server);
@@ -67,7 +66,7 @@ public final class LateSamples {
    * @param fetch sends its queries through the function that it gets
    */
   public Map<Query, Answer> ask(
-      Function<FailoverFetch.Sender, Function<Set<Query>, Map<Query, Answer>>> adapt,
+      Function<Sender, Function<Set<Query>, Map<Query, Answer>>> adapt,
       Function<Function<Set<Query>, Map<Query, Answer>>, Map<Query, Answer>> fetch) {
     newest.putAll(scrapes.visible(clusters.stream().flatMap(one -> one.all().stream()).toList()));
     findLate();
@@ -84,8 +83,7 @@ public final class LateSamples {
   }
 
   private Map<Query, Answer> send(
-      Function<FailoverFetch.Sender, Function<Set<Query>, Map<Query, Answer>>> adapt,
-      Set<Query> queries) {
+      Function<Sender, Function<Set<Query>, Map<Query, Answer>>> adapt, Set<Query> queries) {
     Map<Query, Answer> answers = new LinkedHashMap<>();
     Map<Instant, Set<Query>> byTime = new TreeMap<>();
     for (Query query : queries) {

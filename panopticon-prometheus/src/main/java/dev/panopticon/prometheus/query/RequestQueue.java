@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * tenant that has nothing in flight need not wait for requests that are older than a second. And
  * tenants whose previous fetch was cut off while a request hung count as one tenant together, and
  * do not get that exception.
+ *
+ * <p>A tenant's requests in the background have a share of their own, which is about a third of the
+ * places.
  */
 final class RequestQueue {
   static final String THREAD_NAME = "panopticon-prometheus";
@@ -51,6 +54,9 @@ final class RequestQueue {
   private final Set<Worker> inFlight = new HashSet<>();
   private boolean haveOverlapped;
 
+  /** The account for the background requests of another account. */
+  private record Background(Object account) {}
+
   RequestQueue(int limit) {
     if (limit < 1) {
       throw new IllegalArgumentException("maxInFlight must be at least 1, was " + limit);
@@ -59,9 +65,9 @@ final class RequestQueue {
   }
 
   /** Returns an empty batch for the tasks of one fetch. */
-  synchronized Batch newBatch(Tenant tenant, LongSupplier nanos) {
-    Batch batch = new Batch(tenant, nanos);
-    haveOverlapped |= !batches.isEmpty();
+  synchronized Batch newBatch(Tenant tenant, LongSupplier nanos, boolean isBackground) {
+    Batch batch = new Batch(tenant, nanos, isBackground);
+    haveOverlapped |= !isBackground && batches.stream().anyMatch(other -> !other.isBackground);
     batches.add(batch);
     return batch;
   }
@@ -99,6 +105,7 @@ final class RequestQueue {
     private final Object account;
 
     private final boolean hasOtherTenants;
+    private final boolean isBackground;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private final Set<Worker> workers = new HashSet<>();
 
@@ -107,10 +114,12 @@ final class RequestQueue {
 
     private boolean isAnswered;
 
-    private Batch(Tenant tenant, LongSupplier nanos) {
+    private Batch(Tenant tenant, LongSupplier nanos, boolean isBackground) {
+      this.isBackground = isBackground;
       this.nanos = nanos;
       this.tenant = tenant;
-      this.account = hanging.contains(tenant) ? HANGING_TENANTS : tenant;
+      Object own = hanging.contains(tenant) ? HANGING_TENANTS : tenant;
+      this.account = isBackground ? new Background(own) : own;
       this.hasOtherTenants = tenant.isOneOfSeveral();
     }
 
@@ -136,7 +145,9 @@ final class RequestQueue {
     }
 
     private int share() {
-      return hasOtherTenants ? inFlightByAccount.getOrDefault(account, 0) : workers.size();
+      return hasOtherTenants || isBackground
+          ? inFlightByAccount.getOrDefault(account, 0)
+          : workers.size();
     }
 
     private boolean mayStart() {
@@ -144,8 +155,13 @@ final class RequestQueue {
         return false;
       }
       int free = limit - inFlight.size();
+      if (isBackground) {
+        return 2 * share() < free || (share() == 0 && hasOtherTenants);
+      }
       if (!hasOtherTenants) {
-        return haveOverlapped ? share() < free : free > 0;
+        boolean isOnlyBackground =
+            inFlight.stream().allMatch(one -> one.batch != null && one.batch.isBackground);
+        return isOnlyBackground || (haveOverlapped ? share() < free : free > 0);
       }
       return share() < free || (share() == 0 && !account.equals(HANGING_TENANTS));
     }
@@ -155,9 +171,9 @@ final class RequestQueue {
     public void close() {
       synchronized (RequestQueue.this) {
         batches.remove(this);
-        if (isAnswered) {
+        if (!isBackground && isAnswered) {
           hanging.remove(tenant);
-        } else if (workers.stream().anyMatch(Worker::isHanging)) {
+        } else if (!isBackground && workers.stream().anyMatch(Worker::isHanging)) {
           hanging.add(tenant);
         }
         for (Worker worker : Set.copyOf(workers)) {

@@ -8,6 +8,7 @@ import dev.panopticon.prometheus.access.AccessException;
 import dev.panopticon.prometheus.exchange.CancellableRequest;
 import dev.panopticon.prometheus.exchange.FailureMessages;
 import dev.panopticon.prometheus.exchange.MemoryBudget;
+import dev.panopticon.prometheus.exchange.Server;
 import dev.panopticon.prometheus.merge.MergedQuery;
 import dev.panopticon.prometheus.query.FailoverFetch.Upstream;
 import dev.panopticon.prometheus.query.OptionalParameters.Parameter;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -38,12 +40,16 @@ final class ServerFetch {
 
   private static final Duration WAIT_STEP = Duration.ofMillis(200);
 
+  /** The number of deadlines that queries in the background may take. */
+  private static final int BACKGROUND_DEADLINES = 3;
+
   private final FetchOptions options;
   private final HttpClient client;
   private final Upstream upstream;
   private final long endNanos;
   private final Duration timeout;
   private final FailureMessages messages;
+  private final boolean isBackground;
 
   /**
    * Returns a fetch that has not begun.
@@ -53,6 +59,17 @@ final class ServerFetch {
    */
   ServerFetch(
       FetchOptions options, HttpClient client, Upstream upstream, long endNanos, Duration timeout) {
+    this(options, client, upstream, endNanos, timeout, /* isBackground= */ false);
+  }
+
+  private ServerFetch(
+      FetchOptions options,
+      HttpClient client,
+      Upstream upstream,
+      long endNanos,
+      Duration timeout,
+      boolean isBackground) {
+    this.isBackground = isBackground;
     this.options = options;
     this.client = client;
     this.upstream = upstream;
@@ -61,9 +78,32 @@ final class ServerFetch {
     this.messages = new FailureMessages(upstream.server(), options.access());
   }
 
-  /** Returns a fetch that leaves a fifth of the remaining time to the queries after it. */
-  ServerFetch shortened() {
-    return new ServerFetch(options, client, upstream, endNanos - Math.max(0, left()) / 5, timeout);
+  Server server() {
+    return upstream.server();
+  }
+
+  /** Returns a fetch that begins now, and may outlast this one. */
+  ServerFetch inBackground() {
+    Duration longer = options.deadline().multipliedBy(BACKGROUND_DEADLINES);
+    long end = options.retries().nanos() + longer.toNanos();
+    return new ServerFetch(options, client, upstream, end, longer, /* isBackground= */ true);
+  }
+
+  /**
+   * Waits for queries in the background, and leaves a fifth of the remaining time to later ones.
+   *
+   * @param isBrief whether to wait for at most a tenth of the deadline
+   * @return the cause to report for those that have not finished
+   */
+  String awaitBackground(CompletableFuture<?> done, boolean isBrief) {
+    long nanos = left() - left() / 5;
+    try {
+      boolean unused = await(done, isBrief ? Math.min(nanos, timeout.toNanos() / 10) : nanos);
+      return isBrief ? messages.stillReading() : messages.deadline(timeout);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return messages.interrupted();
+    }
   }
 
   /** Returns the time limit of one request, which is also sent to the server. */
@@ -97,11 +137,11 @@ final class ServerFetch {
       QueryRequests requests, Set<Query> queries, List<MergedQuery> toSend) {
     try (OpenRequests open = new OpenRequests(requests);
         RequestQueue.Batch batch =
-            upstream.queue().newBatch(options.tenant(), options.retries()::nanos)) {
+            upstream.queue().newBatch(options.tenant(), options.retries()::nanos, isBackground)) {
       PendingAnswers answers =
           new PendingAnswers(
               queries,
-              timeout.dividedBy(10),
+              (isBackground ? options.deadline() : timeout).dividedBy(10),
               options.retries()::nanos,
               (query, memory) -> options.retries().ask(() -> open.ask(query, memory), endNanos),
               batch::add);
@@ -123,7 +163,7 @@ final class ServerFetch {
       if (!answers.done().isDone()) {
         answers.ask(toSend);
       }
-      if (!await(answers, Math.min(HEAD_START.toNanos(), left())) && left() > 0) {
+      if (!await(answers.done(), Math.min(HEAD_START.toNanos(), left())) && left() > 0) {
         boolean unused = await(answers, batch, left());
       }
       return options.tenant().isClosed() ? messages.interrupted() : messages.deadline(timeout);
@@ -139,7 +179,7 @@ final class ServerFetch {
     long end = System.nanoTime() + nanos;
     for (long rest = nanos; rest > 0; rest = end - System.nanoTime()) {
       batch.widen();
-      if (await(answers, Math.min(rest, WAIT_STEP.toNanos()))) {
+      if (await(answers.done(), Math.min(rest, WAIT_STEP.toNanos()))) {
         return true;
       }
     }
@@ -147,9 +187,9 @@ final class ServerFetch {
   }
 
   /** Returns whether all queries have been answered within the time. */
-  private static boolean await(PendingAnswers answers, long nanos) throws InterruptedException {
+  private static boolean await(CompletableFuture<?> done, long nanos) throws InterruptedException {
     try {
-      answers.done().get(nanos, NANOSECONDS);
+      done.get(nanos, NANOSECONDS);
       return true;
     } catch (TimeoutException | ExecutionException unfinished) {
       return false;
@@ -178,7 +218,12 @@ final class ServerFetch {
     }
 
     private Outcome ask(Query query, List<Parameter> optional, MemoryBudget memory) {
-      Outcome outcome = send(requests.of(query, optional), memory, /* mayRepeat= */ true);
+      HttpRequest.Builder request = requests.of(query, optional);
+      if (requests.type() == QueryType.INSTANT && upstream.smallAnswers().isExpected(query)) {
+        request.setHeader("Accept-Encoding", "identity");
+      }
+      Outcome outcome = send(request, memory, /* mayRepeat= */ true);
+      upstream.smallAnswers().record(query, outcome.answer());
       if (outcome.isMethodRefused() && requests.isLong(query)) {
         outcome = send(requests.inAddress(query, optional), memory, /* mayRepeat= */ true);
       }

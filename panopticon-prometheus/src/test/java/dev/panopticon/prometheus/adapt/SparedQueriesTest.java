@@ -10,6 +10,7 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a source need not send again in each round. */
 class SparedQueriesTest {
-  private static final Query YESTERDAY = Query.of("min_over_time(rate(a[10m])[1h:10m] offset 1d)");
   private static final Query EITHER = Query.of("rate(a[1m]) or rate(b[1m])");
 
   private final Set<String> metrics = new HashSet<>(Set.of("a"));
@@ -98,31 +98,6 @@ class SparedQueriesTest {
       delimiter = '|',
       textBlock =
           """
-          min_over_time(a[1h:10m] offset 1d) * (count_over_time(a[1h:10m] offset 1d) >= bool 6) | 2
-          min_over_time(a[1h:10m] offset 1d) or 0 * count_over_time(a[4h:1h] offset 24h30m) | 2
-          min_over_time(a[1h:10m] offset 1d) / a | 3
-          min_over_time(a[1h:10m] offset 1d) - time() | 3
-          min_over_time(a[65m:10m] offset 1d) | 3
-          min_over_time(a[1h:10m] offset 0) | 3
-          min_over_time(a[1h:10m]) | 3
-          """)
-  void past_withinTenMinutes_isAskedOnceIfItCannotChange(String query, int times) {
-    PastAnswers past = new PastAnswers();
-    for (int second : List.of(0, 599, 600)) {
-      assertThat(
-              past.around(this::send, this::send, Instant.ofEpochSecond(second))
-                  .apply(Set.of(Query.of(query))))
-          .containsOnlyKeys(Query.of(query));
-    }
-
-    assertThat(sent).hasSize(times);
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
           last_over_time(a[1d]) | last_over_time(a{job!="cart"}[1d])
           last_over_time(a[1d]) or label_replace(last_over_time(b[1d]), "job", "$1", "app", "(.+)") | last_over_time(a{job!="cart"}[1d]) or label_replace(last_over_time(b{app!="cart"}[1d]), "job", "$1", "app", "(.+)")
           """)
@@ -157,59 +132,59 @@ class SparedQueriesTest {
               jobs.stream().map(job -> new Sample(Labels.none().with("job", job), 1, 0)).toList());
         };
     Answer answer =
-        new VanishedNames(queries -> queries.stream().collect(toMap(Function.identity(), server)))
+        new VanishedNames(
+                queries -> queries.stream().collect(toMap(Function.identity(), server)),
+                new ListedNames())
             .apply(Set.of(listing))
             .get(listing);
     return ((Answer.Samples) answer)
         .samples().stream().map(one -> one.labels().value("job")).toList();
   }
 
-  @Test
-  void longRange_isSentInEachRound_butPausesAfterAFailure() {
-    PastAnswers past = new PastAnswers();
-    Query trend = Query.of("predict_linear(a[6h], 3600)");
-    List<Integer> asked = new ArrayList<>();
-    for (int second : List.of(0, 15, 30, 45, 60)) {
-      Function<Set<Query>, Map<Query, Answer>> store =
-          queries -> {
-            asked.add(second);
-            return second == 15 ? Map.of(trend, Answer.failed("slow")) : send(queries);
-          };
-      assertThat(past.around(this::send, store, Instant.ofEpochSecond(second)).apply(Set.of(trend)))
-          .containsEntry(
-              trend, second == 15 || second == 30 ? Answer.failed("slow") : answer(trend));
+  @ParameterizedTest
+  @CsvSource({"5, false, 1", "11, false, 2", "5, true, 1"})
+  void names_thatWereJustListed_areCountedOnceWithoutTheServer(
+      int second, boolean isLost, int counts) {
+    ListedNames names = new ListedNames();
+    Query listing = Query.of("group by (metric) (rate(a[1m]))");
+    Query count =
+        Query.of("label_replace(count(" + listing + "), \"family\", \"apps\", \"\", \"\")");
+    assertThat(names.around(this::send, Instant.EPOCH).apply(Set.of(listing))).hasSize(1);
+    isDown = isLost;
+
+    for (int i = 0; i < 2; i++) {
+      Answer answer =
+          names
+              .around(this::send, Instant.ofEpochSecond(second))
+              .apply(Set.of(count, EITHER))
+              .get(count);
+      assertThat(answer instanceof Answer.Samples all && all.samples().get(0).value() == 1)
+          .isEqualTo(!isLost);
     }
-    assertThat(asked).containsExactly(0, 15, 45, 60);
+
+    assertThat(sent).filteredOn(count.text()::equals).hasSize(counts);
   }
 
-  @Test
-  void past_ofAServerThatIsDown_failsToo() {
-    PastAnswers past = new PastAnswers();
-    Set<Query> both = Set.of(YESTERDAY, EITHER);
-    assertThat(past.around(this::send, this::send, Instant.EPOCH).apply(both)).hasSize(2);
-    isDown = true;
-
-    assertThat(past.around(this::send, this::send, Instant.EPOCH).apply(both).values())
-        .containsOnly(Answer.failed("down"));
-  }
-
-  @Test
-  void past_thatFails_isRepeatedRarely_andItsLastAnswerStandsInForAWhile() {
-    PastAnswers past = new PastAnswers();
+  @ParameterizedTest
+  @CsvSource({"false, '[0, 15, 75]'", "true, '[0, 15, 30, 45, 60, 75, 90]'"})
+  void halfHour_thatKeepsFailing_pausesUnlessTheServerIsDown(boolean isLost, String expected) {
+    PausedWindows paused = new PausedWindows();
+    Query count = Query.of("increase(a[30m])");
     List<Integer> asked = new ArrayList<>();
-    for (int minute : List.of(0, 10, 11, 15, 31, 32, 33, 34)) {
+    isDown = isLost;
+    for (int second : List.of(0, 15, 30, 45, 60, 75, 90)) {
       Function<Set<Query>, Map<Query, Answer>> slow =
           queries -> {
-            asked.add(minute);
-            return minute == 0 ? send(queries) : Map.of(YESTERDAY, Answer.failed("slow"));
+            Map<Query, Answer> answers = new HashMap<>(send(queries));
+            if (answers.replace(count, Answer.failed("slow")) != null) {
+              asked.add(second);
+            }
+            return answers;
           };
-
-      assertThat(
-              past.around(this::send, slow, Instant.ofEpochSecond(60L * minute))
-                  .apply(Set.of(YESTERDAY, EITHER)))
-          .containsEntry(EITHER, answer(EITHER))
-          .containsEntry(YESTERDAY, minute < 30 ? answer(YESTERDAY) : Answer.failed("slow"));
+      assertThat(paused.ask(slow, Set.of(count, EITHER), Instant.ofEpochSecond(second)))
+          .containsEntry(count, Answer.failed("slow"));
     }
-    assertThat(asked).containsExactly(0, 10, 15, 31, 32, 34);
+
+    assertThat(asked).hasToString(expected);
   }
 }

@@ -11,6 +11,7 @@ import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.plan.QueryPlan;
+import dev.panopticon.core.plan.UnreadPast;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
@@ -51,7 +52,8 @@ class StagedQueriesTest {
     Stream.of(checks).forEach(web::check);
     Cluster cluster = Cluster.of("site", List.of(web.build()));
     Instant now = Instant.ofEpochSecond(60L * minute);
-    StagedQueries staged = new StagedQueries(new QueryPlan(List.of(cluster.queries())), kept, now);
+    StagedQueries staged =
+        new StagedQueries(new QueryPlan(List.of(cluster.queries())), kept, new UnreadPast(), now);
     Map<Query, Answer> answers =
         staged.ask(
             all ->
@@ -99,7 +101,7 @@ class StagedQueriesTest {
     assertThat(round(0, overloaded, errors)).containsOnly(Rating.UNKNOWN);
     assertThat(round(1, overloaded, errors)).containsOnly(Rating.HEALTHY);
     assertThat(round(2, overloaded, errors)).containsOnly(Rating.HEALTHY);
-    assertThat(sent).hasSize(3);
+    assertThat(sent).hasSize(2);
   }
 
   @Test

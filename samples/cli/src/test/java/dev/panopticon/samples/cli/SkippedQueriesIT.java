@@ -8,6 +8,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.plan.QueryPlan;
+import dev.panopticon.core.plan.UnreadPast;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -79,6 +80,7 @@ class SkippedQueriesIT {
           new Service("borderline", minute -> 10, between(3, 30, 0.2, 0)),
           new Service("quiet", between(3, 20, 0, 0.02), between(3, 20, 0.02, 0)),
           new Service("abandoned", between(3, 99, 0, 0.1), between(3, 8, 0.1, 0)),
+          new Service("returning", between(3, 42, 0, 0.1), between(3, 8, 0.1, 0)),
           new Service("slow", minute -> 10, minute -> 0, between(5, 12, 4, 0.05)),
           new Service("collapsed", between(4, 25, 1, 20), minute -> 0),
           new Service("stopped", between(4, 99, 0, 0.5), minute -> 0),
@@ -155,7 +157,9 @@ class SkippedQueriesIT {
       TrackerState withAll = TrackerState.empty();
       TrackerState withFew = TrackerState.empty();
 
-      for (Snapshot all : snapshots(source, cluster.queries(), MINUTES)) {
+      Set<Query> queries = new HashSet<>(cluster.queries());
+      queries.addAll(new QueryPlan(List.of(cluster.queries())).substitutes().values());
+      for (Snapshot all : snapshots(source, queries, MINUTES)) {
         Round expected = withAll.step(cluster, all).orElseThrow();
         Round round = withFew.step(cluster, skipping(cluster, all, kept, sent)).orElseThrow();
         assertThat(verdicts(round.status())).containsExactlyElementsOf(verdicts(expected.status()));
@@ -171,8 +175,7 @@ class SkippedQueriesIT {
           .filteredOn(query -> query.contains("\"calm\"") || query.contains("\"trickle\""))
           .isNotEmpty()
           .noneMatch(
-              query ->
-                  query.contains("[3h") || query.contains("[24h") || query.contains("[4h:30m"));
+              query -> query.contains("[3h") || query.contains("[24h") || query.contains("[4h"));
       Query halfHour =
           cluster.component("calm").orElseThrow().checks().stream()
               .filter(check -> check.id().equals("requests"))
@@ -211,7 +214,8 @@ class SkippedQueriesIT {
   private static Snapshot skipping(
       Cluster cluster, Snapshot all, Map<Query, StagedQueries.Kept> kept, List<String> sent) {
     StagedQueries staged =
-        new StagedQueries(new QueryPlan(List.of(cluster.queries())), kept, all.at());
+        new StagedQueries(
+            new QueryPlan(List.of(cluster.queries())), kept, new UnreadPast(), all.at());
     List<Set<Query>> stages = new ArrayList<>();
     Map<Query, Answer> answers =
         staged.ask(

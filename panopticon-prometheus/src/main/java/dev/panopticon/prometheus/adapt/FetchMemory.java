@@ -1,0 +1,82 @@
+package dev.panopticon.prometheus.adapt;
+
+import dev.panopticon.core.plan.QueryPlan;
+import dev.panopticon.core.plan.UnreadPast;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.prometheus.exchange.Server;
+import dev.panopticon.prometheus.query.Sender;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * The results of a source's earlier fetches, with which it spares its servers work. Thread-safe.
+ */
+public final class FetchMemory {
+  /** A fetch that is repeated within this time is a round of a loop. */
+  private static final Duration MAX_INTERVAL = Duration.ofSeconds(90);
+
+  private final InstantSource clock;
+  private final Map<Query, StagedQueries.Kept> windows = new ConcurrentHashMap<>();
+  private final UnreadPast unread = new UnreadPast();
+  private final UnusedAlternatives alternatives = new UnusedAlternatives();
+  private final Map<Server, OfServer> servers = new ConcurrentHashMap<>();
+
+  /** The time of the last fetch, by the hash code of its queries. */
+  private final Map<Integer, Instant> fetched = new ConcurrentHashMap<>();
+
+  /** A query that fails on one server may still succeed on another. */
+  private record OfServer(PastAnswers past, PausedWindows paused, ListedNames names) {}
+
+  /** Creates an empty memory. */
+  public FetchMemory(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  /** Prepares a fetch that only sends the queries that a plan needs. */
+  public StagedQueries staged(QueryPlan plan) {
+    return new StagedQueries(plan, windows, unread, clock.instant());
+  }
+
+  /**
+   * Notes a fetch, and returns whether it repeats the queries about the present of a recent one.
+   */
+  public boolean noteRound(List<? extends Collection<Query>> queriesOfEachCluster) {
+    Instant now = clock.instant();
+    fetched.values().removeIf(at -> Duration.between(at, now).abs().compareTo(MAX_INTERVAL) > 0);
+    List<Integer> keys = queriesOfEachCluster.stream().map(FetchMemory::key).toList();
+    boolean isRound = keys.stream().anyMatch(fetched::containsKey);
+    keys.forEach(key -> fetched.put(key, now));
+    return isRound;
+  }
+
+  private static int key(Collection<Query> queries) {
+    List<Query> present = queries.stream().filter(one -> !PastQueries.readsThePast(one)).toList();
+    return (present.isEmpty() ? queries : present)
+        .stream().mapToInt(one -> one.text().hashCode()).sum();
+  }
+
+  /**
+   * Returns a function that does not send the queries whose result is known.
+   *
+   * @param isRound whether to leave slow answers about the past to the next fetch
+   */
+  public Function<Set<Query>, Map<Query, Answer>> sparing(Sender send, boolean isRound) {
+    Instant now = clock.instant();
+    OfServer known =
+        servers.computeIfAbsent(
+            send.server(),
+            first -> new OfServer(new PastAnswers(clock), new PausedWindows(), new ListedNames()));
+    var shortened = alternatives.around(send);
+    var present = known.names().around(queries -> known.paused().ask(shortened, queries, now), now);
+    var past = new PastAnswers.Reader(send::start, done -> send.await(done, isRound), isRound);
+    return new VanishedNames(known.past().around(present, past), known.names());
+  }
+}

@@ -1,0 +1,35 @@
+package dev.panopticon.prometheus.query;
+
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Remembers the queries whose last answer was too small to be worth compressing. Prometheus spends
+ * more time on setting up gzip than on most queries. Thread-safe.
+ */
+public final class SmallAnswers {
+  /** About 10 kB, which need no further round trip. */
+  private static final int MAX_SAMPLES = 100;
+
+  private static final int MAX_QUERIES = 10_000;
+
+  /** Hash codes are enough, because a mistake only costs time. */
+  private final Set<Integer> queries = ConcurrentHashMap.newKeySet();
+
+  boolean isExpected(Query query) {
+    return queries.contains(query.text().hashCode());
+  }
+
+  void record(Query query, Answer answer) {
+    if (queries.size() >= MAX_QUERIES) {
+      queries.clear();
+    }
+    if (answer instanceof Answer.Samples all && all.samples().size() <= MAX_SAMPLES) {
+      queries.add(query.text().hashCode());
+    } else {
+      queries.remove(query.text().hashCode());
+    }
+  }
+}
