@@ -42,7 +42,9 @@ final class BatchChecks {
     String series = TIMES.formatted(Job.among(Job.labels(jobs)));
     Optional<List<Sample>> times = server.tryToAsk(series + " > 1e9 < 1e10"); // Unix times
     if (times.isEmpty()) {
-      inventory.leaveOut("the last success of batch jobs", "the server refuses to search for it");
+      inventory.leaveOut(
+          "the last success of batch jobs",
+          "the server refuses to search for it, or takes too long");
     }
     List<Sample> found =
         times.orElse(List.of()).stream()
@@ -52,7 +54,7 @@ final class BatchChecks {
     if (found.isEmpty()) {
       return components;
     }
-    Map<List<String>, Duration> pauses = pauses(server, series);
+    Map<List<String>, Duration> pauses = pauses(inventory, server, series);
     return components.stream()
         .map(one -> mayRunBatches(one) ? add(one, metrics(one.jobs().get(0), found), pauses) : one)
         .toList();
@@ -86,14 +88,19 @@ final class BatchChecks {
         .toList();
   }
 
-  private static Map<List<String>, Duration> pauses(ServerQueries server, String series) {
+  private static Map<List<String>, Duration> pauses(
+      Inventory inventory, ServerQueries server, String series) {
     String query =
         LONGEST_PAUSE.formatted(
             MetricSearch.METRIC,
             MetricSearch.keepingName(series),
             MetricSearch.keepingName(series + " offset 5m"));
     Map<List<String>, Duration> pauses = new HashMap<>();
-    for (Sample one : server.tryToAsk(query).orElse(List.of())) {
+    Optional<List<Sample>> longest = server.tryToAsk(query);
+    if (longest.isEmpty()) {
+      inventory.leaveOut("measured limits for batch jobs", ServerQueries.UNANSWERED);
+    }
+    for (Sample one : longest.orElse(List.of())) {
       pauses.put(
           List.of(one.labels().value("job"), one.labels().value(MetricSearch.METRIC)),
           Duration.ofMinutes((int) Math.rint(one.value() / 60)));

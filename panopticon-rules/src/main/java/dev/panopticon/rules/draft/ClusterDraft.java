@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  */
 public final class ClusterDraft {
   private static final int MAX_NAMED = 50;
+  private static final int MAX_UNFINISHED = 5;
 
   private final String cluster;
   private final Map<String, String> where;
@@ -41,11 +42,16 @@ public final class ClusterDraft {
   private final List<DraftComponent> components;
   private final Map<String, Map<String, Line>> edges;
 
-  /** The paths of the checks that {@link #fittedTo} has disabled or left out. */
-  private final List<String> disabled;
+  private final Fitting fitting;
 
-  /** The paths of the checks that stay enabled, but have nothing to measure. */
-  private final List<String> blind;
+  /**
+   * What {@link #fittedTo} has found.
+   *
+   * @param disabled the paths of the checks that it has disabled or left out
+   * @param blind the paths of the checks that stay enabled, but have nothing to measure
+   * @param unfinished what it has left out because a query failed
+   */
+  private record Fitting(List<String> disabled, List<String> blind, List<String> unfinished) {}
 
   private ClusterDraft(
       String cluster,
@@ -56,8 +62,7 @@ public final class ClusterDraft {
       Families families,
       List<DraftComponent> components,
       Map<String, Map<String, Line>> edges,
-      List<String> disabled,
-      List<String> blind) {
+      Fitting fitting) {
     this.cluster = cluster;
     this.where = where;
     this.server = server;
@@ -66,8 +71,7 @@ public final class ClusterDraft {
     this.edges = edges;
     this.sizes = sizes;
     this.families = families;
-    this.disabled = disabled;
-    this.blind = blind;
+    this.fitting = fitting;
   }
 
   /**
@@ -108,8 +112,7 @@ public final class ClusterDraft {
         families,
         calls.withHostNames(components),
         families.withoutGuessedCalls(Edges.of(inventory, calls, components)),
-        List.of(),
-        List.of());
+        new Fitting(List.of(), List.of(), List.of()));
   }
 
   /**
@@ -118,7 +121,8 @@ public final class ClusterDraft {
    *
    * <p>The copy disables checks that need a metric the server has not had during the last day. If
    * all checks of a rule file named {@code *-trends.yaml} lack their metrics, the copy omits that
-   * file. It raises the latency limit of a service that was slower than that on the last day.
+   * file. It raises the latency limit of a service that was slower than that on the last day. If
+   * the server does not answer a query for that, the text and the summary say what is left out.
    *
    * @param loaded the cluster loaded from the text of this draft
    * @param snapshot the server's results for the queries of that cluster
@@ -129,8 +133,9 @@ public final class ClusterDraft {
         new UnseenMetrics(snapshot, inventory.leftOut()).find(server, loaded);
     List<String> unproved = new ArrayList<>(blindChecks(loaded, snapshot));
     unproved.removeAll(unseen.keySet());
+    LatencyLimits limits = LatencyLimits.measure(server, components, loaded);
     List<DraftComponent> fitted = new ArrayList<>();
-    for (DraftComponent component : LatencyLimits.set(server, components, loaded, snapshot)) {
+    for (DraftComponent component : components) {
       String prefix = component.id() + "/";
       Map<String, String> own = new LinkedHashMap<>();
       unseen.forEach(
@@ -139,7 +144,7 @@ public final class ClusterDraft {
               own.put(path.substring(prefix.length()), reason);
             }
           });
-      fitted.add(component.without(own));
+      fitted.add(limits.apply(component).without(own));
     }
     return new ClusterDraft(
         cluster,
@@ -150,8 +155,26 @@ public final class ClusterDraft {
         families,
         fitted,
         edges,
-        List.copyOf(unseen.keySet()),
-        unproved);
+        new Fitting(List.copyOf(unseen.keySet()), unproved, unfinished(limits, loaded, snapshot)));
+  }
+
+  private static List<String> unfinished(LatencyLimits limits, Cluster loaded, Snapshot snapshot) {
+    List<String> unanswered = UnseenMetrics.unanswered(loaded, snapshot);
+    List<String> all = new ArrayList<>();
+    if (!unanswered.isEmpty()) {
+      all.add("the search for missing metrics of " + Text.list(unanswered, MAX_UNFINISHED));
+    }
+    if (!limits.unmeasured().isEmpty()) {
+      all.add("measured latency limits for " + Text.list(limits.unmeasured(), MAX_UNFINISHED));
+    }
+    return all;
+  }
+
+  /** Returns the reason for each thing that the file lacks. */
+  Map<String, String> omissions() {
+    Map<String, String> reasons = new LinkedHashMap<>(inventory.unrated());
+    fitting.unfinished().forEach(what -> reasons.put(what, ServerQueries.UNANSWERED));
+    return reasons;
   }
 
   /**
@@ -216,13 +239,16 @@ public final class ClusterDraft {
     }
     lines.addAll(families.summary());
     lines.addAll(inventory.warnings());
-    inventory.unrated().forEach((job, why) -> lines.add("left out: %s; %s".formatted(job, why)));
-    if (!disabled.isEmpty()) {
-      lines.add("switched off, as the server lacks their metrics: " + String.join(", ", disabled));
-    }
-    if (!blind.isEmpty()) {
+    omissions().forEach((job, why) -> lines.add("left out: %s; %s".formatted(job, why)));
+    if (!fitting.disabled().isEmpty()) {
       lines.add(
-          "nothing to measure, as the server lacks their metrics: " + Text.list(blind, MAX_NAMED));
+          "switched off, as the server lacks their metrics: "
+              + String.join(", ", fitting.disabled()));
+    }
+    if (!fitting.blind().isEmpty()) {
+      lines.add(
+          "nothing to measure, as the server lacks their metrics: "
+              + Text.list(fitting.blind(), MAX_NAMED));
     }
     List<String> unrated =
         components.stream()

@@ -149,8 +149,7 @@ final class DraftText {
               .formatted(VisibleText.of(job)));
     }
     draft
-        .inventory()
-        .unrated()
+        .omissions()
         .forEach((job, why) -> line(0, VisibleText.of("# Left out: %s; %s.".formatted(job, why))));
     return text.toString();
   }

@@ -45,6 +45,8 @@ final class Edges {
   /** The packs of the services that have the metrics of a store's clients, by the store's id. */
   private final Map<String, List<List<Pack>>> packsOfClients = new HashMap<>();
 
+  private final Map<String, List<DraftComponent>> byPack = new HashMap<>();
+
   private Edges(Inventory inventory, Calls calls, List<DraftComponent> components) {
     this.inventory = inventory;
     this.calls = calls;
@@ -299,10 +301,14 @@ final class Edges {
 
   private List<DraftComponent> players(Pack pack, String role) {
     return pack.players(role).stream()
-        .map(player -> components.stream().filter(one -> one.has(player)).toList())
+        .map(player -> byPack.computeIfAbsent(player, this::withPack))
         .filter(found -> !found.isEmpty())
         .findFirst()
         .orElse(List.of());
+  }
+
+  private List<DraftComponent> withPack(String name) {
+    return components.stream().filter(one -> one.has(name)).toList();
   }
 
   /**

@@ -143,12 +143,14 @@ final class Inventory {
         ProbedPorts.split(packs, split, one -> systems.getOrDefault(key(one.labels()), Set.of()));
     add(JobParts.withoutSidecars(server, split));
     attribute(now, jobs());
-    Set<String> complete = new TreeSet<>(Job.labels(jobs()));
-    unknown().forEach(job -> complete.remove(job.label()));
-    List<Found> past = metrics.lastDay(Job.except(complete));
-    PushedJobs pushed = PushedJobs.of(reader, scraped, past);
+    PushedJobs pushed = PushedJobs.of(reader, scraped);
     add(pushed.targets());
     owners.values().removeIf(pushed::isBatch);
+    attribute(now, jobs());
+    Set<String> complete = new TreeSet<>(Job.labels(jobs()));
+    unknown().forEach(job -> complete.remove(job.label()));
+    List<Found> past = metrics.lastDay(complete, now);
+    add(pushed.findOthers(past));
     pushed.unrated().forEach(job -> unrated.put(job, "its series name no instance of their own"));
     unrated.putAll(
         StrayInstances.find(
@@ -159,7 +161,9 @@ final class Inventory {
                 .map(Found::labels)
                 .toList()));
     if (!pushed.areAll()) {
-      leaveOut("any job that pushes only unknown metrics", "the server does not list them");
+      leaveOut(
+          "any job that pushes only unknown metrics",
+          "the server does not list them, or takes too long");
     }
     attribute(now, jobs());
     attribute(past, unknown());

@@ -30,7 +30,7 @@ record Job(String label, String name, Map<String, List<String>> where, String pr
 
   static final String NO_SIDECAR = SIDECAR.replace("=", "!=");
 
-  private static final String ANY = "job!=\"\"";
+  static final String ANY = "job!=\"\"";
 
   // A query may repeat its matchers in many selectors, and VictoriaMetrics takes 16,384 bytes.
   private static final int MAX_INCLUDED_LENGTH = 300;

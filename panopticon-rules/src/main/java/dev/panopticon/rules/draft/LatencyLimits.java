@@ -2,22 +2,22 @@ package dev.panopticon.rules.draft;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.core.sample.Answer;
-import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
-import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.traffic.Window;
 import dev.panopticon.rules.draft.RulePack.Parameter;
 import dev.panopticon.rules.internal.probe.Selectors;
-import dev.panopticon.rules.internal.promql.Answers;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Raises the latency limit of services that are slower than the default on an ordinary day. */
 final class LatencyLimits {
@@ -33,11 +33,16 @@ final class LatencyLimits {
   /** Reading a day is expensive, so only those that are slowest now are looked at. */
   private static final int MAX_SERVICES = 20;
 
+  /** The usual latency in seconds, by the id of the component. */
+  private final Map<String, Double> usualSeconds = new HashMap<>();
+
+  private final Set<String> unmeasured = new TreeSet<>();
+
   private LatencyLimits() {}
 
-  /** Returns the components with the limits that the queries of their loaded checks suggest. */
-  static List<DraftComponent> set(
-      ServerQueries server, List<DraftComponent> components, Cluster loaded, Snapshot now) {
+  /** Measures with the queries of the loaded checks, and stops at the first one that fails. */
+  static LatencyLimits measure(
+      ServerQueries server, List<DraftComponent> components, Cluster loaded) {
     Map<String, Check> checks = new LinkedHashMap<>();
     for (DraftComponent component : components) {
       loaded.component(component.id()).stream()
@@ -46,30 +51,61 @@ final class LatencyLimits {
           .filter(check -> check.question().names().contains(Window.MEDIUM.name(Window.SECONDS)))
           .forEach(check -> checks.put(component.id(), check));
     }
-    List<Check> slowest =
-        checks.values().stream()
-            .filter(check -> checks.size() <= MAX_SERVICES || mean(check, now) > TIGHT / 2)
-            .sorted(Comparator.comparingDouble(check -> -mean(check, now)))
-            .limit(MAX_SERVICES)
-            .toList();
-    List<DraftComponent> fitted = new ArrayList<>();
-    for (DraftComponent component : components) {
-      Check check = checks.get(component.id());
-      fitted.add(
-          check != null && slowest.contains(check) ? set(server, component, check) : component);
+    LatencyLimits limits = new LatencyLimits();
+    limits.unmeasured.addAll(checks.keySet());
+    try {
+      limits.unmeasured.retainAll(slowest(server, checks));
+      for (DraftComponent component : components) {
+        Check check = checks.get(component.id());
+        if (check != null && limits.unmeasured.contains(component.id())) {
+          limits.usualSeconds.put(component.id(), usual(server, component, check));
+          limits.unmeasured.remove(component.id());
+        }
+      }
+      return limits;
+    } catch (DraftException unanswered) {
+      return limits;
     }
-    return fitted;
   }
 
-  private static DraftComponent set(ServerQueries server, DraftComponent component, Check check) {
+  /** A fetch of the cluster may skip these counts, so they are not taken from its snapshot. */
+  private static Collection<String> slowest(ServerQueries server, Map<String, Check> checks)
+      throws DraftException {
+    if (checks.size() <= MAX_SERVICES) {
+      return checks.keySet();
+    }
+    Map<String, List<Sample>> now =
+        server.askAll(
+            checks.values().stream()
+                .flatMap(one -> Stream.of(query(one, Window.SECONDS), query(one, Window.REQUESTS)))
+                .toList());
+    return checks.entrySet().stream()
+        .filter(one -> mean(one.getValue(), now) > TIGHT / 2)
+        .sorted(Comparator.comparingDouble(one -> -mean(one.getValue(), now)))
+        .limit(MAX_SERVICES)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private static double usual(ServerQueries server, DraftComponent component, Check check)
+      throws DraftException {
     String presence = Selectors.in(component.jobs().get(0).series()).get(0);
     String query =
         USUAL.formatted(query(check, Window.SECONDS), query(check, Window.REQUESTS), presence);
-    double usual =
-        server.tryToAsk(query).orElse(List.of()).stream()
-            .mapToDouble(Sample::value)
-            .max()
-            .orElse(0);
+    return server.ask(query).stream().mapToDouble(Sample::value).max().orElse(0);
+  }
+
+  /** Returns the ids of the components that keep the default because a query failed. */
+  Set<String> unmeasured() {
+    return unmeasured;
+  }
+
+  /** Returns a component with the limit that its usual latency suggests. */
+  DraftComponent apply(DraftComponent component) {
+    Double usual = usualSeconds.get(component.id());
+    if (usual == null) {
+      return component;
+    }
     Parameter limit = limit(component).orElseThrow();
     if (!Double.isFinite(usual) || usual <= TIGHT * Double.parseDouble(limit.byDefault())) {
       return component;
@@ -87,22 +123,23 @@ final class LatencyLimits {
         .findFirst();
   }
 
-  private static Query query(Check check, String counted) {
+  private static String query(Check check, String counted) {
     return check.question().inputs().stream()
         .filter(input -> input.name().equals(Window.MEDIUM.name(counted)))
         .findFirst()
         .orElseThrow()
         .alternatives()
-        .get(0);
+        .get(0)
+        .text();
   }
 
-  private static double mean(Check check, Snapshot now) {
-    return sum(now.answer(query(check, Window.SECONDS)))
-        / Math.max(1, sum(now.answer(query(check, Window.REQUESTS))));
+  private static double mean(Check check, Map<String, List<Sample>> now) {
+    return sum(now, query(check, Window.SECONDS))
+        / Math.max(1, sum(now, query(check, Window.REQUESTS)));
   }
 
-  private static double sum(Answer answer) {
-    return Answers.samples(answer).stream().mapToDouble(Sample::value).sum();
+  private static double sum(Map<String, List<Sample>> answers, String query) {
+    return answers.getOrDefault(query, List.of()).stream().mapToDouble(Sample::value).sum();
   }
 
   private static String rounded(double seconds) {

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft;
 
+import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.text.Names;
@@ -13,7 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Reads the metrics of all applications on a server, with a fixed number of queries. */
+/** Reads the metrics of all applications on a server. */
 final class MetricSearch {
   /** A label that keeps the name of a metric in functions that drop it. */
   static final String METRIC = "panopticon_metric";
@@ -25,6 +26,9 @@ final class MetricSearch {
   private static final int FALLS_OF_GAUGE = 4;
 
   private static final int MAX_NAMES_LENGTH = 4000;
+
+  /** The history of this many jobs is read within one deadline. */
+  private static final int JOBS_PER_QUERY = 25;
 
   private final ServerQueries server;
   private final Inventory inventory;
@@ -130,7 +134,16 @@ final class MetricSearch {
                     .map(counter -> counter.metric().name())
                     .filter(name -> !isOfHistogram(name, own))
                     .forEach(doubtful::add));
-    Map<List<String>, Double> falls = falls(doubtful);
+    List<String> labels =
+        metrics.entrySet().stream()
+            .filter(own -> own.getValue().stream().map(Metric::name).anyMatch(doubtful::contains))
+            .map(own -> own.getKey().label())
+            .distinct()
+            .toList();
+    Map<List<String>, Double> falls = new HashMap<>();
+    for (int from = 0; from < labels.size(); from += JOBS_PER_QUERY) {
+      falls.putAll(falls(doubtful, labels.stream().skip(from).limit(JOBS_PER_QUERY).toList()));
+    }
     Map<Job, List<Metric>> typed = new TreeMap<>();
     metrics.forEach(
         (job, own) -> {
@@ -154,14 +167,14 @@ final class MetricSearch {
   }
 
   /** Returns how often the steadiest series fell, by job and name of each metric that changes. */
-  private Map<List<String>, Double> falls(Set<String> names) throws DraftException {
+  private Map<List<String>, Double> falls(Set<String> names, List<String> labels)
+      throws DraftException {
     Map<List<String>, Double> falls = new HashMap<>();
-    if (names.isEmpty()) {
-      return falls;
-    }
     String listed = String.join("|", names);
     String pattern = listed.length() > MAX_NAMES_LENGTH ? "(?i)" + shapes.text("searched") : listed;
-    String series = "{__name__=~%s,le=\"\",%s}".formatted(Names.quoted(pattern), ofJobs);
+    String series =
+        "{__name__=~%s,le=\"\",%s}"
+            .formatted(Names.quoted(pattern), new LabelMatcher("job", labels));
     String query =
         "min by (job, %1$s) (resets(%2$s[30m:30s]) and changes(%2$s[30m:30s]) > 2)"
             .formatted(METRIC, keepingName(series));

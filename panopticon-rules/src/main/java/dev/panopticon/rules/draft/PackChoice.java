@@ -169,7 +169,7 @@ final class PackChoice {
   private List<DraftComponent> components() throws DraftException {
     Set<String> queries = new LinkedHashSet<>();
     for (Choice choice : choices) {
-      if (choice.kind() == Kind.SERVICE && !sizes.arePods(choice.jobs())) {
+      if (choice.kind() == Kind.SERVICE && sizes.expectsAll(choice.jobs())) {
         queries.add(sizes.countOf(choice.jobs()));
       }
       choice.parameters().forEach(parameter -> count(choice, parameter).ifPresent(queries::add));

@@ -11,13 +11,13 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Asks a server which instances have the metrics by which packs are chosen. */
 final class PackMetrics {
   /** In this form, the source also reads native histograms and OpenTelemetry's dotted names. */
   private static final String NOW = "last_over_time(%s[5m])";
 
+  private static final String LAST_DAY = "last_over_time(%s[1d])";
   private static final String FOUND = "found";
 
   /** The length from which a query takes no further selectors. The source may expand each one. */
@@ -29,7 +29,11 @@ final class PackMetrics {
    * @param selector one selector, or several joined by {@code or}
    * @param labels the job and the instance
    */
-  record Found(String selector, Labels labels) {}
+  record Found(String selector, Labels labels) {
+    String job() {
+      return labels.value("job");
+    }
+  }
 
   private final ServerQueries server;
   private final List<String> selectors;
@@ -74,24 +78,42 @@ final class PackMetrics {
   }
 
   List<Found> now() throws DraftException {
-    return ask(selectors.stream().map(series -> Selectors.wrapEach(series, NOW)));
+    return ask(selectors.stream().map(selector -> count(selector, selector, NOW)).toList());
   }
 
-  /** Returns what the series with some matchers had within the last day. */
-  List<Found> lastDay(String matchers) throws DraftException {
-    return ask(
-        selectors.stream()
-            .map(selector -> MatcherInserter.insert(matchers, selector))
-            .map(series -> Selectors.wrapEach(series, "last_over_time(%s[1d])")));
+  /**
+   * Returns what all jobs but some had within the last day.
+   *
+   * @param skipped the labels of the jobs whose past is not needed
+   * @param now the result of {@link #now}. A selector only excludes the jobs that have its series,
+   *     which keeps most queries short
+   */
+  List<Found> lastDay(Set<String> skipped, List<Found> now) throws DraftException {
+    List<String> parts = new ArrayList<>();
+    for (String selector : selectors) {
+      List<String> excluded =
+          now.stream()
+              .filter(one -> one.selector().equals(selector))
+              .map(Found::job)
+              .filter(skipped::contains)
+              .toList();
+      for (String matchers : OtherJobs.than(excluded)) {
+        for (String series : Selectors.in(selector)) {
+          parts.add(count(selector, MatcherInserter.insert(matchers, series), LAST_DAY));
+        }
+      }
+    }
+    return ask(parts).stream().filter(one -> !skipped.contains(one.job())).toList();
   }
 
-  private List<Found> ask(Stream<String> series) throws DraftException {
+  private String count(String selector, String series, String period) {
+    return "label_replace(count by (job, instance) (%s), \"%s\", \"%d\", \"job\", \".*\")"
+        .formatted(Selectors.wrapEach(series, period), FOUND, selectors.indexOf(selector));
+  }
+
+  private List<Found> ask(List<String> parts) throws DraftException {
     List<String> queries = new ArrayList<>();
-    List<String> all = series.toList();
-    for (int i = 0; i < all.size(); i++) {
-      String part =
-          "label_replace(count by (job, instance) (%s), \"%s\", \"%d\", \"job\", \".*\")"
-              .formatted(all.get(i), FOUND, i);
+    for (String part : parts) {
       int last = queries.size() - 1;
       if (last < 0 || queries.get(last).length() + part.length() > FULL_LENGTH) {
         queries.add(part);

@@ -51,21 +51,26 @@ final class PushedJobs {
     scraped.stream().filter(Target::isCurrent).forEach(target -> known.add(target.job().label()));
   }
 
-  /**
-   * Asks a server.
-   *
-   * @param found the instances that have metrics of packs
-   */
-  static PushedJobs of(TargetReader reader, List<Target> scraped, List<Found> found)
-      throws DraftException {
+  /** Asks a server for the jobs that have {@code push_time_seconds} or {@code target_info}. */
+  static PushedJobs of(TargetReader reader, List<Target> scraped) throws DraftException {
     PushedJobs jobs = new PushedJobs(reader, scraped);
     jobs.addGatewayGroups();
     jobs.add(
         reader.read(
             Job.TARGET_INFO, MatcherInserter.insert(Job.except(jobs.known), Job.TARGET_INFO)));
-    jobs.addBy(found);
-    jobs.addBy(jobs.otherMetrics());
     return jobs;
+  }
+
+  /**
+   * Asks for the jobs that have only metrics of their own, and returns their targets.
+   *
+   * @param found the instances that have metrics of packs
+   */
+  List<Target> findOthers(List<Found> found) throws DraftException {
+    int before = targets.size();
+    addBy(found);
+    addBy(otherMetrics());
+    return List.copyOf(targets.subList(before, targets.size()));
   }
 
   List<Target> targets() {
@@ -159,9 +164,12 @@ final class PushedJobs {
   private List<Found> otherMetrics() {
     Set<String> taken = new HashSet<>(Set.of(""));
     scraped.forEach(target -> taken.add(target.instance()));
-    String query = "count by (job, instance, __name__) ({%s})".formatted(Job.except(known));
+    List<String> queries =
+        OtherJobs.than(known).stream()
+            .map("count by (job, instance, __name__) ({%s})"::formatted)
+            .toList();
     List<Found> found = new ArrayList<>();
-    Optional<List<Sample>> answer = reader.server().tryToAsk(query);
+    Optional<List<Sample>> answer = reader.server().tryToAsk(queries);
     areAll = answer.isPresent();
     for (Sample sample : answer.orElse(List.of())) {
       Labels labels = sample.labels();

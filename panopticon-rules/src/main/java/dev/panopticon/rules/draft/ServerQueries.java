@@ -12,9 +12,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Queries to a server about the series of one cluster. */
 final class ServerQueries {
+  /** The reason why something is left out of a file that works without it. */
+  static final String UNANSWERED =
+      "a query failed or took too long, so try init --force with a longer --deadline";
+
+  /**
+   * If all answers of a fetch are empty, a source reads a day of their series to find out why. Here
+   * that is an ordinary result, so each fetch includes this query. A constant would not count.
+   */
+  private static final Query NEVER_EMPTY = Query.of("absent(panopticon_no_such_metric)");
+
   private final SampleSource source;
   private final List<LabelMatcher> matchers;
 
@@ -40,10 +51,15 @@ final class ServerQueries {
     return askAll(List.of(query)).getOrDefault(query, List.of());
   }
 
-  /** Returns the samples of a query that not every server accepts; nothing if this one does not. */
+  /** Returns the samples of a query; nothing if the server refuses it or takes too long. */
   Optional<List<Sample>> tryToAsk(String query) {
+    return tryToAsk(List.of(query));
+  }
+
+  /** Returns the samples of all of some queries; nothing if one of them fails. */
+  Optional<List<Sample>> tryToAsk(List<String> queries) {
     try {
-      return Optional.of(ask(query));
+      return Optional.of(askAll(queries).values().stream().flatMap(List::stream).toList());
     } catch (DraftException refused) {
       return Optional.empty();
     }
@@ -61,9 +77,13 @@ final class ServerQueries {
    *     rules
    */
   Map<String, List<Sample>> askAll(Collection<String> queries) throws DraftException {
+    if (queries.isEmpty()) {
+      return Map.of();
+    }
     Map<String, Query> asked = new LinkedHashMap<>();
     queries.forEach(query -> asked.put(query, Query.of(MatcherInserter.insert(matchers, query))));
-    Snapshot snapshot = source.fetch(asked.values());
+    Snapshot snapshot =
+        source.fetch(Stream.concat(asked.values().stream(), Stream.of(NEVER_EMPTY)).toList());
     Map<String, List<Sample>> answers = new LinkedHashMap<>();
     for (Map.Entry<String, Query> query : asked.entrySet()) {
       answers.put(query.getKey(), samples(snapshot.answer(query.getValue())));

@@ -88,15 +88,10 @@ final class Sizes {
    */
   Line minimum(List<Job> jobs) {
     List<Target> targets = inventory.targets(jobs);
-    boolean mayBeDead =
-        jobs.stream().anyMatch(Job::pushes)
-            || targets.stream().anyMatch(target -> !target.host().isEmpty())
-            || inventory.vanished(jobs).stream()
-                .anyMatch(one -> one.state() == Target.State.SILENT);
-    if (mayBeDead && !arePods(jobs)) {
+    if (expectsAll(jobs)) {
       return fixed(jobs, count(countOf(jobs), jobs));
     }
-    boolean isSeenServing = !mayBeDead && jobs.stream().allMatch(inventory::hasRequests);
+    boolean isSeenServing = !mayBeDead(jobs) && jobs.stream().allMatch(inventory::hasRequests);
     int least = isSeenServing ? 1 : targets.size() / 2 + 1;
     String down = down(jobs);
     String now =
@@ -104,6 +99,17 @@ final class Sizes {
     return new Line(
         Integer.toString(least),
         now.isEmpty() || down.isEmpty() ? now + down : now + ", and " + down);
+  }
+
+  /** Returns whether {@link #minimum} needs the {@link #count} of these jobs. */
+  boolean expectsAll(List<Job> jobs) {
+    return mayBeDead(jobs) && !arePods(jobs);
+  }
+
+  private boolean mayBeDead(List<Job> jobs) {
+    return jobs.stream().anyMatch(Job::pushes)
+        || inventory.targets(jobs).stream().anyMatch(target -> !target.host().isEmpty())
+        || inventory.vanished(jobs).stream().anyMatch(one -> one.state() == Target.State.SILENT);
   }
 
   /** Returns a phrase such as {@code web2 is down}; empty if no expected target is missing. */

@@ -198,7 +198,8 @@ final class UnknownJobs {
    */
   private List<Sample> likelyConnections(List<Job> jobs) throws DraftException {
     inventory.leaveOut(
-        "metrics that end in _up and have unusual names", "the server refuses a pattern of names");
+        "metrics that end in _up and have unusual names",
+        "the server refuses a pattern of names, or takes too long");
     String all = Job.among(Job.labels(jobs));
     List<String> queries = new ArrayList<>();
     EXPORTERS.forEach(

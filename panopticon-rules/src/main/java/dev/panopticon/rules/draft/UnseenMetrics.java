@@ -3,6 +3,7 @@ package dev.panopticon.rules.draft;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
@@ -67,6 +68,23 @@ final class UnseenMetrics {
       }
     }
     return reasons;
+  }
+
+  /** Returns the ids of the components that keep all their checks because an answer is missing. */
+  static List<String> unanswered(Cluster cluster, Snapshot snapshot) {
+    return cluster.components().stream()
+        .filter(
+            component ->
+                component.checks().stream()
+                    .flatMap(check -> check.queries().stream())
+                    .map(snapshot::answer)
+                    .anyMatch(UnseenMetrics::isMissing))
+        .map(Component::id)
+        .toList();
+  }
+
+  private static boolean isMissing(Answer answer) {
+    return answer instanceof Answer.Failed failed && failed.trouble() == Answer.Trouble.NO_ANSWER;
   }
 
   private boolean isOfLeftOutJob(CheckStatus check) {

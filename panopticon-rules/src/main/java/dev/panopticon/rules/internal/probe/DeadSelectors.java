@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -73,8 +74,8 @@ public final class DeadSelectors {
   private final Snapshot snapshot;
   private final Predicate<String> isScope;
 
-  /** The probes that the source has answered without a sample. */
-  private final Set<Query> unseen = new HashSet<>();
+  /** The probes for which the source has had no series for a day. */
+  private final Set<String> unseen = new HashSet<>();
 
   private final Map<Input, List<Part>> parsed = new HashMap<>();
 
@@ -99,21 +100,34 @@ public final class DeadSelectors {
   public void ask(SampleSource source, Collection<Check> ofUsers, Collection<Check> ofPacks) {
     List<Input> inputs = new ArrayList<>();
     ofUsers.forEach(check -> inputs.addAll(measuring(check)));
-    for (Check check : ofPacks) {
-      boolean mayBeBlind = measuring(check).stream().allMatch(this::isDoubtful);
-      measuring(check).stream()
-          .filter(input -> mayBeBlind || hasFixedLabel(input))
-          .forEach(inputs::add);
-    }
-    Set<Query> probes = new LinkedHashSet<>();
+    ofPacks.forEach(check -> inputs.addAll(suspects(check)));
+    Set<String> probes = new LinkedHashSet<>();
     inputs.stream()
         .filter(this::isDoubtful)
         .flatMap(this::selectors)
         .forEach(selector -> probes.add(probe(selector)));
-    if (!probes.isEmpty()) {
-      Snapshot past = source.fetch(probes);
-      probes.stream().filter(probe -> isEmpty(past.answer(probe))).forEach(unseen::add);
+    // A day is expensive to read for a metric that has series, and the present shows most of those.
+    unseen.addAll(withoutSeries(source, withoutSeries(source, probes, "5m"), "1d"));
+  }
+
+  private static Set<String> withoutSeries(SampleSource source, Set<String> probes, String period) {
+    Map<String, Query> queries = new LinkedHashMap<>();
+    for (String probe : probes) {
+      queries.put(probe, Query.of("group(last_over_time(%s[%s]))".formatted(probe, period)));
     }
+    if (!queries.isEmpty()) {
+      Snapshot found = source.fetch(List.copyOf(queries.values()));
+      queries.values().removeIf(query -> !isEmpty(found.answer(query)));
+    }
+    return queries.keySet();
+  }
+
+  /** Returns the inputs that {@link #blinding} may report. */
+  private List<Input> suspects(Check check) {
+    List<Input> inputs = measuring(check);
+    return inputs.stream().allMatch(this::isDoubtful)
+        ? inputs
+        : inputs.stream().filter(this::hasFixedLabel).toList();
   }
 
   /** Returns one dead selector for each input of a check that measures nothing. */
@@ -133,7 +147,7 @@ public final class DeadSelectors {
    * bucket is missing. A check that suits many programs has inputs that only some of them fill.
    */
   public List<Dead> blinding(Check check) {
-    List<Dead> dead = in(check);
+    List<Dead> dead = suspects(check).isEmpty() ? List.of() : in(check);
     boolean isBlind = dead.size() == measuring(check).size();
     return dead.stream().filter(one -> isBlind || hasFixedLabel(one.input())).limit(1).toList();
   }
@@ -234,8 +248,8 @@ public final class DeadSelectors {
     };
   }
 
-  /** Returns a query that has a sample if a selector has matched or could match series. */
-  private Query probe(Part part) {
+  /** Returns a wider selector that has series if the given one has matched or could match some. */
+  private String probe(Part part) {
     Selector selector = (Selector) part.expression();
     List<String> matchers = new ArrayList<>();
     for (Matcher matcher : selector.matchers()) {
@@ -249,9 +263,7 @@ public final class DeadSelectors {
         matchers.add(Names.label(label) + "!=\"\"");
       }
     }
-    return Query.of(
-        "group(last_over_time(%s{%s}[1d]))"
-            .formatted(selector.metric().orElse(""), String.join(",", matchers)));
+    return "%s{%s}".formatted(selector.metric().orElse(""), String.join(",", matchers));
   }
 
   private static boolean needsLabel(Matcher matcher) {

@@ -119,7 +119,7 @@ final class InitCommand implements Callable<Integer> {
       shell.out().print(draft.text());
       return ExitCode.HEALTHY.number();
     }
-    Cluster written = load(draft);
+    Cluster written = draft.text().equals(first.text()) ? loaded : load(draft);
     ClusterStatus status =
         written.discovery().isPresent()
                 || !snapshot.answers().keySet().containsAll(written.queries())
