@@ -52,7 +52,7 @@ class RepeatedFetchTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"100, identity", "101, gzip"})
+  @CsvSource({"500, identity", "501, gzip"})
   void answer_isCompressed_unlessTheLastOneWasSmall(int samples, String encoding)
       throws IOException {
     String body =
@@ -63,11 +63,13 @@ class RepeatedFetchTest {
             FakeServer.replying(request -> FakeServer.json(FakeServer.vector(body)));
         PrometheusSource source = FakeServer.source(server.base())) {
       assertThat(source.fetch(List.of(PRESENT))).isEqualTo(source.fetch(List.of(PRESENT)));
+      assertThat(source.fetch(List.of(Query.of("other"))).isEmpty()).isFalse();
 
       assertThat(server.requests())
           .flatMap(FakeServer.Request::headers)
           .filteredOn(header -> header.startsWith("Accept-Encoding"))
-          .containsExactly("Accept-Encoding: gzip", "Accept-Encoding: " + encoding);
+          .map(header -> header.replace("Accept-Encoding: ", ""))
+          .containsExactly("gzip", encoding, encoding);
     }
   }
 }
