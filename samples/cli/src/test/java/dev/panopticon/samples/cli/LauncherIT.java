@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.BufferedReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -74,6 +75,20 @@ class LauncherIT {
     String given = "exec \"$@\" 3<samples/cli/src/test/resources/pair-half.prom";
     CommandRun ran = end(shell(given, STATUS.replaceFirst("--samples .*", "--samples /dev/fd/3")));
     assertThat(ran.exitCode()).isEqualTo(2);
+  }
+
+  /** The container image has only the launcher and the jar. */
+  @Test
+  void archive_isMissing_thatOfTheJdkIsUsed() throws Exception {
+    Path launcher = Files.copy(Path.of(LAUNCHER), folder.resolve("panopticon"));
+    Files.copy(Path.of(LAUNCHER + ".jar"), folder.resolve("panopticon.jar"));
+
+    // With this option, Java does not start without any archive.
+    CommandRun ran =
+        end(shell("JAVA_TOOL_OPTIONS=-Xshare:on sh '%s' --version".formatted(launcher), ""));
+
+    assertThat(ran.exitCode()).isZero();
+    assertThat(ran.out()).startsWith("panopticon ");
   }
 
   /** A locale that is not installed is C, too. */
