@@ -264,12 +264,13 @@ final class VoterEvaluator {
 
     /** Rates the row as it is filled now. */
     void rate() {
-      Vote vote = vote();
+      boolean isIdle = isIdle();
+      Vote vote = isIdle ? Vote.HEALTHY : voteIfBusy();
       if (vote == Vote.SILENT) {
         unusable(why());
         return;
       }
-      areAllIdle = areAllIdle && isIdle();
+      areAllIdle &= isIdle;
       hasProvedFault |= vote != Vote.HEALTHY && !isUndercount();
       if (keepIfWorse(vote)) {
         problem = "";
@@ -280,9 +281,10 @@ final class VoterEvaluator {
 
     /** Returns the vote for the current contents of the row, or silent if they are unusable. */
     Vote vote() {
-      if (isIdle()) {
-        return Vote.HEALTHY;
-      }
+      return isIdle() ? Vote.HEALTHY : voteIfBusy();
+    }
+
+    private Vote voteIfBusy() {
       for (int place = 0; place < inputs; place++) {
         if (Double.isNaN(row.number(place))) {
           return Vote.SILENT;

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -46,15 +47,17 @@ final class VoterSamples {
    *     without a sample of its own becomes silent instead of using the {@code absent} value
    */
   private record Others(Map<Object, List<Sample>> byKey, List<Sample> nameless) {
-    static Others of(Map<Object, List<Sample>> byKey, boolean isTotal) {
+    static Others of(Map<Object, List<Sample>> byKey, BooleanSupplier isTotal) {
       List<Sample> nameless = new ArrayList<>();
       byKey.forEach(
           (key, samples) -> {
             if (isNameless(key)) {
-              samples.forEach(
-                  sample -> nameless.add(isTotal ? sample : StaleSamples.withoutNumber(sample)));
+              nameless.addAll(samples);
             }
           });
+      if (!nameless.isEmpty() && !isTotal.getAsBoolean()) {
+        nameless.replaceAll(StaleSamples::withoutNumber);
+      }
       return new Others(byKey, nameless);
     }
 
@@ -88,7 +91,8 @@ final class VoterSamples {
     List<String> joinOn = question.joinOn().orElse(by);
     List<Others> others = new ArrayList<>();
     for (Question.Input input : question.inputs().subList(1, question.inputs().size())) {
-      others.add(Others.of(gather(input, joinOn, snapshot), isTotal(input, joinOn, snapshot)));
+      others.add(
+          Others.of(gather(input, joinOn, snapshot), () -> isTotal(input, joinOn, snapshot)));
     }
     boolean onVoter = question.joinOn().isEmpty();
     gather(question.inputs().get(0), by, snapshot)

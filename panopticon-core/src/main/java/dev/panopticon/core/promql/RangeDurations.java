@@ -1,5 +1,6 @@
 package dev.panopticon.core.promql;
 
+import dev.panopticon.core.lazy.WeakCache;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,11 +15,14 @@ public final class RangeDurations {
 
   private static final Pattern HOURS_OR_DAYS = Pattern.compile("[2-9]h|\\d\\d+h|\\d+[dwy]");
 
+  private static final WeakCache<String, Boolean> HAS_LONG_RANGE = new WeakCache<>();
+
   private RangeDurations() {}
 
   /** Returns whether a query has a range or an offset of several hours or days. */
   public static boolean hasLongRange(String query) {
-    return hasHoursAfter("[", query) || hasHoursAfter("offset ", query);
+    return HAS_LONG_RANGE.get(
+        query, text -> hasHoursAfter("[", text) || hasHoursAfter("offset ", text));
   }
 
   private static boolean hasHoursAfter(String start, String query) {

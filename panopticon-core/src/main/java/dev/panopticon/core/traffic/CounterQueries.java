@@ -1,5 +1,6 @@
 package dev.panopticon.core.traffic;
 
+import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.text.Durations;
@@ -18,6 +19,9 @@ import java.util.stream.Collectors;
 public record CounterQueries(List<Counter> alternatives, List<String> labels, String hostLabel) {
   /** The voter of the series that lack a label. */
   private static final String OTHERS = "others";
+
+  /** The checks of a service count the same requests, and so share these long texts. */
+  private static final WeakCache<List<Object>, String> SUMS = new WeakCache<>();
 
   /** Copies the lists. */
   public CounterQueries {
@@ -103,9 +107,15 @@ public record CounterQueries(List<Counter> alternatives, List<String> labels, St
   }
 
   private String sum(String function, Duration range, List<String> by) {
+    return SUMS.get(
+        List.of(alternatives, hostLabel, function, range, by),
+        key -> writeSum(function, Durations.print(range), by));
+  }
+
+  private String writeSum(String function, String range, List<String> by) {
     String sum = by.isEmpty() ? "sum" : "sum by (%s) ".formatted(Names.labels(by));
     return alternatives.stream()
-        .map(counter -> sum + "(" + counter.apply(function, Durations.print(range)) + ")")
+        .map(counter -> sum + "(" + counter.apply(function, range) + ")")
         .map(query -> withOthers(query, by))
         .collect(Collectors.joining(" or "));
   }

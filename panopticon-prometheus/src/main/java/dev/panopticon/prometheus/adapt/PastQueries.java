@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.adapt;
 
+import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlExpression.Binary;
@@ -23,6 +24,8 @@ final class PastQueries {
 
   private static final Pattern SUBQUERY = Pattern.compile("\\[(\\w+):(?:10m|1h)] offset (\\w+)$");
 
+  private static final WeakCache<Query, Boolean> HAS_STEPS = new WeakCache<>();
+
   private PastQueries() {}
 
   /** Returns whether a query reads samples that are hours or days old. */
@@ -31,7 +34,7 @@ final class PastQueries {
   }
 
   static boolean hasSteps(Query query) {
-    return query.text().contains(":10m] offset ");
+    return HAS_STEPS.get(query, key -> key.text().contains(":10m] offset "));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.adapt;
 
+import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlExpression.Binary;
@@ -46,6 +47,21 @@ final class UnusedAlternatives {
 
   private final Set<String> present = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isRepeated = new AtomicBoolean();
+  private final WeakCache<Query, Variants> variants = new WeakCache<>();
+
+  /**
+   * The shortened forms of one query, which are the same in most rounds.
+   *
+   * @param metrics those that can be left out, in the order of the text
+   */
+  private record Variants(
+      List<String> metrics, Map<List<String>, Optional<Query>> byAbsentMetrics) {
+    static Variants of(Query query) {
+      Set<String> metrics = new LinkedHashSet<>();
+      Optional<String> unused = shorten(query.text(), metrics::add);
+      return new Variants(List.copyOf(metrics), new ConcurrentHashMap<>());
+    }
+  }
 
   /** Returns a function that sends shorter queries. */
   Function<Set<Query>, Map<Query, Answer>> around(Function<Set<Query>, Map<Query, Answer>> send) {
@@ -94,10 +110,21 @@ final class UnusedAlternatives {
   }
 
   /** Returns a query without its absent metrics, or empty if it has no others. */
-  private static Optional<Query> shorten(Query query, Predicate<String> isAbsent) {
+  private Optional<Query> shorten(Query query, Predicate<String> isAbsent) {
+    Variants known = variants.get(query, Variants::of);
+    List<String> absent = known.metrics().stream().filter(isAbsent).toList();
+    return absent.isEmpty()
+        ? Optional.of(query)
+        : known
+            .byAbsentMetrics()
+            .computeIfAbsent(
+                absent, names -> shorten(query.text(), names::contains).map(Query::of));
+  }
+
+  private static Optional<String> shorten(String query, Predicate<String> isAbsent) {
     try {
-      return query.text().contains(" or ") && !query.isTimed()
-          ? shorten(PromqlParser.parse(query.text()), query.text(), isAbsent).map(Query::of)
+      return query.contains(" or ")
+          ? shorten(PromqlParser.parse(query), query, isAbsent)
           : Optional.of(query);
     } catch (PromqlException unreadable) {
       return Optional.of(query);

@@ -77,6 +77,11 @@ final class MisspeltSelectors {
 
   /** Remembers the selectors of a check for which the snapshot does not show that they match. */
   void add(LoadedComponent owner, LoadedCheck check, Findings findings) {
+    List<QueryLocation> ofUser =
+        QueryLocation.of(check).stream().filter(one -> !Packs.contain(one.place())).toList();
+    if (ofUser.isEmpty()) {
+      return;
+    }
     List<List<String>> jobs =
         owner.component().checks().stream()
             .filter(Check::isUp)
@@ -84,11 +89,11 @@ final class MisspeltSelectors {
             .map(Queries::matchers)
             .toList();
     List<String> targets = jobs.size() == 1 ? jobs.get(0) : List.of();
-    for (QueryLocation location : QueryLocation.of(check)) {
+    for (QueryLocation location : ofUser) {
       if (!check.isRequestCheck() || isOfAllRequests(location)) {
         addLists(location.query(), location.place(), findings);
       }
-      if (Packs.contain(location.place()) || !mayMatchNothing(check, location)) {
+      if (!mayMatchNothing(check, location)) {
         continue;
       }
       boolean isRequired =

@@ -193,9 +193,9 @@ final class ComponentReader {
   }
 
   private VotersReader.Size size(Mapping check, Mapping map) {
-    boolean isByInstance = !isWholeCluster(inherit(check, map, INHERITED));
     if (VotersReader.isNobody(check)
-        || (isByInstance && VotersReader.mayBeNobody(inherit(withVoters(check), map, INHERITED)))) {
+        || (VotersReader.mayBeNobody(inherit(withVoters(check), map, INHERITED))
+            && !isWholeCluster(inherit(check, map, INHERITED)))) {
       return VotersReader.Size.NOBODY;
     }
     return Stream.of(check, map, cluster).anyMatch(CommonKeysReader::allowsMoreVoters)
