@@ -66,7 +66,7 @@ public final class FetchMemory {
   /**
    * Returns a function that does not send the queries whose result is known.
    *
-   * @param isRound whether to leave slow answers about the past to the next fetch
+   * @param isRound whether another fetch will follow soon
    */
   public Function<Set<Query>, Map<Query, Answer>> sparing(Sender send, boolean isRound) {
     Instant now = clock.instant();
@@ -74,7 +74,7 @@ public final class FetchMemory {
         servers.computeIfAbsent(
             send.server(),
             first -> new OfServer(new PastAnswers(clock), new PausedWindows(), new ListedNames()));
-    var shortened = alternatives.around(send);
+    var shortened = isRound ? alternatives.around(send) : send;
     var present = known.names().around(queries -> known.paused().ask(shortened, queries, now), now);
     var past = new PastAnswers.Reader(send::start, done -> send.await(done, isRound), isRound);
     return new VanishedNames(known.past().around(present, past), known.names());

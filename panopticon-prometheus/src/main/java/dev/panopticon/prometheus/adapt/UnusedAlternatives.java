@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -31,7 +30,7 @@ import java.util.stream.Collectors;
  * Leaves those alternatives out of {@code a or b} whose metric the server does not have. A probe in
  * the same round shows that it still has none, so no answer changes. Thread-safe.
  *
- * <p>The first fetch is sent as it is, because the first probe only pays off in a loop.
+ * <p>The first probe is expensive, so this only pays off in a loop.
  */
 final class UnusedAlternatives {
   /** Keeps the probe below the 16 kB that VictoriaMetrics accepts. */
@@ -46,7 +45,6 @@ final class UnusedAlternatives {
       Set.of("sum", "rate", "irate", "increase", "label_replace");
 
   private final Set<String> present = ConcurrentHashMap.newKeySet();
-  private final AtomicBoolean isRepeated = new AtomicBoolean();
   private final WeakCache<Query, Variants> variants = new WeakCache<>();
 
   /**
@@ -65,7 +63,7 @@ final class UnusedAlternatives {
 
   /** Returns a function that sends shorter queries. */
   Function<Set<Query>, Map<Query, Answer>> around(Function<Set<Query>, Map<Query, Answer>> send) {
-    return isRepeated.getAndSet(true) ? queries -> ask(send, queries) : send;
+    return queries -> ask(send, queries);
   }
 
   private Map<Query, Answer> ask(
