@@ -178,6 +178,7 @@
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
+                <argument>-Dpanopticon.warm-up=true</argument>
                 <argument>-XX:ArchiveClassesAtExit=${project.build.directory}/panopticon.jsa</argument>
                 <argument>-Xlog:disable</argument>
                 <argument>-Xlog:all=error:stderr</argument>

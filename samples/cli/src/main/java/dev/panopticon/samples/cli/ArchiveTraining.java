@@ -3,6 +3,8 @@ package dev.panopticon.samples.cli;
 import dev.panopticon.samples.options.ExitCode;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -16,6 +18,19 @@ final class ArchiveTraining {
   private static final String RULES = "rules/swarm-cluster.yaml";
   private static final String SAMPLES = "samples/lab/leader-lost";
 
+  /** What {@code init} usually writes: packs, a family, and checks of requests. */
+  private static final String SERVICES =
+      """
+      panopticon: 1
+      cluster: shop
+      may-be-down: up == 0 unless up offset 5m
+      components:
+        services:
+          extends: [classpath:spring-services.yaml, classpath:jvm-service.yaml]
+          with: { service_job: "${name}", service_instances: 1 }
+          voters: { at-least: service_instances }
+      """;
+
   private ArchiveTraining() {}
 
   /**
@@ -24,6 +39,7 @@ final class ArchiveTraining {
    * @throws IllegalStateException if a command ends with an unexpected exit code
    */
   public static void main(String... args) {
+    WarmUp.start();
     run(ExitCode.HEALTHY, "--version");
     run(ExitCode.CRITICAL, "status", RULES, "--samples", SAMPLES);
     run(ExitCode.CRITICAL, "status", RULES, "--samples", SAMPLES, "--format", "json");
@@ -37,8 +53,29 @@ final class ArchiveTraining {
   private static void queryServer() {
     try (TrainingServer server = new TrainingServer()) {
       run(ExitCode.CRITICAL, "status", RULES, "--prometheus", server.url(), "--deadline", "5m");
+      rateServices(server.url());
     } catch (IOException noNetwork) {
       return; // some build sandboxes forbid listening; a smaller archive still works
+    }
+  }
+
+  private static void rateServices(String url) throws IOException {
+    Path folder = Files.createTempDirectory("panopticon");
+    Path rules = Files.writeString(folder.resolve("cluster.yaml"), SERVICES);
+    Path client = Files.writeString(folder.resolve("client.yaml"), "servers: ['" + url + "']");
+    try {
+      run(
+          ExitCode.CRITICAL,
+          "status",
+          rules.toString(),
+          "--client",
+          client.toString(),
+          "--deadline",
+          "5m");
+    } finally {
+      for (Path path : List.of(rules, client, folder)) {
+        Files.delete(path);
+      }
     }
   }
 

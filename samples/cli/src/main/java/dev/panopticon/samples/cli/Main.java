@@ -73,6 +73,7 @@ public final class Main {
 
   /** Runs one command and exits with its exit code. */
   public static void main(String... args) {
+    WarmUp.start();
     int code = run(Shell.ofThisProcess(), args);
     System.exit(code == ExitCode.WARNING.number() ? Integer.getInteger(WARNING, code) : code);
   }

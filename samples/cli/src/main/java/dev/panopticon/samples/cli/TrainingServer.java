@@ -22,7 +22,7 @@ final class TrainingServer implements AutoCloseable {
   private static final String ANSWER =
       """
       {"status":"success","data":{"resultType":"%s","result":[\
-      {"metric":{"instance":"node1","panopticon":"merges"},%s}]}}\
+      {"metric":{"instance":"node1","job":"shop","panopticon":"merges"},%s}]}}\
       """;
 
   private final HttpServer server;
