@@ -4,6 +4,7 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.text.Text;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -80,9 +81,10 @@ final class FamilyDiscovery implements Discovery {
 
   /**
    * Returns the labels of the former members that still have a target. A target that is down may
-   * belong to a member from before this process started, so the source is asked about its past.
+   * belong to a member from before this process started, so the source is asked about its past. If
+   * that fails, the result of the family's lookup is replaced by one that says so.
    */
-  private static Map<String, Map<String, String>> withTargets(
+  private Map<String, Map<String, String>> withTargets(
       Family family,
       Targets targets,
       Map<String, Map<String, String>> known,
@@ -95,14 +97,24 @@ final class FamilyDiscovery implements Discovery {
     if (all.failure().isEmpty()) {
       kept.keySet().retainAll(targets.names(all));
     }
-    Set<String> strangers = targets.names(Objects.requireNonNull(results.get(targets.down())));
+    Lookups.Result down = Objects.requireNonNull(results.get(targets.down()));
+    Set<String> strangers = targets.names(down);
+    Set<String> up = targets.names(all);
+    up.removeAll(strangers);
     strangers.removeAll(kept.keySet());
     each.rows().forEach(row -> strangers.remove(row.get(0)));
-    if (!each.isAsWritten() && each.failure().isEmpty()) {
-      Map<String, Map<String, String>> former =
-          FamilyFindings.members(family, asker.search(family, strangers, each.at(), source));
+    if (!each.isAsWritten() && each.failure().isEmpty() && down.failure().isEmpty()) {
+      Lookups.Result past = asker.search(family, strangers, up, each.at(), source);
+      Map<String, Map<String, String>> former = FamilyFindings.members(family, past.rows());
       former.keySet().retainAll(strangers);
       kept.putAll(former);
+      strangers.removeIf(name -> rules.written().containsKey(name) || rules.excludes(name));
+      if (!past.failure().isEmpty() && !strangers.isEmpty()) {
+        String failure =
+            "targets of %s are down, and the search for former members failed: %s"
+                .formatted(Text.visible(Text.and(List.copyOf(strangers))), past.failure());
+        results.put(family.each(), new Lookups.Result(each.at(), each.rows(), failure, false));
+      }
     }
     return kept;
   }

@@ -6,9 +6,9 @@ import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,8 +38,8 @@ final class Lookups {
 
   private final Map<Lookup, Remembered> remembered = new ConcurrentHashMap<>();
 
-  /** When the distant past was last searched for a name, by the id of the family and that name. */
-  private final Map<List<String>, Instant> searched = new ConcurrentHashMap<>();
+  /** The names that need no search of the distant past, by the id of the family. */
+  private final Map<String, Set<String>> settled = new ConcurrentHashMap<>();
 
   /** When each row was last seen, for sources that have no past. */
   private final Map<Lookup, Map<List<String>, Instant>> lastSeen = new ConcurrentHashMap<>();
@@ -107,24 +107,32 @@ final class Lookups {
   }
 
   /**
-   * Returns the rows that some names had in the distant past, except for the names that were
-   * searched for recently. A source that refuses to read so far back has none.
+   * Returns the rows that some names had in the distant past. A name is not searched if it had none
+   * before, or if its targets have been seen up: the rounds since then would have found it.
+   *
+   * @param names those whose targets are down, and which are not members
+   * @param up those whose targets are all up
    */
-  Set<List<String>> search(Family family, Set<String> names, Instant now, SampleSource source) {
-    searched.values().removeIf(at -> Duration.between(at, now).abs().compareTo(MAX_REUSE) >= 0);
-    List<String> due = new ArrayList<>();
-    for (String name : names) {
-      if (searched.putIfAbsent(List.of(family.id(), name), now) == null) {
-        due.add(name);
-      }
-    }
+  Result search(
+      Family family, Set<String> names, Set<String> up, Instant now, SampleSource source) {
+    Set<String> known = settled.getOrDefault(family.id(), Set.of());
+    List<String> due = names.stream().filter(name -> !known.contains(name)).toList();
     List<Query> queries = Targets.distantPast(family.each(), due);
+    Snapshot past = queries.isEmpty() ? new Snapshot(now, Map.of()) : source.fetch(queries);
     Set<List<String>> rows = new LinkedHashSet<>();
-    if (!queries.isEmpty()) {
-      Snapshot past = source.fetch(queries);
-      queries.forEach(query -> rows.addAll(rows(family.each(), past.answer(query))));
+    String failure = "";
+    for (Query query : queries) {
+      rows.addAll(rows(family.each(), past.answer(query)));
+      failure = failure.isEmpty() ? failure(past.answer(query)) : failure;
     }
-    return rows;
+    Set<String> next = new HashSet<>(up);
+    next.addAll(names);
+    rows.forEach(row -> next.remove(row.get(0)));
+    if (!failure.isEmpty()) {
+      due.forEach(next::remove);
+    }
+    settled.put(family.id(), next);
+    return new Result(now, rows, failure, false);
   }
 
   /** Returns whether the last round was so recent that the past can hardly have an unknown row. */

@@ -8,6 +8,7 @@ import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Panopticon;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -159,6 +161,30 @@ class FamiliesIT {
     assertThat(status.components())
         .map(one -> one.component().id() + " " + one.rating().word())
         .containsExactly("services healthy", "cart healthy", "down critical");
+  }
+
+  @Test
+  void discover_searchForADeadMemberFails_isUnknownUntilItSucceeds() {
+    PrometheusSource source = PrometheusSource.at(server.uri());
+    Cluster rules = scraped("");
+
+    Cluster blind =
+        rules.discover(
+            queries -> {
+              Snapshot real = source.fetch(queries);
+              Map<Query, Answer> answers = new HashMap<>(real.answers());
+              answers.replaceAll(
+                  (query, answer) ->
+                      query.text().contains("[15d") ? Answer.failed("slow") : answer);
+              return real.with(answers);
+            });
+
+    ClusterStatus status = blind.evaluate(source.fetch(blind.queries()));
+    assertThat(status.rating()).isEqualTo(Rating.UNKNOWN);
+    assertThat(status.explain())
+        .contains("the search for former members failed: slow")
+        .doesNotContain("correct the query");
+    assertThat(rules.discover(source, blind).component("down")).isPresent();
   }
 
   @Test
