@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which requests a source sends when a merged query goes wrong. */
@@ -110,6 +111,23 @@ class MergedFetchTest {
           .hasSizeLessThanOrEqualTo(1 + 1 + 2 + 2 + QUERIES.size());
       assertThat(merged.answers())
           .isEqualTo(source(server).withQueryMerging(false).fetch(QUERIES).answers());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"422, 30m, 6", "422, 1d, 6", "503, 30m, 1", "503, 1d, 1"})
+  void fetch_expensiveQueriesThatAreRefused_areNotSentAlone(String status, String range, int max)
+      throws IOException {
+    List<Query> queries =
+        QUERIES.stream().map(one -> Query.of("increase(%s[%s])".formatted(one, range))).toList();
+    try (FakeServer server =
+        engine(jobs -> jobs.isEmpty() ? samples(jobs) : faulty(status, jobs))) {
+      Snapshot refused = source(server).withMaxInFlight(1).fetch(queries);
+
+      assertThat(refused.answers().values()).allMatch(Answer.Failed.class::isInstance);
+      assertThat(server.requests().stream().map(Request::query).distinct())
+          .filteredOn(query -> query.contains("increase"))
+          .hasSizeBetween(1, max);
     }
   }
 

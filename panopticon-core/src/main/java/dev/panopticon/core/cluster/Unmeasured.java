@@ -9,7 +9,6 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.text.Text;
 import dev.panopticon.core.traffic.FailureGuard;
 import dev.panopticon.core.traffic.FailureRule;
-import dev.panopticon.core.traffic.SteadyRule;
 import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.core.traffic.Window;
 import java.util.ArrayList;
@@ -53,16 +52,6 @@ final class Unmeasured {
     if (!unchecked.isEmpty()) {
       clauses.add(
           names(unchecked) + Text.plural(unchecked.size(), " has", " have") + " no working check");
-    }
-    List<String> withoutPast =
-        status.components().stream()
-            .filter(
-                one ->
-                    one.checks().stream().map(CheckStatus::remarks).anyMatch(SteadyRule::lacksPast))
-            .map(one -> one.component().id())
-            .toList();
-    if (!withoutPast.isEmpty()) {
-      clauses.add("the usual traffic of " + names(withoutPast) + " could not be read");
     }
     return clauses.isEmpty() ? "" : "Not measured: " + String.join("; ", clauses) + ".";
   }

@@ -6,6 +6,7 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.traffic.Need;
+import dev.panopticon.core.traffic.SteadyRule;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -21,6 +22,8 @@ import java.util.function.BinaryOperator;
 
 /** Decides, one {@link Stage} after the other, which queries of a fetch must be sent. */
 public final class QueryPlan {
+  private static final Answer UNREAD = new Answer.Samples(List.of(), List.of(SteadyRule.UNREAD));
+
   private final Map<Stage, Set<Query>> unconditional = new EnumMap<>(Stage.class);
   private final List<RequestPlan> requests = new ArrayList<>();
   private final Map<Query, Query> substitutes = new HashMap<>();
@@ -37,7 +40,7 @@ public final class QueryPlan {
     steady().forEach(plan -> substitutes.put(plan.yesterday(), plan.bound()));
   }
 
-  List<SteadyPlan> steady() {
+  private List<SteadyPlan> steady() {
     return requests.stream()
         .filter(SteadyPlan.class::isInstance)
         .map(SteadyPlan.class::cast)
@@ -58,7 +61,7 @@ public final class QueryPlan {
     }
   }
 
-  Set<Query> unconditional(Stage stage) {
+  private Set<Query> unconditional(Stage stage) {
     return unconditional.computeIfAbsent(stage, first -> new LinkedHashSet<>());
   }
 
@@ -77,6 +80,27 @@ public final class QueryPlan {
               (query, need) -> needs.merge(query, need, BinaryOperator.maxBy(Need::compareTo)));
     }
     return needs;
+  }
+
+  /**
+   * Returns empty answers about the past for the checks with a failed query that could not have
+   * shown a new fault. Their warning keeps an open fault from ending.
+   */
+  public Map<Query, Answer> withoutUnreadPast(Snapshot complete) {
+    Map<Query, Answer> standIns = new HashMap<>();
+    Set<Query> needed = new HashSet<>(unconditional(Stage.PAST));
+    for (SteadyPlan plan : steady()) {
+      List<Query> past = plan.aboutThePast();
+      if (!plan.excludesLoss(complete)) {
+        needed.addAll(past);
+      } else if (past.stream()
+          .map(complete::answer)
+          .anyMatch(one -> one instanceof Answer.Failed failed && !failed.isWrongQuery())) {
+        past.forEach(query -> standIns.put(query, UNREAD));
+      }
+    }
+    standIns.keySet().removeAll(needed);
+    return standIns;
   }
 
   /** Returns a failure for each query of a request check that already has a failed answer. */

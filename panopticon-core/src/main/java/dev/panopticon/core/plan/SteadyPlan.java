@@ -9,7 +9,6 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.traffic.CounterQueries;
 import dev.panopticon.core.traffic.Need;
 import dev.panopticon.core.traffic.SteadyRule;
-import dev.panopticon.core.traffic.Window;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,21 +26,11 @@ import java.util.stream.Stream;
 record SteadyPlan(Check check, SteadyRule rule, Query yesterday, Query bound)
     implements RequestPlan {
   static Optional<RequestPlan> of(Check check, SteadyRule rule) {
-    return firstQuery(check, SteadyRule.USUAL)
-        .map(usual -> new SteadyPlan(check, rule, usual, CounterQueries.upperBound(usual)));
-  }
-
-  private static Optional<Query> firstQuery(Check check, String name) {
     return check.question().inputs().stream()
-        .filter(input -> input.name().equals(name))
+        .filter(input -> input.name().equals(SteadyRule.USUAL))
         .map(input -> input.alternatives().get(0))
-        .findFirst();
-  }
-
-  /** Returns the query with which a check on failures counts the same requests for half an hour. */
-  Optional<Query> halfHour() {
-    return firstQuery(check, Window.recent(rule.window()).name(Window.REQUESTS))
-        .map(recent -> CounterQueries.overLongWindow(recent, rule.window()));
+        .findFirst()
+        .map(usual -> new SteadyPlan(check, rule, usual, CounterQueries.upperBound(usual)));
   }
 
   @Override
@@ -67,8 +56,7 @@ record SteadyPlan(Check check, SteadyRule rule, Query yesterday, Query bound)
     if (stage.compareTo(Stage.PAST) < 0 || hasFailedBefore(stage, current)) {
       return Map.of();
     }
-    VoterNumbers voters = new VoterNumbers(check, rule, current.replicas());
-    addAnswers(voters, current, input -> stage(input).compareTo(stage) < 0);
+    VoterNumbers voters = voters(current, input -> stage(input).compareTo(stage) < 0);
     if (stage == Stage.PAST) {
       return Map.of(bound, voters.need(SteadyRule.USUAL));
     }
@@ -76,6 +64,10 @@ record SteadyPlan(Check check, SteadyRule rule, Query yesterday, Query bound)
     // The second alternative of the usual rate comes again as an input of its own, which decides.
     for (Input input : inputs(stage).toList()) {
       input.alternatives().forEach(query -> needs.put(query, voters.need(input.name())));
+    }
+    if (voters.need(SteadyRule.UNLESS) == Need.CURRENT_RESULT) {
+      // Traffic that has stopped need not wait for another stage.
+      queries(Stage.EXCUSES).forEach(query -> needs.put(query, Need.CURRENT_RESULT));
     }
     return needs;
   }
@@ -89,12 +81,20 @@ record SteadyPlan(Check check, SteadyRule rule, Query yesterday, Query bound)
         || sent.stream().map(current.answers()::get).anyMatch(Answer.Failed.class::isInstance);
   }
 
-  /** Adds the usual traffic or its bound, and the answers of some inputs. */
-  void addAnswers(VoterNumbers voters, Snapshot current, Predicate<Input> isWanted) {
+  /** Returns whether the answers so far prove that there is no new loss of traffic. */
+  boolean excludesLoss(Snapshot current) {
+    return failure(current).isEmpty()
+        && voters(current, input -> stage(input) != Stage.LOW_TRAFFIC).all(rule::excludesLoss);
+  }
+
+  /** Collects the usual traffic or its bound, and the answers of some inputs. */
+  private VoterNumbers voters(Snapshot current, Predicate<Input> isWanted) {
+    VoterNumbers voters = new VoterNumbers(check, rule, current.replicas());
     boolean isExact = current.answer(yesterday) instanceof Answer.Samples;
     voters.add(SteadyRule.USUAL, current.answer(isExact ? yesterday : bound));
     for (Input input : check.question().inputs().stream().filter(isWanted).toList()) {
       input.alternatives().forEach(query -> voters.add(input.name(), current.answer(query)));
     }
+    return voters;
   }
 }

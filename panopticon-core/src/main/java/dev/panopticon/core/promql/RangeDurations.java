@@ -19,6 +19,13 @@ public final class RangeDurations {
 
   private RangeDurations() {}
 
+  /**
+   * Returns whether a query counts over half an hour, the most expensive window of a request check.
+   */
+  public static boolean hasLongCount(String query) {
+    return query.contains("[30m]") && query.contains("increase(");
+  }
+
   /** Returns whether a query has a range or an offset of several hours or days. */
   public static boolean hasLongRange(String query) {
     return HAS_LONG_RANGE.get(

@@ -65,16 +65,6 @@ public record CounterQueries(List<Counter> alternatives, List<String> labels, St
         : Query.of(yesterday.text().substring(0, end) + "[10m:10m] offset 1d)");
   }
 
-  /** Returns the query for the longest window, given the {@link #increase} in another. */
-  public static Query overLongWindow(Query increase, Duration window) {
-    return Query.of(
-        increase
-            .text()
-            .replace(
-                "[" + Durations.print(window) + "]",
-                "[" + Durations.print(Window.LONG.length()) + "]"));
-  }
-
   /** Returns a query that is 1 if the rate was below a limit around this time a week ago. */
   public Query quietLastWeek(double limit) {
     return Query.of(lowest(6, " offset 167h30m") + " < bool " + SampleText.number(limit));

@@ -30,7 +30,7 @@ public record SteadyRule(Duration window, Limits limits, double criticalFrom)
   public static final String QUIETEST = "quietest";
 
   /** The warning of an empty answer that stands in for one about the past. */
-  public static final String UNREAD = "the usual traffic could not be read";
+  public static final String UNREAD = "some earlier traffic could not be read";
 
   /** Traffic has collapsed below this share of both the usual and the quietest. */
   public static final double COLLAPSED = 0.25;
@@ -94,23 +94,12 @@ public record SteadyRule(Duration window, Limits limits, double criticalFrom)
         : Need.CURRENT_RESULT;
   }
 
-  /**
-   * Returns whether traffic shows no new loss, although some queries about the past have failed. If
-   * the usual rate is not known either, there must be more than health checks, and at least half as
-   * many requests as in the longest window.
-   */
-  public boolean flowsWithoutPast(Numbers numbers) {
-    if (numbers.get(UNLESS) > 0) {
-      return true;
-    }
-    if (numbers.has(USUAL)) {
-      return numbers.get(USUAL) < limits.healthy()
-          || value(numbers) >= COLLAPSED * numbers.get(USUAL);
-    }
-    double before = Window.LONG.perSecond(Window.LONG.requests(numbers));
-    double oneRequest = Window.recent(window).perSecond(1);
-    return numbers.has(Window.LONG.name(Window.REQUESTS))
-        && value(numbers) + oneRequest >= Math.max(BUSY, before) / 2;
+  /** Returns whether no result of the other queries about the past could show a new loss. */
+  public boolean excludesLoss(Numbers numbers) {
+    double usual = numbers.get(USUAL);
+    return numbers.get(UNLESS) > 0
+        || (numbers.has(USUAL)
+            && (usual < limits.healthy() || value(numbers) >= COLLAPSED * usual));
   }
 
   /** Returns whether the remarks of a check say that it was rated without the past. */

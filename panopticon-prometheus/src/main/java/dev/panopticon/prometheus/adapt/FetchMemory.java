@@ -1,7 +1,6 @@
 package dev.panopticon.prometheus.adapt;
 
 import dev.panopticon.core.plan.QueryPlan;
-import dev.panopticon.core.plan.UnreadPast;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.prometheus.exchange.Server;
@@ -25,7 +24,6 @@ public final class FetchMemory {
 
   private final InstantSource clock;
   private final Map<Query, StagedQueries.Kept> windows = new ConcurrentHashMap<>();
-  private final UnreadPast unread = new UnreadPast();
   private final UnusedAlternatives alternatives = new UnusedAlternatives();
   private final Map<Server, OfServer> servers = new ConcurrentHashMap<>();
 
@@ -33,7 +31,7 @@ public final class FetchMemory {
   private final Map<Integer, Instant> fetched = new ConcurrentHashMap<>();
 
   /** A query that fails on one server may still succeed on another. */
-  private record OfServer(PastAnswers past, PausedWindows paused, ListedNames names) {}
+  private record OfServer(PastAnswers past, ListedNames names) {}
 
   /** Creates an empty memory. */
   public FetchMemory(InstantSource clock) {
@@ -42,7 +40,7 @@ public final class FetchMemory {
 
   /** Prepares a fetch that only sends the queries that a plan needs. */
   public StagedQueries staged(QueryPlan plan) {
-    return new StagedQueries(plan, windows, unread, clock.instant());
+    return new StagedQueries(plan, windows, clock.instant());
   }
 
   /**
@@ -72,10 +70,9 @@ public final class FetchMemory {
     Instant now = clock.instant();
     OfServer known =
         servers.computeIfAbsent(
-            send.server(),
-            first -> new OfServer(new PastAnswers(clock), new PausedWindows(), new ListedNames()));
+            send.server(), first -> new OfServer(new PastAnswers(clock), new ListedNames()));
     var shortened = isRound ? alternatives.around(send) : send;
-    var present = known.names().around(queries -> known.paused().ask(shortened, queries, now), now);
+    var present = known.names().around(shortened, now);
     var past = new PastAnswers.Reader(send::start, done -> send.await(done, isRound), isRound);
     return new VanishedNames(known.past().around(present, past), known.names());
   }

@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 
 /**
  * Answers queries of classic histograms from the {@linkplain StoredForms other forms} that a server
- * has. No single query would work on all engines, so a probe finds out which forms exist.
+ * has. No single query would work on all engines, so a probe finds out which forms exist. Use one
+ * instance for one fetch.
  */
 public final class HistogramQueries implements Function<Set<Query>, Map<Query, Answer>> {
   /** Keeps a probe below the 16 kB that VictoriaMetrics accepts. */
@@ -34,6 +35,9 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
   private static final WeakCache<Query, List<Form>> FORMS = new WeakCache<>();
 
   private final Function<Set<Query>, Map<Query, Answer>> send;
+
+  private final Set<Form> probed = new HashSet<>();
+  private final Set<Form> stored = new HashSet<>();
 
   /** Wraps a function that sends queries to one server, all for the same time. */
   public HistogramQueries(Function<Set<Query>, Map<Query, Answer>> send) {
@@ -55,14 +59,20 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
       return send.apply(queries);
     }
     Map<Query, List<Form>> probes =
-        probes(forms.values().stream().distinct().flatMap(List::stream).distinct().toList());
+        probes(
+            forms.values().stream()
+                .distinct()
+                .flatMap(List::stream)
+                .distinct()
+                .filter(form -> !probed.contains(form))
+                .toList());
     Set<Query> first = new LinkedHashSet<>(probes.keySet());
     first.addAll(queries);
     Map<Query, Answer> answers = new LinkedHashMap<>(send.apply(first));
-    Set<Form> stored = new HashSet<>();
     for (Map.Entry<Query, List<Form>> probe : probes.entrySet()) {
       Answer found = answers.remove(probe.getKey());
       if (found instanceof Answer.Samples samples) {
+        probed.addAll(probe.getValue());
         stored.addAll(stored(probe.getValue(), samples));
       } else if (found instanceof Answer.Failed failed && !failed.isWrongQuery()) {
         // An empty answer could now mean either no requests or a form that was not read.

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.adapt;
 
+import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
@@ -27,6 +29,8 @@ import java.util.function.Function;
  * there is a pause, which grows from 30 seconds to 5 minutes. The last answer stands in for up to
  * half an hour if it changes only in steps. Any other stands in for 2 minutes, unless the query
  * fails.
+ *
+ * <p>A count over half an hour is treated like the past until ten minutes after its last failure.
  */
 final class PastAnswers {
   private static final Duration MIN_PAUSE = Duration.ofSeconds(30);
@@ -34,12 +38,17 @@ final class PastAnswers {
   private static final Duration MAX_AGE = Duration.ofMinutes(30);
   private static final Duration MAX_AGE_OF_CHANGING = Duration.ofMinutes(2);
 
+  private static final Duration SLOW_FOR = Duration.ofMinutes(10);
+
   /** Each batch has its own deadline, so that a site of any size can be read. */
   private static final int BATCH_SIZE = 100;
 
   private final InstantSource clock;
   private final Map<Query, Kept> kept = new HashMap<>();
   private final Map<Query, CompletableFuture<Map<Query, Answer>>> running = new HashMap<>();
+
+  /** The time at which each long count last failed. */
+  private final Map<Query, Instant> slowCounts = new ConcurrentHashMap<>();
 
   /** An answer, its time, the time at which to ask again, and how long it may stand in. */
   private record Kept(Answer answer, Instant from, Instant due, Duration maxAge) {}
@@ -64,16 +73,34 @@ final class PastAnswers {
   Function<Set<Query>, Map<Query, Answer>> around(
       Function<Set<Query>, Map<Query, Answer>> send, Reader reader) {
     Instant now = clock.instant();
+    slowCounts.values().removeIf(at -> Duration.between(at, now).abs().compareTo(SLOW_FOR) > 0);
     return queries -> {
       Set<Query> present = new LinkedHashSet<>();
       Set<Query> past = new LinkedHashSet<>();
-      queries.forEach(one -> (PastQueries.readsThePast(one) ? past : present).add(one));
+      queries.forEach(
+          one ->
+              (PastQueries.readsThePast(one) || slowCounts.containsKey(one) ? past : present)
+                  .add(one));
       Map<Query, Answer> answers =
           new LinkedHashMap<>(present.isEmpty() ? Map.of() : send.apply(present));
       // A server that answers nothing must not seem to answer in part.
       answers.putAll(Replacements.failLike(answers, past).orElseGet(() -> ask(reader, past, now)));
+      noteSlowCounts(answers, now);
       return answers;
     };
+  }
+
+  private void noteSlowCounts(Map<Query, Answer> answers, Instant now) {
+    List<Query> failed =
+        answers.keySet().stream()
+            .filter(query -> answers.get(query) instanceof Answer.Failed)
+            .toList();
+    List<Query> counts =
+        failed.stream().filter(query -> RangeDurations.hasLongCount(query.text())).toList();
+    boolean isServerDown = failed.size() == answers.size() && counts.size() < failed.size();
+    if (!isServerDown) {
+      counts.forEach(query -> slowCounts.put(query, now));
+    }
   }
 
   private Map<Query, Answer> ask(Reader reader, Set<Query> queries, Instant now) {

@@ -2,7 +2,6 @@ package dev.panopticon.prometheus.adapt;
 
 import dev.panopticon.core.plan.QueryPlan;
 import dev.panopticon.core.plan.Stage;
-import dev.panopticon.core.plan.UnreadPast;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
@@ -34,7 +33,7 @@ public final class StagedQueries {
   private final Map<Query, Kept> kept;
   private final Map<Query, Answer> earlier = new HashMap<>();
   private final Set<Query> upToDate = new HashSet<>();
-  private final UnreadPast unread;
+
   private final Instant now;
 
   /** An answer that later fetches may reuse, and the time at which they should refresh it. */
@@ -45,8 +44,8 @@ public final class StagedQueries {
    *
    * @param kept a concurrent map that all fetches of a source share
    */
-  public StagedQueries(QueryPlan plan, Map<Query, Kept> kept, UnreadPast unread, Instant now) {
-    this.unread = unread;
+  public StagedQueries(QueryPlan plan, Map<Query, Kept> kept, Instant now) {
+
     this.plan = plan;
     this.kept = kept;
     this.now = now;
@@ -126,7 +125,7 @@ public final class StagedQueries {
     }
     Map<Query, Answer> known = new HashMap<>(sent.answers());
     known.putAll(answers);
-    answers.putAll(unread.standIns(plan, sent.with(known)));
+    answers.putAll(plan.withoutUnreadPast(sent.with(known)));
     return sent.with(answers);
   }
 

@@ -1,5 +1,8 @@
 package dev.panopticon.prometheus.query;
 
+import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
+
+import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.prometheus.exchange.MemoryBudget;
@@ -27,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A merged query that fails, is incomplete or has a warning is sent again in halves, until the
  * problem only affects the queries that cause it. Its members are sent alone instead if the problem
- * seems to affect all of them, or if its answer cannot be split. The first answer to a query
- * counts.
+ * seems to affect all of them, or if its answer cannot be split. Expensive queries that all seem to
+ * fail are not sent alone. The first answer to a query counts.
  */
 final class PendingAnswers {
   private static final Query PROBE = Query.of("1");
@@ -51,7 +54,7 @@ final class PendingAnswers {
   private volatile boolean hasServerAnswered;
 
   /** The answer to a query and, if it is timed, to the query for its times. */
-  private record Result(Answer values, Optional<Answer> times, boolean isRateLimited) {
+  private record Result(Answer values, Optional<Answer> times, boolean wantsLessWork) {
     Result(Answer values, Optional<Answer> times) {
       this(values, times, false);
     }
@@ -187,7 +190,11 @@ final class PendingAnswers {
     }
     part.giveAllBack();
     if (parent != null && affectsAll(parent, result)) {
-      askAlone(parent.whole().members());
+      if (result.values() instanceof Answer.Failed && isExpensive(request.query())) {
+        parent.whole().members().forEach(member -> results.putIfAbsent(member, result));
+      } else {
+        askAlone(parent.whole().members());
+      }
     } else if (request.members().stream().anyMatch(merged::contains)) {
       List<MergedQuery> halves = request.halves();
       AtomicBoolean isProbed = parent == null ? new AtomicBoolean() : parent.isProbed();
@@ -223,15 +230,22 @@ final class PendingAnswers {
       hasServerAnswered = true;
     }
     return new Result(
-        values.answer(), Optional.ofNullable(times).map(Outcome::answer), values.isRateLimited());
+        values.answer(),
+        Optional.ofNullable(times).map(Outcome::answer),
+        values.isRateLimited()
+            || (values.errorStatus() > HTTP_INTERNAL_ERROR && isExpensive(query)));
   }
 
-  /** More requests are useless if the server answers nothing, or complains about their number. */
+  private static boolean isExpensive(Query query) {
+    return RangeDurations.hasLongRange(query.text()) || RangeDurations.hasLongCount(query.text());
+  }
+
+  /** More requests are useless if the server answers nothing, or is overloaded. */
   private boolean maySmallerOnesHelp(Result result) {
     if (!FailoverFetch.isMissing(result.values())) {
       return true;
     }
-    return !result.isRateLimited()
+    return !result.wantsLessWork()
         && (hasServerAnswered || !FailoverFetch.isMissing(send(PROBE, memory).values()));
   }
 

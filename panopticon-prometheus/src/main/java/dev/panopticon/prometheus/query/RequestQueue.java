@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * tenants whose previous fetch was cut off while a request hung count as one tenant together, and
  * do not get that exception.
  *
- * <p>A tenant's requests in the background have a share of their own, which is about a third of the
- * places.
+ * <p>A tenant's requests in the background have a share of their own, which is a third to half of
+ * the places.
  */
 final class RequestQueue {
   static final String THREAD_NAME = "panopticon-prometheus";
@@ -156,7 +156,7 @@ final class RequestQueue {
       }
       int free = limit - inFlight.size();
       if (isBackground) {
-        return 2 * share() < free || (share() == 0 && hasOtherTenants);
+        return (workers.isEmpty() ? 1 : 2) * share() < free || (share() == 0 && hasOtherTenants);
       }
       if (!hasOtherTenants) {
         boolean isOnlyBackground =

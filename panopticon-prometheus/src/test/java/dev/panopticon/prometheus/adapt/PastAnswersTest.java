@@ -38,6 +38,12 @@ class PastAnswersTest {
     return queries.stream().collect(Collectors.toMap(query -> query, query -> answer));
   }
 
+  private Map<Query, Answer> inForeground(Set<Query> queries) {
+    return queries.stream()
+        .collect(
+            Collectors.toMap(one -> one, one -> one.text().contains("[30m]") ? SLOW : ofPresent));
+  }
+
   private Answer round(int at, Query query, Answer answer) {
     return round(at, List.of(query), CompletableFuture.completedFuture(answer));
   }
@@ -59,7 +65,7 @@ class PastAnswersTest {
             /* isRound= */ true);
     Set<Query> both = new HashSet<>(queries);
     both.add(Query.of("up"));
-    return past.around(present -> all(present, ofPresent), reader).apply(both).get(queries.get(0));
+    return past.around(this::inForeground, reader).apply(both).get(queries.get(0));
   }
 
   @ParameterizedTest
@@ -119,6 +125,16 @@ class PastAnswersTest {
           .isEqualTo(at == 15 || at == 30 ? SLOW : FOUND);
     }
     assertThat(asked).containsExactly(0, 15, 45, 60);
+  }
+
+  @Test
+  void halfHour_thatFailed_goesIntoTheBackgroundForAWhile() {
+    Query count = Query.of("increase(a[30m])");
+
+    assertThat(round(0, count, FOUND)).isEqualTo(SLOW);
+    assertThat(round(15, count, FOUND)).isEqualTo(FOUND);
+    assertThat(round(601, count, FOUND)).isEqualTo(SLOW);
+    assertThat(asked).containsExactly(15);
   }
 
   @Test

@@ -10,7 +10,6 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -163,28 +162,5 @@ class SparedQueriesTest {
     }
 
     assertThat(sent).filteredOn(count.text()::equals).hasSize(counts);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"false, '[0, 15, 75]'", "true, '[0, 15, 30, 45, 60, 75, 90]'"})
-  void halfHour_thatKeepsFailing_pausesUnlessTheServerIsDown(boolean isLost, String expected) {
-    PausedWindows paused = new PausedWindows();
-    Query count = Query.of("increase(a[30m])");
-    List<Integer> asked = new ArrayList<>();
-    isDown = isLost;
-    for (int second : List.of(0, 15, 30, 45, 60, 75, 90)) {
-      Function<Set<Query>, Map<Query, Answer>> slow =
-          queries -> {
-            Map<Query, Answer> answers = new HashMap<>(send(queries));
-            if (answers.replace(count, Answer.failed("slow")) != null) {
-              asked.add(second);
-            }
-            return answers;
-          };
-      assertThat(paused.ask(slow, Set.of(count, EITHER), Instant.ofEpochSecond(second)))
-          .containsEntry(count, Answer.failed("slow"));
-    }
-
-    assertThat(asked).hasToString(expected);
   }
 }

@@ -11,7 +11,6 @@ import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.plan.QueryPlan;
-import dev.panopticon.core.plan.UnreadPast;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
@@ -52,8 +51,7 @@ class StagedQueriesTest {
     Stream.of(checks).forEach(web::check);
     Cluster cluster = Cluster.of("site", List.of(web.build()));
     Instant now = Instant.ofEpochSecond(60L * minute);
-    StagedQueries staged =
-        new StagedQueries(new QueryPlan(List.of(cluster.queries())), kept, new UnreadPast(), now);
+    StagedQueries staged = new StagedQueries(new QueryPlan(List.of(cluster.queries())), kept, now);
     Map<Query, Answer> answers =
         staged.ask(
             all ->

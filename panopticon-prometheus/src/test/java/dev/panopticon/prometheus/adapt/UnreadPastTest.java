@@ -9,7 +9,6 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.plan.QueryPlan;
-import dev.panopticon.core.plan.UnreadPast;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The verdicts of a service whose server fails on some queries. Rates are requests a second. */
 class UnreadPastTest {
-  private final UnreadPast unread = new UnreadPast();
   private final Cluster cluster =
       Cluster.of(
           "site",
@@ -48,12 +46,10 @@ class UnreadPastTest {
   private Instant now = Instant.EPOCH;
 
   /** A server with constant rates, which fails on the queries that contain a string. */
-  private record Store(
-      String failing, double usual, double halfHour, double recent, double failed) {
+  private record Store(String failing, double usual, double recent, double failed) {
     Answer answer(Query query) {
       String text = query.text();
-      double count =
-          text.contains("[30m]") ? 1800 * halfHour : (text.contains("[5m]") ? 300 : 60) * recent;
+      double count = (text.contains("[30m]") ? 1800 : text.contains("[5m]") ? 300 : 60) * recent;
       double value =
           text.contains("offset") ? usual : text.contains("failures") ? count * failed : count;
       return text.contains(failing)
@@ -71,7 +67,7 @@ class UnreadPastTest {
   private Snapshot fetch(Store store) {
     now = now.plusSeconds(60);
     StagedQueries staged =
-        new StagedQueries(new QueryPlan(List.of(cluster.queries())), new HashMap<>(), unread, now);
+        new StagedQueries(new QueryPlan(List.of(cluster.queries())), new HashMap<>(), now);
     Answer up = Answer.of(new Sample(Labels.none(), 1, 0));
     Map<Query, Answer> answers =
         staged.ask(
@@ -94,46 +90,29 @@ class UnreadPastTest {
   @CsvSource(
       textBlock =
           """
-          # fails on, usual, half hour, recent, failed share, rating, listed as not measured
-          nothing, 10,  10,  10,  0,    HEALTHY,  false
-          offset,  10,  10,  10,  0,    HEALTHY,  true
-          offset,  10,  10,  10,  0.5,  CRITICAL, true
-          offset,  10,  10,  4,   0,    UNKNOWN,  false
-          offset,  10,  0.3, 0.3, 0,    UNKNOWN,  false
-          offset,  10,  0,   0,   0,    UNKNOWN,  false
-          [3h,     0,   0,   0,   0,    HEALTHY,  true
-          [3h,     0.3, 0.3, 0.3, 0,    HEALTHY,  true
-          23h30m,  100, 5,   5,   0,    UNKNOWN,  false
-          [30m],   10,  10,  10,  0.5,  CRITICAL, false
-          [30m],   10,  10,  10,  0.01, UNKNOWN,  false
+          # fails on, usual rate, current rate, failed share, rating
+          nothing, 10,  10,  0,    HEALTHY
+          offset,  10,  10,  0.5,  CRITICAL
+          offset,  500, 5,   0,    UNKNOWN
+          [3h,     0,   0,   0,    HEALTHY
+          [3h,     0.3, 0.3, 0,    HEALTHY
+          23h30m,  100, 40,  0,    HEALTHY
+          23h30m,  100, 5,   0,    UNKNOWN
+          [30m],   10,  10,  0.5,  CRITICAL
+          [30m],   10,  10,  0.01, UNKNOWN
           """)
   void verdict_isUnknownOnlyIfItDependsOnTheFailedQuery(
-      String failing,
-      double usual,
-      double halfHour,
-      double recent,
-      double failed,
-      Rating rating,
-      boolean isListed) {
-    ClusterStatus status =
-        cluster.evaluate(fetch(new Store(failing, usual, halfHour, recent, failed)));
+      String failing, double usual, double recent, double failed, Rating rating) {
+
+    ClusterStatus status = cluster.evaluate(fetch(new Store(failing, usual, recent, failed)));
 
     assertThat(status.rating()).isEqualTo(rating);
-    assertThat(status.explain().contains("the usual traffic of web could not be read"))
-        .isEqualTo(isListed);
   }
 
   @Test
   void openFault_doesNotEndWithoutThePast() {
-    assertThat(round(new Store("nothing", 500, 5, 5, 0))).isEqualTo(Rating.WARNING);
-    assertThat(round(new Store("offset", 500, 5, 5, 0))).isEqualTo(Rating.WARNING);
-    assertThat(round(new Store("nothing", 500, 500, 500, 0))).isEqualTo(Rating.HEALTHY);
-  }
-
-  @Test
-  void loss_withoutThePast_doesNotBecomeUsual() {
-    assertThat(round(new Store("offset", 500, 500, 5, 0))).isEqualTo(Rating.UNKNOWN);
-    assertThat(round(new Store("offset", 500, 5, 5, 0))).isEqualTo(Rating.UNKNOWN);
-    assertThat(round(new Store("offset", 500, 100, 500, 0))).isEqualTo(Rating.HEALTHY);
+    assertThat(round(new Store("nothing", 500, 0.5, 0))).isEqualTo(Rating.WARNING);
+    assertThat(round(new Store("[3h", 1, 0.5, 0))).isEqualTo(Rating.WARNING);
+    assertThat(round(new Store("nothing", 1, 0.5, 0))).isEqualTo(Rating.HEALTHY);
   }
 }

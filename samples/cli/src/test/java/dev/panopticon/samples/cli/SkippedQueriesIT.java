@@ -8,7 +8,6 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.plan.QueryPlan;
-import dev.panopticon.core.plan.UnreadPast;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -214,8 +213,7 @@ class SkippedQueriesIT {
   private static Snapshot skipping(
       Cluster cluster, Snapshot all, Map<Query, StagedQueries.Kept> kept, List<String> sent) {
     StagedQueries staged =
-        new StagedQueries(
-            new QueryPlan(List.of(cluster.queries())), kept, new UnreadPast(), all.at());
+        new StagedQueries(new QueryPlan(List.of(cluster.queries())), kept, all.at());
     List<Set<Query>> stages = new ArrayList<>();
     Map<Query, Answer> answers =
         staged.ask(
