@@ -120,8 +120,7 @@ class MergedFetchTest {
       throws IOException {
     List<Query> queries =
         QUERIES.stream().map(one -> Query.of("increase(%s[%s])".formatted(one, range))).toList();
-    try (FakeServer server =
-        engine(jobs -> jobs.isEmpty() ? samples(jobs) : faulty(status, jobs))) {
+    try (FakeServer server = engine(jobs -> faulty(status, jobs))) {
       Snapshot refused = source(server).withMaxInFlight(1).fetch(queries);
 
       assertThat(refused.answers().values()).allMatch(Answer.Failed.class::isInstance);
@@ -252,7 +251,7 @@ class MergedFetchTest {
   }
 
   private static byte[] reply(Request request, Engine engine) throws InterruptedException {
-    if (request.query().startsWith("load")) {
+    if (request.query().contains("load{")) {
       return engine.reply(jobs(request));
     }
     return FakeServer.json(

@@ -43,22 +43,30 @@ public final class FetchMemory {
     return new StagedQueries(plan, windows, clock.instant());
   }
 
-  /**
-   * Notes a fetch, and returns whether it repeats the queries about the present of a recent one.
-   */
+  /** Notes a fetch, and returns whether it repeats a recent one, perhaps with more of the past. */
   public boolean noteRound(List<? extends Collection<Query>> queriesOfEachCluster) {
     Instant now = clock.instant();
     fetched.values().removeIf(at -> Duration.between(at, now).abs().compareTo(MAX_INTERVAL) > 0);
-    List<Integer> keys = queriesOfEachCluster.stream().map(FetchMemory::key).toList();
-    boolean isRound = keys.stream().anyMatch(fetched::containsKey);
+    List<Integer> keys =
+        queriesOfEachCluster.stream().filter(own -> !own.isEmpty()).map(FetchMemory::key).toList();
+    boolean isRound =
+        keys.stream().anyMatch(fetched::containsKey)
+            || queriesOfEachCluster.stream()
+                .map(FetchMemory::keyOfPresent)
+                .anyMatch(fetched::containsKey);
     keys.forEach(key -> fetched.put(key, now));
     return isRound;
   }
 
   private static int key(Collection<Query> queries) {
-    List<Query> present = queries.stream().filter(one -> !PastQueries.readsThePast(one)).toList();
-    return (present.isEmpty() ? queries : present)
-        .stream().mapToInt(one -> one.text().hashCode()).sum();
+    return queries.stream()
+        .mapToInt(one -> one.text().hashCode())
+        .sorted()
+        .reduce(1, (sum, next) -> 31 * sum + next);
+  }
+
+  private static int keyOfPresent(Collection<Query> queries) {
+    return key(queries.stream().filter(one -> !PastQueries.readsThePast(one)).toList());
   }
 
   /**

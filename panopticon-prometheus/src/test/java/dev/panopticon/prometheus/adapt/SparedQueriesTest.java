@@ -11,11 +11,13 @@ import dev.panopticon.core.sample.SampleText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -119,6 +121,25 @@ class SparedQueriesTest {
 
     assertThat(listNames("last_over_time(a[1d])", names)).hasSize(3001);
     assertThat(sent.get(1)).hasSizeBetween(10_000, 16_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a b[1d], b[1d] a, 90, true",
+    "a, a b[1d], 0, true",
+    "a, a, 91, false",
+    "a b[1d], a c[1d], 0, false"
+  })
+  void fetch_isARound_onlyIfItRepeatsARecentOne(
+      String first, String second, int seconds, boolean isRound) {
+    Iterator<Instant> times = List.of(Instant.EPOCH, Instant.ofEpochSecond(seconds)).iterator();
+    FetchMemory memory = new FetchMemory(times::next);
+
+    assertThat(Stream.of(first, second))
+        .map(
+            texts ->
+                memory.noteRound(List.of(Stream.of(texts.split(" ", -1)).map(Query::of).toList())))
+        .containsExactly(false, isRound);
   }
 
   private List<String> listNames(String series, List<String> current) {

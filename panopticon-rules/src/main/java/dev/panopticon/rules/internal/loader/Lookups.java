@@ -122,8 +122,10 @@ final class Lookups {
     Set<List<String>> rows = new LinkedHashSet<>();
     String failure = "";
     for (Query query : queries) {
-      rows.addAll(rows(family.each(), past.answer(query)));
-      failure = failure.isEmpty() ? failure(past.answer(query)) : failure;
+      // A replay answers only the queries that it knew in advance.
+      Answer answer = past.answers().getOrDefault(query, Answer.of());
+      rows.addAll(rows(family.each(), answer));
+      failure = failure.isEmpty() ? failure(answer) : failure;
     }
     Set<String> next = new HashSet<>(up);
     next.addAll(names);
