@@ -345,17 +345,20 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
     Set<Query> distinct = new LinkedHashSet<>();
     queriesOfEachCluster.forEach(queries -> distinct.addAll(List.copyOf(queries)));
     long endNanos = options.retries().nanos() + options.deadline().toNanos();
-    StagedQueries staged = memory.staged(new QueryPlan(queriesOfEachCluster));
+    QueryPlan stages = new QueryPlan(queriesOfEachCluster);
+    StagedQueries staged = memory.staged(stages);
     boolean isRound = memory.noteRound(queriesOfEachCluster);
     UnaryOperator<Snapshot> read = sent -> merge(sent, staged.sent(sent, distinct));
     FailoverFetch.Plan needed =
         (server, asked) ->
             new LateSamples(server, queriesOfEachCluster)
                 .ask(
-                    send -> adapted(memory.sparing(send, isRound)), send -> staged.ask(send, read));
+                    send -> adapted(memory.sparing(send, stages, isRound)),
+                    send -> staged.ask(send, read));
     Snapshot all =
         staged.complete(read.apply(ask(QueryRequests::at, needed, distinct, endNanos)), distinct);
-    FailoverFetch.Plan plan = (send, asked) -> adapted(memory.sparing(send, isRound)).apply(asked);
+    FailoverFetch.Plan plan =
+        (send, asked) -> adapted(memory.sparing(send, stages, isRound)).apply(asked);
     Function<Set<Query>, Snapshot> ask = asked -> ask(QueryRequests::at, plan, asked, endNanos);
     List<Snapshot> each = queriesOfEachCluster.stream().map(own -> only(own, all)).toList();
     return new DataHistory(ask.andThen(old -> Collections.nCopies(each.size(), old))).explain(each);

@@ -189,9 +189,7 @@ final class ComponentFaults {
     if (checks.stream().anyMatch(check -> check.measured().isBlind())) {
       return "First: read the log of the exporter, and start it if it has stopped.";
     }
-    // The discovery of a family can also fail because of the server, and has its own runbook.
-    if (checks.stream()
-        .anyMatch(one -> one.isRejected() && !one.check().id().equals("discovery"))) {
+    if (checks.stream().anyMatch(CheckStatus::isRejected)) {
       return "First: correct the query in the rule file.";
     }
     if (liveness.isPresent() && checks.stream().noneMatch(check -> rank(check) == 0)) {

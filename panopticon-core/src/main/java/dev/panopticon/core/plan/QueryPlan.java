@@ -47,6 +47,11 @@ public final class QueryPlan {
         .toList();
   }
 
+  /** Returns whether further queries may follow those of the first stage. */
+  public boolean hasStages() {
+    return !requests.isEmpty() || !unconditional(Stage.PAST).isEmpty();
+  }
+
   /** Returns the cheaper queries whose answers stand in for those of queries that are not sent. */
   public Map<Query, Query> substitutes() {
     return substitutes;

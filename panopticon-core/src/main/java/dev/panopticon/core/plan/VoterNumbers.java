@@ -1,10 +1,13 @@
 package dev.panopticon.core.plan;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Replicas;
 import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.traffic.FailureRule;
 import dev.panopticon.core.traffic.Need;
 import dev.panopticon.core.traffic.SteadyRule;
@@ -42,6 +45,19 @@ final class VoterNumbers {
     this.rule = rule;
     this.voterLabels =
         Stream.concat(check.voters().by().stream(), replicas.labels().stream()).toList();
+  }
+
+  /** Collects the current answers to the queries of a check, and earlier ones for the rest. */
+  static VoterNumbers of(
+      Check check, TrafficRule rule, Snapshot current, Map<Query, Answer> earlier) {
+    VoterNumbers voters = new VoterNumbers(check, rule, current.replicas());
+    for (Input input : check.question().inputs()) {
+      for (Query query : input.alternatives()) {
+        Answer answer = current.answer(query);
+        voters.add(input.name(), answer instanceof Answer.Samples ? answer : earlier.get(query));
+      }
+    }
+    return voters;
   }
 
   /** Adds the answer to a query. A later alternative only counts for voters without a result. */

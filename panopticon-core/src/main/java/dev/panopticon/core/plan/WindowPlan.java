@@ -5,12 +5,11 @@ import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.traffic.FailureGuard;
 import dev.panopticon.core.traffic.FailureRule;
+import dev.panopticon.core.traffic.LatencyRule;
 import dev.panopticon.core.traffic.Need;
 import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.core.traffic.Window;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -20,70 +19,40 @@ import java.util.function.Predicate;
 /**
  * The plan of a check on failures or latency, which counts requests in windows of several lengths.
  */
-final class WindowPlan implements RequestPlan {
-  private static final Set<String> SHORT_WINDOW =
-      Set.copyOf(Window.recent(Duration.ZERO).names().values());
+record WindowPlan(Check check, TrafficRule rule) implements RequestPlan {
   private static final String ALL_FAILURES = Window.LONG.name(Window.FAILED);
 
-  private static final Set<String> DETAILS =
+  private static final Set<String> OF_LONGER_WINDOWS =
       Set.of(
           Window.LONG.name(Window.REQUESTS),
+          ALL_FAILURES,
           Window.MEDIUM.name(Window.REQUESTS),
           Window.MEDIUM.name(Window.FAILED),
           Window.MEDIUM.name(Window.SECONDS),
           FailureRule.FAILING,
           FailureRule.RETRIED);
 
-  private final Check check;
-  private final TrafficRule rule;
-
-  /** The inputs that decide which details are needed, but can wait while nothing fails. */
-  private final Set<String> deciding;
-
-  WindowPlan(Check check, TrafficRule rule) {
-    this.check = check;
-    this.rule = rule;
-    this.deciding = ratesOnlyFailures(check, rule) ? SHORT_WINDOW : Set.of(ALL_FAILURES);
-  }
-
-  /** Neither the successes of a route nor its silence change any verdict. */
-  private static boolean ratesOnlyFailures(Check check, TrafficRule rule) {
-    return rule instanceof FailureRule failures
-        && !failures.successesProveWork()
-        && check.voters().expected() == 0
-        && !Set.of("host", "instance").containsAll(check.voters().by());
-  }
-
-  @Override
-  public Check check() {
-    return check;
-  }
-
   @Override
   public Stage stage(Input input) {
-    return DETAILS.contains(input.name()) || deciding.contains(input.name())
-        ? Stage.LONGER_WINDOWS
-        : Stage.PRESENT;
+    return OF_LONGER_WINDOWS.contains(input.name()) ? Stage.LONGER_WINDOWS : Stage.PRESENT;
   }
 
   @Override
   public Map<Query, Need> needs(Stage stage, Snapshot current, Map<Query, Answer> earlier) {
     if (stage == Stage.PRESENT) {
-      return countsAtOnce(earlier);
+      return isLatencyOfService() ? Map.of() : countsAtOnce(earlier);
     }
     if (stage != Stage.LONGER_WINDOWS || failure(current).isPresent()) {
       return Map.of();
     }
-    VoterNumbers voters = new VoterNumbers(check, rule, current.replicas());
-    for (Input input : check.question().inputs()) {
-      for (Query query : input.alternatives()) {
-        Answer answer = current.answer(query);
-        voters.add(input.name(), answer instanceof Answer.Samples ? answer : earlier.get(query));
-      }
+    VoterNumbers voters = VoterNumbers.of(check, rule, current, earlier);
+    if (isLatencyOfService()) {
+      boolean isBusy = voters.all(Window.recent(rule.window())::hasEnough);
+      return RequestPlan.all(queries(stage), isBusy ? Need.NOTHING : Need.CURRENT_RESULT);
     }
     boolean isUndecided =
         inputs(stage)
-            .filter(input -> deciding.contains(input.name()))
+            .filter(input -> input.name().equals(ALL_FAILURES))
             .filter(input -> !current.answers().keySet().containsAll(input.alternatives()))
             .anyMatch(input -> voters.need(input.name()) == Need.CURRENT_RESULT);
     Map<Query, Need> needs = new LinkedHashMap<>();
@@ -93,12 +62,15 @@ final class WindowPlan implements RequestPlan {
           .alternatives()
           .forEach(query -> needs.merge(query, need, BinaryOperator.maxBy(Need::compareTo)));
     }
-    FailureGuard guard =
-        check.question().value().flatMap(value -> FailureGuard.of(value.formula())).orElse(null);
-    if (guard != null) {
-      guard.probe().ifPresent(probe -> needs.put(probe, probeNeed(guard, voters)));
-    }
+    needs.putAll(probeNeed(voters, Window.recent(rule.window())));
     return needs;
+  }
+
+  /** Such a check has its only voter from the targets, so it needs no longer window to list it. */
+  private boolean isLatencyOfService() {
+    return rule instanceof LatencyRule
+        && check.voters().by().isEmpty()
+        && check.question().names().contains(TrafficRule.TARGETS);
   }
 
   /**
@@ -115,18 +87,9 @@ final class WindowPlan implements RequestPlan {
     Map<Query, Need> needs = new LinkedHashMap<>();
     inputs(Stage.LONGER_WINDOWS)
         .filter(input -> !input.name().equals(FailureRule.RETRIED))
-        .filter(input -> isNew || (deciding.contains(input.name()) && lacksEarlier.test(input)))
+        .filter(input -> isNew || (input.name().equals(ALL_FAILURES) && lacksEarlier.test(input)))
         .flatMap(input -> input.alternatives().stream())
         .forEach(query -> needs.put(query, Need.EARLIER_RESULT));
     return needs;
-  }
-
-  /** A series of failures shows that the labels fit, except that a word may have two spellings. */
-  private Need probeNeed(FailureGuard guard, VoterNumbers voters) {
-    if (voters.anyHas(Window.recent(rule.window()).name(Window.FAILED))) {
-      boolean hasWords = guard.series().conditions().anyMatch(one -> !one.words().isEmpty());
-      return hasWords ? Need.EARLIER_RESULT : Need.NOTHING;
-    }
-    return voters.isEmpty() ? Need.EARLIER_RESULT : Need.CURRENT_RESULT;
   }
 }

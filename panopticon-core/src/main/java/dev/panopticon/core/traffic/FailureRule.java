@@ -176,11 +176,6 @@ public record FailureRule(
     if (name.equals(LONG.name(Window.FAILED))) {
       return !hasFailures && recent.hasEnough(numbers) ? Need.EARLIER_RESULT : Need.CURRENT_RESULT;
     }
-    if (recent.names().containsValue(name)) {
-      // A voter that has been idle since it failed recovers with its next request.
-      boolean mayRecover = numbers.has(LONG.name(Window.FAILED)) && LONG.requests(numbers) == 0;
-      return hasFailures || mayRecover ? Need.CURRENT_RESULT : Need.EARLIER_RESULT;
-    }
     // An earlier result cannot stand in for a voter that is new, gone or suddenly much busier.
     boolean isComparable =
         numbers.has(recent.name(Window.REQUESTS)) == numbers.has(LONG.name(Window.REQUESTS))

@@ -97,7 +97,8 @@ public record Window(Duration length, Map<String, String> names) {
     return count * 1000 / length.toMillis();
   }
 
-  boolean hasEnough(Numbers numbers) {
+  /** Returns whether this window has so many requests that it needs no longer one. */
+  public boolean hasEnough(Numbers numbers) {
     return requests(numbers) >= ENOUGH;
   }
 

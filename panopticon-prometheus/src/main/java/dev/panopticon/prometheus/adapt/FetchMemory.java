@@ -74,12 +74,14 @@ public final class FetchMemory {
    *
    * @param isRound whether another fetch will follow soon
    */
-  public Function<Set<Query>, Map<Query, Answer>> sparing(Sender send, boolean isRound) {
+  public Function<Set<Query>, Map<Query, Answer>> sparing(
+      Sender send, QueryPlan plan, boolean isRound) {
     Instant now = clock.instant();
     OfServer known =
         servers.computeIfAbsent(
             send.server(), first -> new OfServer(new PastAnswers(clock), new ListedNames()));
-    var shortened = isRound ? alternatives.around(send) : send;
+    Function<Set<Query>, Map<Query, Answer>> direct = plan.hasStages() ? send::leavingTime : send;
+    var shortened = isRound ? alternatives.around(direct) : direct;
     var present = known.names().around(shortened, now);
     var past = new PastAnswers.Reader(send::start, done -> send.await(done, isRound), isRound);
     return new VanishedNames(known.past().around(present, past), known.names());

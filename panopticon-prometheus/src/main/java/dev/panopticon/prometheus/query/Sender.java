@@ -40,6 +40,11 @@ public final class Sender implements Function<Set<Query>, Map<Query, Answer>> {
     return fetch.ask(requests.of(server(), time, fetch.limit()), queries);
   }
 
+  /** Sends queries that must not use up the time of those that follow. */
+  public Map<Query, Answer> leavingTime(Set<Query> queries) {
+    return new Sender(fetch.shortened(), requests, time).apply(queries);
+  }
+
   /** Sends queries in the background. They have a longer deadline, and end with their source. */
   public CompletableFuture<Map<Query, Answer>> start(Set<Query> queries) {
     Sender background = new Sender(fetch.inBackground(), requests, time);

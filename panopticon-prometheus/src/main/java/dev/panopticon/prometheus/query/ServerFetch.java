@@ -82,6 +82,11 @@ final class ServerFetch {
     return upstream.server();
   }
 
+  /** Returns a fetch that leaves a tenth of the remaining time to the queries after it. */
+  ServerFetch shortened() {
+    return new ServerFetch(options, client, upstream, endNanos - Math.max(0, left()) / 10, timeout);
+  }
+
   /** Returns a fetch that begins now, and may outlast this one. */
   ServerFetch inBackground() {
     Duration longer = options.deadline().multipliedBy(BACKGROUND_DEADLINES);
@@ -90,13 +95,13 @@ final class ServerFetch {
   }
 
   /**
-   * Waits for queries in the background, and leaves a fifth of the remaining time to later ones.
+   * Waits for queries in the background, and leaves a tenth of the remaining time to later ones.
    *
    * @param isBrief whether to wait for at most a tenth of the deadline
    * @return the cause to report for those that have not finished
    */
   String awaitBackground(CompletableFuture<?> done, boolean isBrief) {
-    long nanos = left() - left() / 5;
+    long nanos = shortened().left();
     try {
       boolean unused = await(done, isBrief ? Math.min(nanos, timeout.toNanos() / 10) : nanos);
       return isBrief ? messages.stillReading() : messages.deadline(timeout);

@@ -175,6 +175,11 @@ class SkippedQueriesIT {
           .isNotEmpty()
           .noneMatch(
               query -> query.contains("[3h") || query.contains("[24h") || query.contains("[4h"));
+      assertThat(sent)
+          .filteredOn(query -> query.contains("\"calm\"") && query.contains("\"others\""))
+          .as("the routes of a service without failures")
+          .isNotEmpty()
+          .allMatch(query -> query.contains("[30m]"));
       Query halfHour =
           cluster.component("calm").orElseThrow().checks().stream()
               .filter(check -> check.id().equals("requests"))

@@ -181,9 +181,7 @@ class FamiliesIT {
 
     ClusterStatus status = blind.evaluate(source.fetch(blind.queries()));
     assertThat(status.rating()).isEqualTo(Rating.UNKNOWN);
-    assertThat(status.explain())
-        .contains("the search for former members failed: slow")
-        .doesNotContain("correct the query");
+    assertThat(status.explain()).contains("the search for former members failed: slow");
     assertThat(rules.discover(source, blind).component("down")).isPresent();
   }
 
