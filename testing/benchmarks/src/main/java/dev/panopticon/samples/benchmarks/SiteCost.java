@@ -26,6 +26,7 @@ final class SiteCost {
   /** A watch keeps answers about the past for ten minutes, which are 40 rounds. */
   private static final int STEADY_ROUNDS = 40;
 
+  private static final int STATUS_RUNS = 3;
   private static final int FIRST_ROUNDS = 2;
   private static final int MAX_OUTAGE_ROUNDS = 8;
   private static final int DEFAULT_DEADLINE_SECONDS = 10;
@@ -59,6 +60,8 @@ final class SiteCost {
     }
   }
 
+  private record Run(Cost cost, boolean isInTime) {}
+
   private record Round(ClusterStatus status, Cost cost, double elapsedSeconds) {}
 
   private SiteCost(
@@ -83,14 +86,14 @@ final class SiteCost {
   }
 
   private void run(Instant outage) throws IOException, InterruptedException {
-    Cost unused = command("init", "--force --cluster site");
-    Cost status = command("status", "cluster.yaml");
+    judge("init", List.of(command("init", "--force --cluster site")));
+    measureStatus();
     Cluster rules = RuleFiles.load(folder.resolve("cluster.yaml"));
     Instant start =
         outage.minus(SimulatedWatch.INTERVAL.multipliedBy(FIRST_ROUNDS + STEADY_ROUNDS + 1));
     try (SimulatedWatch watch = new SimulatedWatch(rules, server.uri(), start.plusSeconds(1))) {
       for (int i = 0; i < FIRST_ROUNDS; i++) {
-        unused = healthyRound(watch, 1);
+        Cost unused = healthyRound(watch, 1);
       }
       int stride = services < 100 ? 2 : 4;
       List<Cost> rounds = new ArrayList<>();
@@ -104,12 +107,36 @@ final class SiteCost {
       double alertsMillis = alerts.getAverage();
       results.row("a steady round", steady.text());
       results.row("five grouped alerts", "Prometheus %s ms".formatted(number(alertsMillis)));
-      results.atMost(
-          "`status` compared with the alerts", status.serverMillis() / alertsMillis, 8, " x");
+
       results.atMost(
           "a steady round compared with the alerts", steady.serverMillis() / alertsMillis, 3, " x");
       measureOutage(watch, alertsMillis);
     }
+  }
+
+  private void measureStatus() throws IOException, InterruptedException {
+    List<Run> runs = new ArrayList<>();
+    DoubleSummaryStatistics alerts = new DoubleSummaryStatistics();
+    for (int i = 0; i < STATUS_RUNS; i++) {
+      alerts.accept(sendAlerts());
+      runs.add(command("status", "cluster.yaml"));
+      alerts.accept(sendAlerts());
+    }
+    judge("status", runs);
+    results.atMost(
+        "`status` compared with the alerts",
+        mean(runs).serverMillis() / alerts.getAverage(),
+        8,
+        " x");
+  }
+
+  private void judge(String verb, List<Run> runs) {
+    boolean isMet = runs.stream().allMatch(Run::isInTime);
+    results.judge("`" + verb + "`", mean(runs).text(), "the default deadline, 256 MiB", isMet);
+  }
+
+  private static Cost mean(List<Run> runs) {
+    return runs.stream().map(Run::cost).reduce(new Cost(0, 0), Cost::plus).times(1.0 / runs.size());
   }
 
   /** A refresh that is due in a skipped round is made in the next, so those count as the median. */
@@ -173,7 +200,7 @@ final class SiteCost {
   }
 
   /** Measures a command with its default deadline, or if that fails, with a long one. */
-  private Cost command(String verb, String options) throws IOException, InterruptedException {
+  private Run command(String verb, String options) throws IOException, InterruptedException {
     for (String deadline : new String[] {"", " --deadline 5m"}) {
       String words = "%s %s --prometheus %s%s".formatted(verb, options, server.uri(), deadline);
       Duration before = server.processorTime();
@@ -191,9 +218,7 @@ final class SiteCost {
           && Files.readString(folder.resolve("out")).contains("site: HEALTHY")) {
         double seconds = Double.parseDouble(figures[1]) + Double.parseDouble(figures[2]);
         Cost cost = new Cost(millisSince(before), 1_000 * seconds);
-        results.judge(
-            "`" + verb + "`", cost.text(), "the default deadline, 256 MiB", deadline.isEmpty());
-        return cost;
+        return new Run(cost, deadline.isEmpty());
       }
     }
     throw new IllegalStateException(
