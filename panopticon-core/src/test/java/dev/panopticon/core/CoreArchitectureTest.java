@@ -35,7 +35,7 @@ class CoreArchitectureTest {
       pairing text promql sample
       traffic lazy text promql sample rating
       check lazy text promql sample rating machine pairing traffic
-      plan promql sample traffic check
+      plan promql sample rating traffic check
       evidence text promql sample rating traffic check
       node text sample rating machine check evidence
       cluster lazy text promql sample rating machine traffic check plan evidence node

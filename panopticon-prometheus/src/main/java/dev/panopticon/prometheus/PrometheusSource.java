@@ -346,8 +346,9 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
     queriesOfEachCluster.forEach(queries -> distinct.addAll(List.copyOf(queries)));
     long endNanos = options.retries().nanos() + options.deadline().toNanos();
     QueryPlan stages = new QueryPlan(queriesOfEachCluster);
-    StagedQueries staged = memory.staged(stages);
-    boolean isRound = memory.noteRound(queriesOfEachCluster);
+    Instant now = options.clock().instant();
+    StagedQueries staged = memory.staged(stages, now);
+    boolean isRound = memory.noteRound(queriesOfEachCluster, now);
     UnaryOperator<Snapshot> read = sent -> merge(sent, staged.sent(sent, distinct));
     FailoverFetch.Plan needed =
         (server, asked) ->

@@ -39,13 +39,12 @@ public final class FetchMemory {
   }
 
   /** Prepares a fetch that only sends the queries that a plan needs. */
-  public StagedQueries staged(QueryPlan plan) {
-    return new StagedQueries(plan, windows, clock.instant());
+  public StagedQueries staged(QueryPlan plan, Instant now) {
+    return new StagedQueries(plan, windows, now);
   }
 
   /** Notes a fetch, and returns whether it repeats a recent one, perhaps with more of the past. */
-  public boolean noteRound(List<? extends Collection<Query>> queriesOfEachCluster) {
-    Instant now = clock.instant();
+  public boolean noteRound(List<? extends Collection<Query>> queriesOfEachCluster, Instant now) {
     fetched.values().removeIf(at -> Duration.between(at, now).abs().compareTo(MAX_INTERVAL) > 0);
     List<Integer> keys =
         queriesOfEachCluster.stream().filter(own -> !own.isEmpty()).map(FetchMemory::key).toList();

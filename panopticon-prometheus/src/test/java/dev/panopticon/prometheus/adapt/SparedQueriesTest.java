@@ -11,7 +11,6 @@ import dev.panopticon.core.sample.SampleText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -132,14 +131,15 @@ class SparedQueriesTest {
   })
   void fetch_isARound_onlyIfItRepeatsARecentOne(
       String first, String second, int seconds, boolean isRound) {
-    Iterator<Instant> times = List.of(Instant.EPOCH, Instant.ofEpochSecond(seconds)).iterator();
-    FetchMemory memory = new FetchMemory(times::next);
+    FetchMemory memory = new FetchMemory(() -> Instant.EPOCH);
 
-    assertThat(Stream.of(first, second))
-        .map(
-            texts ->
-                memory.noteRound(List.of(Stream.of(texts.split(" ", -1)).map(Query::of).toList())))
-        .containsExactly(false, isRound);
+    assertThat(memory.noteRound(List.of(queries(first)), Instant.EPOCH)).isFalse();
+    assertThat(memory.noteRound(List.of(queries(second)), Instant.ofEpochSecond(seconds)))
+        .isEqualTo(isRound);
+  }
+
+  private static List<Query> queries(String texts) {
+    return Stream.of(texts.split(" ", -1)).map(Query::of).toList();
   }
 
   private List<String> listNames(String series, List<String> current) {
