@@ -45,7 +45,7 @@ public final class ClusterDraft {
   private final Fitting fitting;
 
   /**
-   * What {@link #fittedTo} has found.
+   * The findings of {@link #fittedTo}.
    *
    * @param disabled the paths of the checks that it has disabled or left out
    * @param blind the paths of the checks that stay enabled, but have nothing to measure

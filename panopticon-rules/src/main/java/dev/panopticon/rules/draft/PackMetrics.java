@@ -82,7 +82,7 @@ final class PackMetrics {
   }
 
   /**
-   * Returns what all jobs but some had within the last day.
+   * Returns the metrics of the last day, except those of some jobs.
    *
    * @param skipped the labels of the jobs whose past is not needed
    * @param now the result of {@link #now}. A selector only excludes the jobs that have its series,

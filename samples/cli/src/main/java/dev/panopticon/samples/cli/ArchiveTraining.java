@@ -18,7 +18,7 @@ final class ArchiveTraining {
   private static final String RULES = "rules/swarm-cluster.yaml";
   private static final String SAMPLES = "samples/lab/leader-lost";
 
-  /** What {@code init} usually writes: packs, a family, and checks of requests. */
+  /** A typical file from {@code init}: packs, a family, and checks of requests. */
   private static final String SERVICES =
       """
       panopticon: 1

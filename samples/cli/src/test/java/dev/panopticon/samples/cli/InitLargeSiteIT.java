@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code init} asks of a real Prometheus, and what it says if an answer does not come. */
+/** The queries of {@code init} on a real Prometheus, and its messages if one is not answered. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class InitLargeSiteIT {
   private static final String LONG_NAME = "production-payments-and-billing-service-";
