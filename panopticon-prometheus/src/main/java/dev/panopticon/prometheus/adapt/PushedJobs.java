@@ -291,9 +291,7 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
   }
 
   private static List<String> matchers(Selector selector) {
-    return selector.matchers().stream()
-        .map(matcher -> matcher.label() + matcher.operator() + matcher.value())
-        .toList();
+    return selector.matchers().stream().map(PromqlExpression.Matcher::text).toList();
   }
 
   private static Optional<String> job(List<String> matchers) {

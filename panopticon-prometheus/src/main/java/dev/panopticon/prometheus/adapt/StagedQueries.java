@@ -33,7 +33,6 @@ public final class StagedQueries {
   private final Map<Query, Kept> kept;
   private final Map<Query, Answer> earlier = new HashMap<>();
   private final Set<Query> upToDate = new HashSet<>();
-
   private final Instant now;
 
   /** An answer that later fetches may reuse, and the time at which they should refresh it. */
@@ -45,7 +44,6 @@ public final class StagedQueries {
    * @param kept a concurrent map that all fetches of a source share
    */
   public StagedQueries(QueryPlan plan, Map<Query, Kept> kept, Instant now) {
-
     this.plan = plan;
     this.kept = kept;
     this.now = now;

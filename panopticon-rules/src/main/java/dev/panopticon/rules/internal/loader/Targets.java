@@ -53,7 +53,7 @@ record Targets(Lookup all, Lookup down, String prefix, String suffix) {
     String selector =
         up.matchers().stream()
             .filter(matcher -> !isOfMember(matcher))
-            .map(matcher -> "," + matcher.label() + matcher.operator() + matcher.value())
+            .map(matcher -> "," + matcher.text())
             .collect(
                 Collectors.joining(
                     "", "up{" + Names.label(ofMember.unquotedLabel()) + "!=\"\"", "}"));
