@@ -29,6 +29,17 @@ def listed(value):
     return value if isinstance(value, list) else [value]
 
 
+def read(text: str, commit: str) -> dict:
+    """Returns the keys of a pack, with the checks that it inherits."""
+    pack = yaml.load(text, yaml.BaseLoader)
+    if "component" in pack and "extends" in pack:
+        base = read(git("show", f"{commit}:rules/{pack['extends'].removeprefix('classpath:')}"), commit)
+        checks = (base["checks"] | pack["checks"]).items()
+        merged = {name: base["checks"].get(name, {}) | keys for name, keys in checks if keys != "~"}
+        return base | pack | {"checks": merged}
+    return pack
+
+
 def queries(pack):
     """Yields (check, query). The check is '-' for the discovery of a family."""
     for key in ("each", "calls"):
@@ -48,7 +59,7 @@ tests = {}
 for commit in sys.argv[1:]:
     for name, text in files(commit, "rules/"):
         releases[name].add(commit)
-        for check, query in queries(yaml.load(text, yaml.BaseLoader)):
+        for check, query in queries(read(text, commit)):
             sent[name, check, ""].add(commit)
             sent[name, check, re.sub(r"\s+", " ", query.strip())].add(commit)
     for name, text in files(commit, "rules/tests/"):

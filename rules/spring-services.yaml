@@ -3,11 +3,9 @@
 # For heap and file descriptors, or a fixed number of instances, use jvm-service.yaml.
 panopticon: 1
 component: spring-services
+extends: classpath:service.yaml
 title: Spring services
 description: Every Spring Boot service that Prometheus scrapes. New services and calls are found automatically.
-runbook: >-
-  First: `kubectl logs --since=10m deploy/${name}`; without Kubernetes, `journalctl -u ${name} --since -10min`.
-  Then look at the last release of the service.
 parameters:
   spring_ignored:
     type: list
@@ -15,13 +13,13 @@ parameters:
     description: jobs that are not rated
   calls_errors_healthy:
     type: number
-    default: 0.01         # ours, as in http-service.yaml
+    default: 0.01         # ours, as in service.yaml
     min: 0
     max: 1
     description: share of the requests, or of a caller's calls, that may fail while the service is healthy
   calls_errors_warning:
     type: number
-    default: 0.05         # ours, as in http-service.yaml
+    default: 0.05         # ours, as in service.yaml
     min: 0
     max: 1
     description: share of failed requests or calls above which the service is critical
@@ -35,14 +33,24 @@ parameters:
     default: 0.2          # ours: 36 requests are then missing after three minutes
     min: 0
     description: requests per second from which it is a fault if they stop altogether
-  short_window:
-    type: duration
-    default: 1m
-    description: "the recent time in which a fault must still show; at least three scrape intervals"
   spring_domain:
     type: text
     default: ""
     description: what follows the job in the host names that callers use, such as .shop.svc.cluster.local
+  # The checks below name the counters.
+  service_requests: ~
+  service_failed: ~
+  service_route: ~
+  service_durations: ~
+  service_ignored: ~
+  service_names: ~
+  service_needed: ~
+  requests_hold: ~
+with:
+  service_job: ${name}
+  service_errors_healthy: calls_errors_healthy
+  service_errors_warning: calls_errors_warning
+  service_latency: calls_latency
 suppress: { PAN-089: the example clusters of this folder have no families }
 init:
   id: services
@@ -63,58 +71,22 @@ calls:
   to: client_name
 voters: any               # a removed target is a scale-down, but one must be left
 jobs: ${name}
-changes:
-  version: '{__name__=~"(.+_)?build_info|target_info",__name__!~".*(exporter|agent|otelcol|alloy)_build_info",job="${name}"}'
-  restart: process_start_time_seconds{job="${name}"}
+roles: ~
+depends-on: ~
 checks:
   up:
-    title: Scrapes
-    fault: does not answer scrapes
-    combine: { healthy: all, warning: any }
+    combine: { warning: any }
     for: 2m               # ours: a release restarts one instance after the other
-    recover-for: 30s      # an instance that hangs or keeps crashing may answer a single scrape
-  restarts:
-    title: Restarts in 15 minutes
-    fault: keeps restarting
-    # A crash loop: each instance that is up has gone down three times in 5 minutes, and not only missed scrapes.
-    query: >-
-      label_replace(resets(up{job="${name}"}[5m]) >= 3 unless max_over_time(process_start_time_seconds{job="${name}"}[5m]) < time() - 300
-      unless on (job) (up{job="${name}"} == 1 unless resets(up{job="${name}"}[5m]) >= 3), "crashing", "all", "", "")
-      or on (job, instance) resets((-process_start_time_seconds{job="${name}"})[15m:30s])
-    voters: 0
-    healthy: value < 4 && labels.crashing == ""    # ours: a release, its rollback and a second release are three
-    warning: labels.crashing == ""
-    else: critical
-    combine: worst
   requests:
-    requests: &requests http_server_requests_seconds_count{job="${name}",uri!~"/actuator.*"}
+    requests: &requests http_server_requests_seconds_count{job="${name}",uri!~"/actuator.*|/q/.*|/health.*|/metrics"}
     failed: &failed { outcome: SERVER_ERROR }
-    by: whole-cluster
-    targets: &any count(up{job="${name}"})    # `up` rates them; this gives a vote without requests
-    window: short_window
-    healthy: calls_errors_healthy
-    warning: calls_errors_warning
-    critical-from: 10     # failures
-  routes:
-    title: Failed requests by route
-    requests: *requests
-    failed: *failed
-    by: uri
-    voters: 0             # no request yet
-    window: short_window
-    healthy: 50%
-    else: warning
-    proves-health: false  # a route may have nothing but health checks
-    for: 2m
+    for: ~
+  errors: ~
+  routes: { requests: *requests, failed: *failed, relabel: ~, by: uri }
   latency:
     # WebSockets and event streams last as long as their clients stay.
-    durations: http_server_requests_seconds{job="${name}",uri!~"/actuator.*|.*/(events|sse|stream)",status!="101"}
-    by: whole-cluster
-    targets: *any
-    window: short_window
-    healthy: calls_latency
-    else: warning
-    outliers: 2%          # a few streams or long polls
+    durations: http_server_requests_seconds{job="${name}",uri!~"/actuator.*|/q/.*|/health.*|/metrics|.*/(events|sse|stream)",status!="101"}
+  callers: ~              # `calls` knows the domain
   calls:
     title: Failed calls by caller
     fault: fails calls
@@ -142,8 +114,6 @@ checks:
     title: Incoming requests
     runbook: "First: find out whether ${name} still runs. If it does, check that its callers and its metrics still work."
     steady: *requests
-    by: whole-cluster
-    targets: *any
     window: 3m
     healthy: calls_steady
     symptom: false        # a silent callee does not explain it
@@ -156,21 +126,9 @@ checks:
       == bool count((max_over_time(group by (job) (http_client_requests_seconds_count{client_name="${name}${spring_domain}"})[4h:30m])
         or group by (job) (http_client_requests_seconds_count{client_name="${name}${spring_domain}"} offset 1d))
         and on (job) (
-          (max_over_time(sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*"}[5m]))[4h:30m]) >= ${calls_steady}
-          or sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*"}[5m] offset 1d)) >= ${calls_steady})
-          unless sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*"}[3m])) > 0))
-    critical-from: 1      # requests a second in its quietest hours
+          (max_over_time(sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[5m]))[4h:30m]) >= ${calls_steady}
+          or sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[5m] offset 1d)) >= ${calls_steady})
+          unless sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[3m])) > 0))
   hanging:
-    title: Completed requests
-    fault: lets its requests hang
     runbook: "First: `jstack PID` on an instance shows what its request threads wait for. Then look at the last release of the service."
-    # A request is counted when it ends. So requests hang if none ends while an instance has five in progress.
     steady: *requests
-    by: whole-cluster
-    targets: *any
-    unless: >-
-      count(up{job="${name}"}) unless max(http_server_requests_active_seconds_count{job="${name}"}
-      or http_server_requests_active_seconds_gcount{job="${name}"}) >= 5
-    window: short_window
-    else: critical
-    for: 30s

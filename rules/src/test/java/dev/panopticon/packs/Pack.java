@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,11 +36,34 @@ record Pack(String file, Map<?, ?> keys) {
           .map(Path::toString)
           .filter(name -> name.endsWith(".yaml"))
           .sorted()
-          .map(name -> new Pack(name, read(name)))
+          .map(name -> new Pack(name, withBase(read(name))))
           .toList();
     } catch (IOException bad) {
       throw new UncheckedIOException(bad);
     }
+  }
+
+  /** Adds the keys that a pack inherits, except for the parameters that it sets itself. */
+  private static Map<?, ?> withBase(Map<?, ?> own) {
+    if (!own.containsKey("extends")) {
+      return own;
+    }
+    Map<?, ?> all = merge(read(text(own, "extends").replace("classpath:", "")), own);
+    map(own, "with").keySet().forEach(map(all, "parameters")::remove);
+    return all;
+  }
+
+  private static Map<?, ?> merge(Map<?, ?> base, Map<?, ?> changes) {
+    Map<Object, Object> all = new LinkedHashMap<>(base);
+    changes.forEach(
+        (key, value) ->
+            all.compute(
+                key,
+                (same, old) ->
+                    old instanceof Map<?, ?> before && value instanceof Map<?, ?> after
+                        ? merge(before, after)
+                        : value));
+    return all;
   }
 
   static Map<?, ?> read(String name) {

@@ -1,16 +1,13 @@
 package dev.panopticon.rules.draft;
 
+import dev.panopticon.rules.internal.loader.Extensions;
 import dev.panopticon.rules.internal.loader.InitHints;
 import dev.panopticon.rules.internal.loader.source.Packs;
-import dev.panopticon.rules.internal.loader.source.SourceFiles;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.internal.yaml.Node.Sequence;
-import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problems;
-import dev.panopticon.rules.problem.Source;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -144,9 +141,7 @@ public record RulePack(
   }
 
   private static Optional<Pack> read(String name, Problems problems) {
-    Place nowhere = Place.whole(Source.of(name, ""));
-    return new SourceFiles(Path.of(""), problems)
-        .include("classpath:" + name, nowhere)
+    return Extensions.ofPack("classpath:" + name, problems)
         .map(
             file ->
                 new Pack(

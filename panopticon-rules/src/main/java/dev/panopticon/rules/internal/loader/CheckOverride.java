@@ -38,13 +38,13 @@ final class CheckOverride {
       if (old != null
           && old.value() instanceof Mapping check
           && change.value() instanceof Mapping keys) {
-        prepared = prepared.with(old.key(), prepare(old.name(), check, keys));
+        prepared = prepared.with(old.key(), prepare(old.key(), check, keys));
       }
     }
     return component.with(checks.key(), prepared);
   }
 
-  private static Mapping prepare(String id, Mapping check, Mapping changes) {
+  private static Mapping prepare(Scalar id, Mapping check, Mapping changes) {
     if (!changesFormula(changes)) {
       return check;
     }

@@ -9,8 +9,10 @@ import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Code;
+import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problems;
 import dev.panopticon.rules.problem.Source;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,10 +27,34 @@ import java.util.stream.Stream;
  * Resolves {@code extends}: opens the listed files, merges them, and applies the component's own
  * keys as an override.
  */
-record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems problems) {
+public record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems problems) {
   static final String KEY = "extends";
   static final int MAX_DEPTH = 10;
   static final int MAX_FILES = 100;
+
+  /**
+   * Returns the keys of a pack with those that it inherits, but without the parameters that it sets
+   * itself. It is empty if a file cannot be used.
+   */
+  public static Optional<Mapping> ofPack(String file, Problems problems) {
+    Extensions extensions =
+        new Extensions(new SourceFiles(Path.of(""), problems), Optional.empty(), problems);
+    return extensions
+        .files
+        .include(file, Place.whole(Source.of(file, "")))
+        .map(
+            keys ->
+                ComponentSource.of(keys.text("component"), keys, keys.place(), Map.of(), Map.of()))
+        .flatMap(pack -> extensions.resolve(pack, file))
+        .map(
+            pack -> {
+              Mapping open = pack.map().section("parameters");
+              for (String name : pack.with().keySet()) {
+                open = open.without(name);
+              }
+              return pack.map().with(Scalar.of("parameters", open.place()), open);
+            });
+  }
 
   /**
    * Returns the component with the content of all files that it extends, or empty if one of them
@@ -138,7 +164,8 @@ record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems problems
     Map<String, Entry> bind = new LinkedHashMap<>(merged.bind());
     bind.putAll(Includes.bind(fields, problems));
     bind.putAll(component.bind());
-    return ComponentSource.of(component.id(), changed.map(), component.place(), with, bind)
+    Mapping keys = ReleasedChecks.adopt(changed.map(), component.map());
+    return ComponentSource.of(component.id(), keys, component.place(), with, bind)
         .withBases(changed.bases());
   }
 }

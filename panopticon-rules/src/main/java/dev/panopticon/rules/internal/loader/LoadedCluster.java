@@ -158,7 +158,7 @@ public record LoadedCluster(
      */
     public Optional<String> restoredFor(String key) {
       return Optional.ofNullable(map.entries().get(key))
-          .flatMap(entry -> ReleasedChecks.replaced(check.id(), entry));
+          .flatMap(entry -> ReleasedChecks.replaced(id, entry));
     }
 
     /** Returns what it counts as failed, if it is a check on failed requests. */

@@ -25,6 +25,12 @@ final class ReleasedChecks {
   /** The keys that the released form takes from today's pack. */
   private static final Set<String> TEXTS = Set.of("title", "description", "fault", "runbook");
 
+  /** The pack that others extend. They were released with their own copies of its checks. */
+  private static final String BASE = "service";
+
+  private static final Set<String> EXTENDING =
+      Set.of("http-service", "jvm-service-trends", "spring-services");
+
   /** The file is as large as many packs together, and most clusters never need it. */
   private static final class Parsed {
     static final Mapping BY_PACK = read();
@@ -40,8 +46,29 @@ final class ReleasedChecks {
     return YamlReader.read(Source.of(name, text), text, new Problems()).orElseThrow();
   }
 
+  /**
+   * Returns the keys of a pack that extends another, with the ids of all checks placed in its own
+   * file. The history of a check is that of the pack that the user named.
+   */
+  static Mapping adopt(Mapping merged, Mapping pack) {
+    Entry checks = merged.entries().get("checks");
+    if (checks == null || !EXTENDING.contains(pack(pack.place()))) {
+      return merged;
+    }
+    Mapping own = pack.section("checks");
+    Mapping adopted = merged.section("checks");
+    for (Entry check : merged.section("checks")) {
+      String id = check.name();
+      if (pack(check.key().place()).equals(BASE)) {
+        Place place = own.has(id) ? own.keyPlace(id) : pack.keyPlace(Extensions.KEY);
+        adopted = adopted.with(Scalar.of(id, place), check.value());
+      }
+    }
+    return merged.with(checks.key(), adopted);
+  }
+
   /** Returns whether a pack has gained this check since it was released. */
-  static boolean isLater(String id, Mapping check) {
+  static boolean isLater(Scalar id, Mapping check) {
     return find(id, place(check)).filter(keys -> keys.entries().isEmpty()).isPresent();
   }
 
@@ -53,15 +80,20 @@ final class ReleasedChecks {
         .orElse(check.place());
   }
 
-  private static Optional<Mapping> find(String id, Place place) {
-    String pack = place.source().name().replaceAll("^.*[:/\\\\]|\\.yaml$", "");
+  private static String pack(Place place) {
+    return place.source().name().replaceAll("^.*[:/\\\\]|\\.yaml$", "");
+  }
+
+  private static Optional<Mapping> find(Scalar check, Place place) {
+    String id = check.text();
+    String pack = pack(pack(place).equals(BASE) ? check.place() : place);
     // A check whose id another file has taken is named FILE-ID.
     String own = id.startsWith(pack + "-") ? id.substring(pack.length() + 1) : id;
     return Parsed.BY_PACK.get(pack + "/" + own).map(Mapping.class::cast);
   }
 
   /** Returns a check in its released form, if it has one. */
-  static Optional<Mapping> of(String id, Mapping check) {
+  static Optional<Mapping> of(Scalar id, Mapping check) {
     Place place = place(check);
     Mapping released = find(id, place).orElse(null);
     if (released == null) {
@@ -73,13 +105,14 @@ final class ReleasedChecks {
             entry ->
                 TEXTS.contains(entry.name())
                     || (!entry.value().place().source().equals(place.source())
+                        && !pack(entry.value().place()).equals(BASE)
                         && !Set.of("healthy", "warning").contains(entry.name())))
         .forEach(entry -> keys.put(entry.name(), entry));
     return Optional.of(new Mapping(keys, check.place()));
   }
 
   /** Returns the key of the pack whose place a part of a released form has taken, if it is one. */
-  static Optional<String> replaced(String id, Entry part) {
+  static Optional<String> replaced(Scalar id, Entry part) {
     Place key = part.key().place();
     Place value = part.value().place();
     // No key that a file really has begins at the same character as its value.

@@ -205,9 +205,16 @@ public final class ParameterReader {
       return new Parameter(name, Type.NUMBER, Optional.empty(), Bounds.NONE, place);
     }
 
+    /** Returns the name of another parameter, if a value is nothing but <code>${other}</code>. */
+    static Optional<String> passedOn(Node value) {
+      Matcher reference = INSERTED.matcher(value instanceof Scalar text ? text.text().strip() : "");
+      return reference.matches() ? Optional.of(reference.group(1)) : Optional.empty();
+    }
+
     /** Returns the words of a value, where it is computed: some of them name other parameters. */
     Set<String> mentions(Optional<Node> value) {
       Set<String> words = new LinkedHashSet<>();
+      value.flatMap(Parameter::passedOn).ifPresent(words::add);
       if (type == Type.NUMBER && value.orElse(null) instanceof Scalar text) {
         Matcher matcher = WORD.matcher(text.text());
         while (matcher.find()) {

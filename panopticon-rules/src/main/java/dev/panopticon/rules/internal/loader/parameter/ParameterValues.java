@@ -59,6 +59,10 @@ public final class ParameterValues {
   }
 
   Optional<Object> read(Parameter parameter, Node value, Map<String, Object> others) {
+    Optional<Object> passed = Parameter.passedOn(value).map(others::get);
+    if (passed.isPresent() && canTake(parameter, passed.get())) {
+      return passed;
+    }
     if (parameter.type() == Parameter.Type.LIST) {
       return list(parameter, value).map(Object.class::cast);
     }
@@ -69,6 +73,15 @@ public final class ParameterValues {
       case NUMBER -> number(parameter, scalar, others).map(Object.class::cast);
       case DURATION -> duration(parameter, scalar).map(Object.class::cast);
       case TEXT, LIST -> Optional.of(scalar.text().strip());
+    };
+  }
+
+  private static boolean canTake(Parameter parameter, Object value) {
+    return switch (parameter.type()) {
+      case TEXT -> value instanceof String;
+      case LIST -> value instanceof List;
+      case DURATION -> value instanceof Duration;
+      case NUMBER -> false; // it is a formula, which names others without braces
     };
   }
 

@@ -175,13 +175,14 @@ public final class Parameters {
     return value == null ? parameter.byDefault() : Optional.of(value);
   }
 
-  /** Returns the parameters that a number is computed from. */
+  /** Returns the parameters that a value is computed or taken from. */
   private Set<String> needed(Parameter parameter) {
     Set<String> needed = parameter.mentions(source(parameter));
     needed.retainAll(declared.keySet());
     boolean isProse = // a value that cannot be read may hold the name of a parameter as a word
         !needed.isEmpty()
             && source(parameter).orElse(null) instanceof Node.Scalar text
+            && Parameter.passedOn(text).isEmpty()
             && !compiler.canRead(text.text());
     return isProse ? Set.of() : needed;
   }
