@@ -105,9 +105,10 @@ class ReleasedFormatTest {
   }
 
   /** Further keys may be printed today. */
-  @Test
-  void trackerState_thatWasStored_isReadWhole() throws IOException {
-    String stored = Files.readString(FOLDER.resolve("tracker-state.json"));
+  @ParameterizedTest
+  @ValueSource(strings = {"", "-bbbda62c", "-of-status-bbbda62c"})
+  void trackerState_thatWasStored_isReadWhole(String suffix) throws IOException {
+    String stored = Files.readString(FOLDER.resolve("tracker-state" + suffix + ".json"));
     String printed = TrackerStateJson.print(TrackerStateJson.read(stored));
 
     assertHolds(JsonMapper.shared().readTree(printed), JsonMapper.shared().readTree(stored));

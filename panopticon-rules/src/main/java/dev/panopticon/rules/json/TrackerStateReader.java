@@ -60,7 +60,8 @@ final class TrackerStateReader {
             json.find("acknowledgement").map(this::acknowledgement));
     name.make(() -> once(subjects, subject, tracked));
     if (subject.isCheck()) {
-      checks.put(subject, check(json.get("check")));
+      // A status that was rated elsewhere leaves no memory of hold times.
+      json.find("check").ifPresent(memory -> checks.put(subject, check(memory)));
     } else {
       json.withKeys("subject", "now", "before", "told", "acknowledgement");
     }
@@ -85,7 +86,7 @@ final class TrackerStateReader {
     json.withKeys("by", "comment", "at");
     String by = json.get("by").text();
     String comment = json.get("comment").text();
-    Instant given = json.get("at").instantUntil(at);
+    Instant given = json.get("at").instant(); // it keeps its time when the clock is set back
     return json.make(() -> new Acknowledgement(by, comment, given));
   }
 

@@ -65,7 +65,7 @@ class TrackerStateJsonTest {
     }
   }
 
-  /** Answers that change at random, with maintenance and acknowledgements in between. */
+  /** Answers that change at random, with all other ways to change a state in between. */
   private static final class Script {
     private final Random random;
     private Instant at = NOON;
@@ -106,7 +106,26 @@ class TrackerStateJsonTest {
           && random.nextInt(5) == 0) {
         disturbed = disturbed.acknowledged(app, "ann", "looking");
       }
-      return disturbed;
+      return switch (random.nextInt(12)) {
+        case 0 -> {
+          at = at.minusSeconds(random.nextInt(100));
+          yield disturbed.rewound(at);
+        }
+        case 1 -> disturbed.step(CLUSTER.evaluate(next())).orElseThrow().state();
+        case 2 ->
+            disturbed
+                .step(
+                    Cluster.of(
+                        random.nextBoolean() ? "test" : "other",
+                        CLUSTER.component("db").orElseThrow()),
+                    next())
+                .orElseThrow()
+                .state();
+        case 3 ->
+            TrackerState.empty().step(CLUSTER, next()).orElseThrow().state().precededBy(disturbed);
+        case 4 -> disturbed.with(Maintenance.ofNode("node1", at, at.plusSeconds(60), ""));
+        default -> disturbed;
+      };
     }
   }
 
