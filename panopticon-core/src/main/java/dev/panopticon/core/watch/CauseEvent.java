@@ -23,8 +23,8 @@ public record CauseEvent(Kind kind, Cause cause, ClusterStatus status) {
      */
     CHANGED,
     /**
-     * It is no longer a cause: it was repaired, another cause explains it, or it was removed from
-     * the rules.
+     * Its fault is over, or was removed from the rules. A cause that another one explains later
+     * does not end before that.
      */
     ENDED
   }

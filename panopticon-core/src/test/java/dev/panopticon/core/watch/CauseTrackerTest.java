@@ -10,6 +10,7 @@ import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.SampleText;
@@ -71,6 +72,7 @@ class CauseTrackerTest {
           110/111 100/111                 | BEGAN web, CHANGED web
           110/100                         | BEGAN db, BEGAN lost_nodes
           110/111 110/110 111/111         | BEGAN web, BEGAN lost_nodes, ENDED web, ENDED lost_nodes
+          110/111 110/110 110/111         | BEGAN web, BEGAN lost_nodes, ENDED lost_nodes
           110/110 011/011                 | BEGAN lost_nodes, CHANGED lost_nodes
           110/111 away 110/111            | BEGAN web, BEGAN source, ENDED source
           110/110 away 110/110            | BEGAN lost_nodes, BEGAN source, ENDED source
@@ -83,6 +85,23 @@ class CauseTrackerTest {
     }
 
     assertThat(events).map(CauseTrackerTest::text).containsExactly(expected.split(", ", -1));
+  }
+
+  @Test
+  void cause_thatAnotherOneExplainsLater_endsOnlyWithItsFault() {
+    Component web =
+        Component.builder("web")
+            .check(component("web").checks().get(0))
+            .dependsOn("db", Impact.hard())
+            .build();
+    Cluster shop = Cluster.of("shop", web, component("db"));
+    List<String> events = new ArrayList<>();
+    for (String state : List.of("110/111", "110/001", "111/001")) {
+      Round round = tracker.track(shop, snapshot(state, events.size())).orElseThrow();
+      events.add(causes.track(round).stream().map(CauseTrackerTest::text).toList().toString());
+    }
+
+    assertThat(events).containsExactly("[BEGAN web]", "[BEGAN db]", "[ENDED web]");
   }
 
   @Test
