@@ -12,7 +12,7 @@ import java.util.Locale;
  * @param hosts the hosts on which it was seen, as far as the series name them
  * @param from the old version; empty for other kinds
  * @param to the new version; empty for other kinds
- * @param isHarmless whether the component was seen working for a while afterwards
+ * @param outcome what is known of the component after it
  */
 public record RecentChange(
     Kind kind,
@@ -21,7 +21,7 @@ public record RecentChange(
     List<String> hosts,
     String from,
     String to,
-    boolean isHarmless) {
+    Outcome outcome) {
   /** A change may be seen this much later than its effect, as another target may show it. */
   public static final Duration MAX_DELAY = Duration.ofSeconds(30);
 
@@ -33,12 +33,24 @@ public record RecentChange(
   /** Creates a change of which it is not known that it was harmless. */
   public RecentChange(
       Kind kind, String component, Instant at, List<String> hosts, String from, String to) {
-    this(kind, component, at, hosts, from, to, /* isHarmless= */ false);
+    this(kind, component, at, hosts, from, to, Outcome.SUSPECT);
   }
 
-  /** Returns this change as one after which its component was seen working. */
-  public RecentChange asHarmless() {
-    return new RecentChange(kind, component, at, hosts, from, to, /* isHarmless= */ true);
+  /** Returns a copy with another outcome. */
+  public RecentChange with(Outcome found) {
+    return new RecentChange(kind, component, at, hosts, from, to, found);
+  }
+
+  /** Returns whether it counts as harmless, which it does until the source has answered. */
+  public boolean isHarmless() {
+    return outcome != Outcome.SUSPECT;
+  }
+
+  /** The answers to the question whether a component worked for a while after its change. */
+  public enum Outcome {
+    WORKED,
+    SUSPECT,
+    UNANSWERED
   }
 
   /** The kinds of change, the most telling first. */
@@ -78,7 +90,7 @@ public record RecentChange(
 
   /** Returns the sentence for a change that is not the cause of a fault. */
   public String harmlessSentence(Instant start) {
-    return clause(start) + ", and worked afterwards.";
+    return clause(start) + (outcome == Outcome.WORKED ? ", and worked afterwards." : ".");
   }
 
   private String clause(Instant start) {

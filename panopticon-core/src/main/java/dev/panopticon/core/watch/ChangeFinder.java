@@ -11,8 +11,10 @@ import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.cluster.Role;
 import dev.panopticon.core.evidence.RecentChange;
+import dev.panopticon.core.evidence.RecentChange.Outcome;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Vote;
+import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.traffic.SteadyRule;
@@ -56,8 +58,13 @@ final class ChangeFinder {
   }
 
   /** What was found at one time for a fault with this start. */
-  private record Lookup(Instant start, Instant at, Optional<RecentChange> change) {
+  private record Lookup(
+      Instant start, Instant at, Optional<RecentChange> change, boolean isAnswered) {
     boolean covers(Instant newStart, ClusterStatus status) {
+      // The pauses grow with the age of the fault, to spare a server that is overloaded.
+      if (!isAnswered && status.at().isAfter(at.plus(Duration.between(start, at).dividedBy(4)))) {
+        return false;
+      }
       return start.equals(newStart)
           || status.at().isBefore(at.plus(PAUSE))
           || change.filter(one -> one.fits(newStart, status.cluster().together())).isPresent();
@@ -66,7 +73,7 @@ final class ChangeFinder {
 
   /**
    * Returns the status with what changed before its causes. It queries the past only for causes
-   * that have begun since the last call, and does not repeat a lookup that failed.
+   * that have begun since the last call, or whose lookup was not answered.
    *
    * @param isLate returns true if further lookups must wait for the next call
    */
@@ -86,20 +93,14 @@ final class ChangeFinder {
       if (start != null && (lookup == null || !lookup.covers(start, status))) {
         List<Component> searched = searched(status.cluster(), suspect);
         if (!searched.isEmpty() && lookups++ < MAX_LOOKUPS && !isLate.getAsBoolean()) {
-          List<RecentChange> all = read(status, searched, start, past);
-          Optional<RecentChange> change =
-              choose(status, suspect, start, all)
-                  .map(
-                      one ->
-                          workedAfter(
-                                  one,
-                                  suspect.component(),
-                                  status.cluster().hostLabel(),
-                                  start,
-                                  past)
-                              ? one.asHarmless()
-                              : one);
-          lookup = new Lookup(start, status.at(), change);
+          lookup =
+              lookUp(
+                  status,
+                  suspect,
+                  searched,
+                  start,
+                  past,
+                  Optional.ofNullable(lookup).flatMap(Lookup::change));
         }
       }
       if (lookup != null) {
@@ -147,8 +148,13 @@ final class ChangeFinder {
     return all.stream().filter(one -> !one.changes().isEmpty()).limit(MAX_COMPONENTS).toList();
   }
 
-  private static List<RecentChange> read(
-      ClusterStatus status, List<Component> searched, Instant start, Past past) {
+  private static Lookup lookUp(
+      ClusterStatus status,
+      ComponentStatus suspect,
+      List<Component> searched,
+      Instant start,
+      Past past,
+      Optional<RecentChange> earlier) {
     Set<Query> queries = new LinkedHashSet<>();
     searched.forEach(component -> queries.addAll(component.changes().values()));
     Duration before = status.cluster().together().plus(MARGIN);
@@ -157,18 +163,41 @@ final class ChangeFinder {
     Instant from = start.minus(step.multipliedBy(before.dividedBy(step)));
     List<Snapshot> snapshots = snapshots(past, queries, from, to, step);
     String hostLabel = status.cluster().hostLabel();
-    return searched.stream()
-        .flatMap(
-            component ->
-                ChangeReader.read(component, hostLabel, namespaces(status, component), snapshots)
-                    .stream())
-        .toList();
+    List<RecentChange> fitting =
+        searched.stream()
+            .flatMap(
+                component ->
+                    ChangeReader.read(
+                        component, hostLabel, namespaces(status, component), snapshots)
+                        .stream())
+            .filter(change -> change.fits(start, status.cluster().together()))
+            .filter(change -> change.isDeliberate() || isInPlace(status, suspect, change))
+            .toList();
+    boolean isRead = isAnswered(snapshots, queries);
+    Optional<RecentChange> change =
+        choose(suspect, start, fitting)
+            .map(
+                best ->
+                    merged(best, fitting)
+                        .with(outcome(best, suspect.component(), hostLabel, start, past)))
+            .or(() -> earlier.filter(one -> !isRead));
+    return new Lookup(
+        start,
+        status.at(),
+        change,
+        isRead && change.filter(one -> one.outcome() == Outcome.UNANSWERED).isEmpty());
+  }
+
+  private static boolean isAnswered(List<Snapshot> snapshots, Set<Query> queries) {
+    return snapshots.stream()
+        .flatMap(snapshot -> queries.stream().map(snapshot::answer))
+        .allMatch(answer -> answer instanceof Answer.Samples all && !all.isPartial());
   }
 
   /**
    * Returns whether a component still served its requests a minute or more after its own change.
    */
-  private static boolean workedAfter(
+  private static Outcome outcome(
       RecentChange change, Component changed, String hostLabel, Instant start, Past past) {
     Instant before =
         Collections.max(
@@ -182,18 +211,26 @@ final class ChangeFinder {
         || !change.isDeliberate()
         || !change.component().equals(changed.id())
         || !before.isBefore(start)) {
-      return false;
+      return Outcome.SUSPECT;
     }
     Set<Query> queries = new LinkedHashSet<>();
     symptoms.forEach(check -> queries.addAll(check.queries()));
+    List<Snapshot> snapshots = snapshots(past, queries, before, before, PAUSE);
     List<CheckStatus> rated =
-        snapshots(past, queries, before, before, PAUSE).stream()
+        snapshots.stream()
             .flatMap(snapshot -> symptoms.stream().map(check -> check.rate(snapshot, hostLabel)))
             .toList();
-    return rated.stream().allMatch(check -> check.rating().isHealthy())
-        && rated.stream()
-            .flatMap(check -> check.voters().stream())
-            .anyMatch(VoterStatus::provesWork);
+    boolean hasWorked =
+        rated.stream().allMatch(check -> check.rating().isHealthy())
+            && rated.stream()
+                .flatMap(check -> check.voters().stream())
+                .anyMatch(VoterStatus::provesWork);
+    if (hasWorked) {
+      return Outcome.WORKED;
+    }
+    return !snapshots.isEmpty() && isAnswered(snapshots, queries)
+        ? Outcome.SUSPECT
+        : Outcome.UNANSWERED;
   }
 
   private static List<Snapshot> snapshots(
@@ -201,7 +238,7 @@ final class ChangeFinder {
     try {
       return past.snapshots(queries, from, to, step).toList();
     } catch (RuntimeException failed) {
-      return List.of(); // the status is right without it
+      return List.of(new Snapshot(to, Map.of())); // no query is answered
     }
   }
 
@@ -232,12 +269,7 @@ final class ChangeFinder {
 
   /** Returns the latest change. One that somebody made to the suspect itself comes first. */
   private static Optional<RecentChange> choose(
-      ClusterStatus status, ComponentStatus suspect, Instant start, List<RecentChange> all) {
-    List<RecentChange> fitting =
-        all.stream()
-            .filter(change -> change.fits(start, status.cluster().together()))
-            .filter(change -> change.isDeliberate() || isInPlace(status, suspect, change))
-            .toList();
+      ComponentStatus suspect, Instant start, List<RecentChange> fitting) {
     return fitting.stream()
         .filter(change -> !bringsVersion(change, fitting))
         .min(
@@ -245,16 +277,26 @@ final class ChangeFinder {
                 .thenComparing(change -> !change.component().equals(suspect.component().id()))
                 .thenComparing(change -> change.at().isAfter(start))
                 .thenComparing(change -> Duration.between(change.at(), start).abs())
-                .thenComparing(RecentChange::kind))
-        .map(best -> merged(best, fitting));
+                .thenComparing(RecentChange::kind));
   }
 
   /** Returns a change with all its hosts. A rolling update has the time of its first instance. */
   private static RecentChange merged(RecentChange best, List<RecentChange> all) {
+    Instant rolledBack =
+        all.stream()
+            .filter(
+                one ->
+                    one.kind() == RecentChange.Kind.VERSION
+                        && one.component().equals(best.component()))
+            .filter(one -> one.from().equals(best.to()))
+            .map(RecentChange::at)
+            .filter(best.at()::isAfter)
+            .max(Comparator.naturalOrder())
+            .orElse(Instant.MIN);
     List<RecentChange> same =
         all.stream()
             .filter(one -> one.kind() == best.kind() && one.component().equals(best.component()))
-            .filter(one -> one.to().equals(best.to()))
+            .filter(one -> one.to().equals(best.to()) && one.at().isAfter(rolledBack))
             .toList();
     return new RecentChange(
         best.kind(),

@@ -13,11 +13,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Reads the changes of one component from consecutive snapshots. */
 final class ChangeReader {
@@ -76,34 +78,78 @@ final class ChangeReader {
     return steps;
   }
 
-  /**
-   * Finds instances that have a new version, and new instances with a version that no other had.
-   * Only the first sighting counts, because the old series may last for a while beside the new one.
-   */
+  /** Finds the versions that appear on an instance. The old series may last beside the new one. */
   private void versions(String label, Map<Instant, List<Sample>> steps) {
-    Map<List<String>, String> last = new HashMap<>();
-    Set<List<String>> seen = new HashSet<>();
+    Map<String, NavigableMap<Instant, List<Sample>>> byMetric = new TreeMap<>();
     steps.forEach(
-        (at, samples) -> {
-          Map<List<String>, String> earlier = Map.copyOf(last);
-          for (Sample sample : samples) {
-            String version = sample.labels().value(label);
-            if (version.isEmpty()) {
-              continue;
+        (at, samples) ->
+            samples.stream()
+                .filter(sample -> !sample.labels().value(label).isEmpty())
+                .forEach(
+                    sample ->
+                        byMetric
+                            .computeIfAbsent(sample.labels().metric(), metric -> new TreeMap<>())
+                            .computeIfAbsent(at, time -> new ArrayList<>())
+                            .add(sample)));
+    for (NavigableMap<Instant, List<Sample>> series : byMetric.values()) {
+      Map<String, List<String>> last = new HashMap<>();
+      series.forEach(
+          (at, samples) -> {
+            for (Sample sample : samples) {
+              String version = sample.labels().value(label);
+              List<String> old =
+                  last.computeIfAbsent(
+                      instance(sample), added -> replaced(label, version, at, series));
+              if (!old.isEmpty() && !old.contains(version)) {
+                found.add(
+                    new RecentChange(
+                        Kind.VERSION,
+                        component,
+                        at,
+                        hosts(sample),
+                        old.get(old.size() - 1),
+                        version));
+              }
             }
-            String metric = sample.labels().metric();
-            String instance = sample.labels().value("instance");
-            List<String> own = List.of(metric, instance);
-            boolean isNew = seen.add(List.of(metric, version));
-            boolean isNewHere = seen.add(List.of(metric, instance, version));
-            String old = earlier.getOrDefault(own, isNew ? earlier.get(List.of(metric)) : null);
-            if (isNewHere && old != null) {
-              found.add(new RecentChange(Kind.VERSION, component, at, hosts(sample), old, version));
-            }
-            last.put(own, version);
-            last.put(List.of(metric), version);
-          }
-        });
+            last.putAll(
+                samples.stream()
+                    .collect(
+                        Collectors.groupingBy(
+                            ChangeReader::instance,
+                            Collectors.mapping(
+                                one -> one.labels().value(label), Collectors.toList()))));
+          });
+    }
+  }
+
+  /**
+   * Returns the versions that a new instance replaces. If its own is running already, as at the end
+   * of a canary release, these are the versions of the instances that leave at about that time.
+   */
+  private static List<String> replaced(
+      String label, String version, Instant at, NavigableMap<Instant, List<Sample>> series) {
+    if (at.equals(series.firstKey())) {
+      return List.of();
+    }
+    List<String> running =
+        series.lowerEntry(at).getValue().stream().map(one -> one.labels().value(label)).toList();
+    if (!running.contains(version)) {
+      return running;
+    }
+    Set<String> staying =
+        series.lastEntry().getValue().stream()
+            .map(ChangeReader::instance)
+            .collect(Collectors.toSet());
+    return series.subMap(at.minus(STARTUP), at).values().stream()
+        .flatMap(List::stream)
+        .filter(one -> !staying.contains(instance(one)))
+        .map(one -> one.labels().value(label))
+        .filter(old -> !old.equals(version))
+        .toList();
+  }
+
+  private static String instance(Sample sample) {
+    return sample.labels().value("instance");
   }
 
   /** Finds series whose value rose. A generation that rose during a gap does not count. */

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -133,6 +134,14 @@ class ChangeFinderTest {
     ClusterStatus status =
         tracker.track(cluster, snapshot(cluster.queries(), START)).orElseThrow().status();
 
+    ChangeFinder.Past busy =
+        (queries, from, to, step) -> past(from.equals(to) ? Set.of() : queries, from, to, step);
+    List<Cause> unanswered = finder.addTo(status, busy, () -> false).causes();
+    assertThat(unanswered).hasSize(release < -60 ? 1 : 2);
+    assertThat(unanswered.get(0).change()).startsWith("web was updated").endsWith("earlier.");
+
+    Snapshot next = snapshot(cluster.queries(), START.plusSeconds(15));
+    status = tracker.track(cluster, next).orElseThrow().status();
     List<Cause> found = finder.addTo(status, this::past, () -> false).causes();
 
     assertThat(found.get(0).change())
@@ -240,6 +249,48 @@ class ChangeFinderTest {
         .isEqualTo(tracked.components().stream().map(ComponentStatus::rating).toList());
   }
 
+  /** Each word has the versions of three instances for 100 seconds; the last word begins at -40. */
+  @ParameterizedTest
+  @CsvSource({
+    "1-- 2-- 1--, 2 to 1",
+    "1-- -2- --1, 2 to 1",
+    "1-- 2-- 1-- 2--, 1 to 2",
+    "21- 2-2, 1 to 2",
+    "21- -11, 2 to 1",
+    "1-- --- -2-, 1 to 2",
+    "21- 212,",
+    "21- 2-- 21-,",
+    "11- 1-1,"
+  })
+  void versionThatRanBefore_isAChangeIfItReplacesAnother(String history, String update) {
+    String[] words = history.split(" ", -1);
+    Function<Instant, Snapshot> versions =
+        at -> {
+          int age = (int) (Duration.between(at, START).toSeconds() + 59) / 100;
+          String word = words[Math.max(0, words.length - 1 - age)];
+          List<Sample> samples =
+              Stream.of(0, 1, 2)
+                  .filter(i -> word.charAt(i) != '-')
+                  .map(
+                      i ->
+                          Sample.of(
+                              Labels.of(
+                                  "build",
+                                  "instance",
+                                  "n" + i,
+                                  "version",
+                                  word.substring(i, i + 1)),
+                              1))
+                  .toList();
+          return new Snapshot(at, Map.of(Query.of("web version"), Answer.of(samples)));
+        };
+    ChangeFinder.Past past =
+        (queries, from, to, step) -> past(Set.of(), from, to, step).map(Snapshot::at).map(versions);
+
+    assertThat(finder.addTo(outage("web errors a 0"), past, () -> false).causes().get(0).change())
+        .isEqualTo(update == null ? "" : "web was updated from " + update + ", 40 s earlier.");
+  }
+
   @Test
   void lookup_happensOncePerOutage() {
     events.addAll(List.of("web version a -40", "web errors a 0", "web errors b 90"));
@@ -275,7 +326,7 @@ class ChangeFinderTest {
 
   @ParameterizedTest
   @CsvSource({"true", "false"})
-  void lookup_thatFails_changesNothing_andIsNotRepeated(boolean isThrown) {
+  void lookup_thatFails_changesNothing_andIsRepeatedLater(boolean isThrown) {
     ClusterStatus tracked = outage("web errors a 0, web version a -40");
     ChangeFinder.Past failing =
         (queries, from, to, step) -> {
@@ -286,7 +337,8 @@ class ChangeFinderTest {
         };
 
     assertThat(finder.addTo(tracked, failing, () -> false)).isSameAs(tracked);
-    round(600);
+    round(65);
     assertThat(lookups).isZero();
+    assertThat(round(90).causes().get(0).change()).endsWith("40 s earlier.");
   }
 }
