@@ -2,6 +2,7 @@ package dev.panopticon.spring;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.watch.CauseEvent;
 import dev.panopticon.core.watch.FakeWatch;
 import dev.panopticon.core.watch.Panopticon;
 import dev.panopticon.core.watch.Transition;
@@ -28,8 +29,8 @@ import org.springframework.context.annotation.Lazy;
 /**
  * Auto-configuration that rates a cluster periodically in the background. The results are published
  * through the Actuator health endpoint, Micrometer meters and the log, and each {@link Transition}
- * is an application event. It is active if the property {@code panopticon.rules} is set or the
- * application has a {@link Cluster} bean.
+ * and {@link CauseEvent} is an application event. It is active if the property {@code
+ * panopticon.rules} is set or the application has a {@link Cluster} bean.
  *
  * <p>Define a bean of type {@link SampleSource} to replace the source that is created from the
  * {@link PanopticonProperties}. Inject the {@link Watch} to read the latest status, and define
@@ -98,7 +99,7 @@ public final class PanopticonAutoConfiguration {
       @Qualifier("panopticonAlerts") Optional<AlertDelivery> alerts,
       PanopticonProperties properties,
       Optional<MeterRegistry> registry,
-      TransitionEvents events,
+      WatchEvents events,
       ObjectProvider<PanopticonCustomizer> customizers) {
     Optional<ClusterMeters> meters = registry.map(ClusterMeters::new);
     SampleSource metered =
@@ -110,6 +111,8 @@ public final class PanopticonAutoConfiguration {
     interval(panopticon, properties)
         .onTransition(WatchLog::transition)
         .onTransition(events::publish)
+        .onCause(WatchLog::cause)
+        .onCause(events::publish)
         .onProblem(
             problem -> {
               WatchLog.problem(problem);
@@ -126,19 +129,20 @@ public final class PanopticonAutoConfiguration {
   ReportedWatch panopticonReportedWatch(
       @Qualifier(WATCH) Optional<Watch> real,
       ObjectProvider<FakeWatch> fake,
-      TransitionEvents events,
+      WatchEvents events,
       Optional<MeterRegistry> registry) {
     Watch watch = real.orElseGet(fake::getObject);
     if (watch instanceof FakeWatch) {
       watch.onTransition(events::publish);
+      watch.onCause(events::publish);
       registry.map(ClusterMeters::new).ifPresent(meters -> watch.onRound(meters::show));
     }
     return new ReportedWatch(watch);
   }
 
   @Bean
-  TransitionEvents panopticonEvents(ApplicationContext context) {
-    return new TransitionEvents(context);
+  WatchEvents panopticonEvents(ApplicationContext context) {
+    return new WatchEvents(context);
   }
 
   private static Panopticon interval(Panopticon panopticon, PanopticonProperties properties) {

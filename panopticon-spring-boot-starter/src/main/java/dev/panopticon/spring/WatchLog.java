@@ -1,25 +1,46 @@
 package dev.panopticon.spring;
 
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.VisibleText;
+import dev.panopticon.core.watch.CauseEvent;
 import dev.panopticon.core.watch.Transition;
 import dev.panopticon.rules.RuleWatch;
 import dev.panopticon.rules.RuleWatch.Reload;
 import dev.panopticon.rules.problem.Problem;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs the events of a watch, one line each, without stack traces. */
 final class WatchLog {
-  /** Applications set the log level by this name, so it does not follow the package. */
-  private static final Logger LOG =
-      LoggerFactory.getLogger("dev.panopticon.samples.springboot.WatchLog");
+  private static final Logger LOG = LoggerFactory.getLogger(WatchLog.class);
 
   private WatchLog() {}
 
   static void transition(Transition transition) {
-    String line = VisibleText.of(transition.toString());
-    if (transition.now().rating() == Rating.CRITICAL) {
+    LOG.debug("{}", VisibleText.of(transition.toString()));
+  }
+
+  static void cause(CauseEvent event) {
+    Cause cause = event.cause();
+    if (event.kind() == CauseEvent.Kind.ENDED) {
+      LOG.info("{}: the fault is over", cause.id());
+      return;
+    }
+    String line =
+        VisibleText.of(
+            Stream.of(
+                    cause.id(),
+                    "is",
+                    cause.rating().word() + ":",
+                    cause.sentence(),
+                    cause.change(),
+                    cause.effects())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(" ")));
+    if (cause.rating() == Rating.CRITICAL) {
       LOG.warn("{}", line);
     } else {
       LOG.info("{}", line);

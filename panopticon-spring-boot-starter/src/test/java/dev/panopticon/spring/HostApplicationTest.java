@@ -10,12 +10,14 @@ import com.sun.net.httpserver.HttpServer;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Condition;
 import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.watch.CauseEvent;
 import dev.panopticon.core.watch.FakeWatch;
 import dev.panopticon.core.watch.Transition;
 import dev.panopticon.core.watch.Watch;
@@ -66,6 +68,7 @@ class HostApplicationTest {
   @RestController
   static class Host {
     final List<Transition> heard = new CopyOnWriteArrayList<>();
+    final List<CauseEvent.Kind> causes = new CopyOnWriteArrayList<>();
     private final Watch watch;
 
     Host(Watch watch) {
@@ -77,6 +80,16 @@ class HostApplicationTest {
       if (transition.subject().isComponent()) {
         heard.add(transition);
       }
+    }
+
+    @EventListener
+    void on(CauseEvent event) {
+      causes.add(event.kind());
+    }
+
+    @GetMapping("/causes")
+    List<Cause> causes() {
+      return watch.status().causes();
     }
 
     @GetMapping("/status")
@@ -110,6 +123,11 @@ class HostApplicationTest {
     assertThat(heard)
         .extracting(transition -> transition.now().rating())
         .containsExactly(CRITICAL, HEALTHY, CRITICAL);
+    Polling.await()
+        .untilAsserted(
+            () ->
+                assertThat(context.getBean(Host.class).causes)
+                    .hasToString("[BEGAN, ENDED, BEGAN]"));
   }
 
   private Slow recoverDuringStartup(Watch watch) {
@@ -196,6 +214,8 @@ class HostApplicationTest {
                 .gauge()
                 .value())
         .isOne();
+    assertThat(context.getBean(Host.class).causes).containsExactly(CauseEvent.Kind.BEGAN);
+    assertThat(get("/causes")).startsWith("200 [{\"id\":\"database\",\"kind\":\"component\"");
     assertThat(get("/status"))
         .isEqualToIgnoringWhitespace("200 {\"shop\":" + StatusJson.print(fake.status()) + "}");
   }

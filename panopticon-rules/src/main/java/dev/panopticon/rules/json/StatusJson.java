@@ -72,6 +72,11 @@ public final class StatusJson {
     return JsonText.print(json -> new StatusJson(json).cluster(status));
   }
 
+  /** Returns one entry of the list {@code causes}, as a document of its own. */
+  public static String printCause(Cause cause) {
+    return JsonText.print(json -> new StatusJson(json).cause(cause));
+  }
+
   private void cluster(ClusterStatus status) {
     json.writeStartObject();
     json.writeNumberProperty("schema", SCHEMA);

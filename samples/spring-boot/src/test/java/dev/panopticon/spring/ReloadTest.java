@@ -74,7 +74,7 @@ class ReloadTest {
   private static final class Listening extends AppenderBase<ILoggingEvent>
       implements AutoCloseable {
     private final Logger logger =
-        (Logger) LoggerFactory.getLogger("dev.panopticon.samples.springboot.WatchLog");
+        (Logger) LoggerFactory.getLogger("dev.panopticon.spring.WatchLog");
     private final List<String> log;
 
     Listening(List<String> log) {

@@ -1,6 +1,5 @@
 package dev.panopticon.spring;
 
-import dev.panopticon.core.watch.Transition;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.springframework.context.ApplicationContext;
@@ -10,24 +9,24 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
- * Publishes transitions as application events. The first rounds can finish before the application's
- * listeners exist, so their transitions wait until the context has been refreshed.
+ * Publishes transitions and causes as application events. The first rounds can finish before the
+ * application's listeners exist, so their events wait until the context has been refreshed.
  */
-final class TransitionEvents implements ApplicationListener<ApplicationContextEvent> {
+final class WatchEvents implements ApplicationListener<ApplicationContextEvent> {
   private final ApplicationContext context;
-  private final Queue<Transition> early = new ArrayDeque<>();
+  private final Queue<Object> early = new ArrayDeque<>();
   private boolean isReady;
   private volatile boolean isClosed;
 
-  TransitionEvents(ApplicationContext context) {
+  WatchEvents(ApplicationContext context) {
     this.context = context;
   }
 
-  synchronized void publish(Transition transition) {
+  synchronized void publish(Object event) {
     if (!isReady) {
-      early.add(transition);
+      early.add(event);
     } else if (!isClosed) {
-      context.publishEvent(transition);
+      context.publishEvent(event);
     }
   }
 
