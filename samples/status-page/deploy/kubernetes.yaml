@@ -4,7 +4,7 @@ kind: Deployment # unlike a StatefulSet, it replaces a pod whose node is dead
 metadata:
   name: status-page
 spec:
-  # A second replica would have its own history, acknowledgements and maintenance.
+  # Each replica needs a volume of its own. For a pair, use kustomization.yaml.
   replicas: 1
   strategy: { type: Recreate } # only one page can open the database
   selector:
@@ -127,7 +127,7 @@ spec:
             severity: critical
           annotations:
             summary: The status page has stopped, and so have its alerts.
-            runbook: "First: `kubectl -n monitoring logs deployment/status-page --tail 50`."
+            runbook: "First: `kubectl -n monitoring logs -l app.kubernetes.io/name=status-page --tail 50`."
         - alert: StatusPageCannotAlert
           expr: panopticon_alert_delivery_failing{job="status-page"} == 1
           for: 2m
@@ -135,7 +135,7 @@ spec:
             severity: critical
           annotations:
             summary: The alerts of the status page reach no Alertmanager.
-            runbook: "First: `kubectl -n monitoring logs deployment/status-page --tail 50`."
+            runbook: "First: `kubectl -n monitoring logs -l app.kubernetes.io/name=status-page --tail 50`."
         - alert: StatusPageRefusesRules
           expr: panopticon_rules_last_reload_successful{job="status-page"} == 0
           for: 2m
@@ -143,4 +143,4 @@ spec:
             severity: warning
           annotations:
             summary: The changed rule files are invalid. The status page keeps the old rules, but a restart would fail.
-            runbook: "First: `kubectl -n monitoring logs deployment/status-page --tail 50`."
+            runbook: "First: `kubectl -n monitoring logs -l app.kubernetes.io/name=status-page --tail 50`."

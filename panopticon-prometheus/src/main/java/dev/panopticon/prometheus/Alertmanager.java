@@ -86,8 +86,9 @@ import java.util.function.Consumer;
  *
  * <p>When your application restarts, it takes over the cluster's alerts that are still firing in
  * Alertmanager. They keep their labels and start times, and are resolved if their faults are over.
- * Two watches must therefore not use the same cluster id, unless they are redundant copies with the
- * same rules.
+ * Two watches must therefore not use the same cluster id, unless they are replicas with the same
+ * rules. Replicas need no setting: each reads the firing alerts before it sends its own, and the
+ * annotation {@code last_seen} tells it which of them has measured a fault last.
  *
  * <p>One {@code Alertmanager} can serve many clusters with different ids. It and its copies share
  * at most 4 threads for each URL.
@@ -97,7 +98,7 @@ import java.util.function.Consumer;
 public final class Alertmanager {
   private static final Duration DEADLINE = Duration.ofSeconds(10);
 
-  /** Exceeds the maximum time of the two requests that a new sender makes first. */
+  /** The maximum time of the requests that a sender makes in one turn. */
   private static final Duration MAX_DELAY = DEADLINE.multipliedBy(3);
 
   private static final Duration MIN_RESEND = Duration.ofSeconds(1);
@@ -276,7 +277,8 @@ public final class Alertmanager {
     return new Silences(
         servers.keySet().stream()
             .<AlertmanagerApi>map(server -> new AlertmanagerClient(access, server, DEADLINE))
-            .toList());
+            .toList(),
+        clock);
   }
 
   /** An exception from the handler must not stop alerts from being sent. */

@@ -4,14 +4,18 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.text.Text;
 import dev.panopticon.prometheus.Silences.Silence;
+import dev.panopticon.prometheus.alerting.AlertSender;
 import dev.panopticon.prometheus.alerting.AlertmanagerApi;
 import dev.panopticon.prometheus.alerting.ListedSilence;
 import dev.panopticon.prometheus.alerting.SilenceContent;
 import dev.panopticon.prometheus.alerting.SilenceMatcher;
 import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -29,6 +33,9 @@ import java.util.stream.Collectors;
  * #reconcile} after each poll. Your application does not have to store the ids of silences.
  * Thread-safe.
  *
+ * <p>In Alertmanager, a silence lasts 5 minutes at a time, so that it ends if your application
+ * dies. {@link #reconcile} renews it, and must be called at least every 3 minutes.
+ *
  * <p>To acknowledge a fault, record what the person saw with {@code AcknowledgedFaults.of}, and
  * describe a silence with its components and severity. Then do these steps after each round, on a
  * thread that may block:
@@ -37,13 +44,18 @@ import java.util.stream.Collectors;
  *   <li>Pass the round and the acknowledgements to the {@link AlertDelivery}, which must not also
  *       be a listener of the watch.
  *   <li>Remove the acknowledgements that are exceeded or over, or whose time is up.
- *   <li>Reconcile the silences of the remaining ones.
+ *   <li>Reconcile the silences of the remaining ones. If you run replicas, leave out those whose
+ *       queries have failed for minutes, or they would hide a new outage that another replica sees.
  * </ol>
  *
  * <p>So that a crash loses no notification, store exceeded acknowledgements until they are over.
  * After a start, pass each of them to the delivery in the first round that exceeds it.
  */
 public final class SilenceReconciler {
+  private static final Duration LEASE = Duration.ofMinutes(5);
+  private static final Duration RENEW_EVERY = Duration.ofMinutes(1);
+
+  private final Clock clock;
   private final List<AlertmanagerApi> clients;
   private final Silences silences;
   private final String cluster;
@@ -52,24 +64,28 @@ public final class SilenceReconciler {
   /** The silences that were created or recognized, by id. */
   private final Map<String, Silence> owned = new LinkedHashMap<>();
 
+  /** The own silences as Alertmanager has them, by id. */
+  private final Map<String, SilenceContent> leases = new HashMap<>();
+
   /** The ids of own silences that are no longer wanted. */
   private final Set<String> obsolete = new LinkedHashSet<>();
 
   /** The silences whose creation failed. Alertmanager may have them all the same. */
   private final Set<Silence> unconfirmed = new HashSet<>();
 
-  /** The wanted silences that a user has expired in Alertmanager. */
+  /** The wanted silences that must not be created again. */
   private final Set<Silence> dismissed = new HashSet<>();
 
   private boolean hasListed;
 
-  SilenceReconciler(List<AlertmanagerApi> clients, String cluster, String marker) {
+  SilenceReconciler(List<AlertmanagerApi> clients, String cluster, String marker, Clock clock) {
     if (marker.isBlank()) {
       throw new IllegalArgumentException(
           "the marker must be the beginning of your comments, was blank");
     }
     this.clients = clients;
-    this.silences = new Silences(clients);
+    this.silences = new Silences(clients, clock);
+    this.clock = clock;
     this.cluster = Objects.requireNonNull(cluster, "cluster");
     this.marker = Text.visible(marker);
   }
@@ -121,7 +137,8 @@ public final class SilenceReconciler {
    * Updates the silences in Alertmanager to match the given ones. It creates the wanted silences
    * that Alertmanager does not have. It expires the silences that you passed in earlier calls but
    * not in this one. If a user has expired a wanted silence in Alertmanager, it is not created
-   * again.
+   * again. The same holds if it ran out while your application was stopped, or if a replica has
+   * reopened one of its alerts for a later fault.
    *
    * <p>The first call that can read the silences also cleans up after earlier runs of your
    * application. It expires this cluster's silences that are not wanted and whose comments begin
@@ -174,8 +191,13 @@ public final class SilenceReconciler {
             .filter(one -> one.isActive() && one.canMatch(cluster, labels))
             .map(SilenceReconciler::other)
             .toList();
+
+    for (String id : List.copyOf(owned.keySet())) {
+      renew(id, problems);
+    }
     expireObsolete(problems);
     createMissing(all, problems);
+    leases.keySet().retainAll(owned.keySet());
     Map<Silence, String> active = new HashMap<>();
     listed.ifPresent(found -> owned.forEach((id, silence) -> active.put(silence, id)));
     return new Result(active, others, List.copyOf(problems));
@@ -221,15 +243,22 @@ public final class SilenceReconciler {
       Silence own = owned.get(one.id());
       if (!one.isExpired()) {
         unexpired.add(one.id());
+        leases.put(one.id(), one.content());
         if (own == null && !obsolete.contains(one.id())) {
           recognize(one, expected);
         }
-      } else if (own != null) {
+      } else if (own != null && !hasRunOut(one, own)) {
         dismissed.add(own);
+      } else if (!hasListed) {
+        // During a long stop, the outage may have ended and another begun.
+        wanted.stream()
+            .filter(silence -> Silences.content(silence).includes(one.content()))
+            .forEach(dismissed::add);
       }
     }
     owned.keySet().retainAll(unexpired);
     obsolete.retainAll(unexpired);
+    dismissed.removeIf(owned::containsValue);
     unconfirmed.clear();
     hasListed = true;
   }
@@ -240,7 +269,7 @@ public final class SilenceReconciler {
    */
   private void recognize(ListedSilence one, Map<Silence, SilenceContent> expected) {
     for (Map.Entry<Silence, SilenceContent> entry : expected.entrySet()) {
-      if (entry.getValue().isSameAs(one.content())) {
+      if (entry.getValue().includes(one.content())) {
         owned.put(one.id(), entry.getKey());
         return;
       }
@@ -266,13 +295,60 @@ public final class SilenceReconciler {
     for (Silence silence : wanted) {
       if (!owned.containsValue(silence) && !dismissed.contains(silence)) {
         try {
-          owned.put(silences.create(silence), silence);
+          post(silence, silence.from(), Optional.empty());
         } catch (IOException failed) {
           unconfirmed.add(silence);
           problems.add(String.valueOf(failed.getMessage()));
         }
       }
     }
+  }
+
+  /** Returns whether a silence ended for lack of renewal. One that a user expires ends earlier. */
+  private boolean hasRunOut(ListedSilence expired, Silence own) {
+    Instant end = Objects.requireNonNull(leases.get(expired.id())).to();
+    return expired.content().to().toEpochMilli() >= end.toEpochMilli()
+        && clock.instant().isBefore(own.to());
+  }
+
+  private void renew(String id, Set<String> problems) throws InterruptedException {
+    Silence silence = Objects.requireNonNull(owned.get(id));
+    SilenceContent lease = Objects.requireNonNull(leases.get(id));
+    Instant end = leaseEnd(silence);
+    long gainMillis = Math.abs(end.toEpochMilli() - lease.to().toEpochMilli());
+    if (gainMillis >= (end.equals(silence.to()) ? 1 : RENEW_EVERY.toMillis())) {
+      for (AlertmanagerApi client : clients) {
+        if (AlertSender.isReopened(client, cluster, silence.components(), silence.from())) {
+          owned.remove(id);
+          obsolete.add(id);
+          dismissed.add(silence);
+          return;
+        }
+      }
+      try {
+        // Alertmanager keeps the id only if the start stays the same.
+        post(silence, lease.from(), Optional.of(id));
+      } catch (IOException failed) {
+        problems.add(String.valueOf(failed.getMessage()));
+        if (lease.to().isBefore(clock.instant())) {
+          owned.remove(id);
+        }
+      }
+    }
+  }
+
+  private void post(Silence silence, Instant from, Optional<String> oldId)
+      throws IOException, InterruptedException {
+    SilenceContent lease = Silences.content(silence).between(from, leaseEnd(silence));
+    String id = silences.post(lease, oldId);
+    oldId.ifPresent(owned::remove);
+    owned.put(id, silence);
+    leases.put(id, lease);
+  }
+
+  private Instant leaseEnd(Silence silence) {
+    Instant start = Collections.max(List.of(clock.instant(), silence.from()));
+    return Collections.min(List.of(start.plus(LEASE), silence.to()));
   }
 
   private static Other other(ListedSilence listed) {

@@ -5,9 +5,11 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.prometheus.alerting.AlertmanagerApi;
 import dev.panopticon.prometheus.alerting.SilenceContent;
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,8 +26,10 @@ public final class Silences {
   private static final int NOT_FOUND = 404;
 
   private final List<AlertmanagerApi> clients;
+  private final Clock clock;
 
-  Silences(List<AlertmanagerApi> clients) {
+  Silences(List<AlertmanagerApi> clients, Clock clock) {
+    this.clock = clock;
     this.clients = clients;
   }
 
@@ -89,11 +93,11 @@ public final class Silences {
    * @param cluster the value of the alerts' {@code cluster} label
    * @param marker the text with which the comments of all your silences begin, such as {@code
    *     Acknowledged in the portal}. The reconciler uses it to recognize your silences after your
-   *     application has restarted
+   *     application has restarted. Give each replica its own
    * @throws IllegalArgumentException if {@code marker} is blank
    */
   public SilenceReconciler reconciler(String cluster, String marker) {
-    return new SilenceReconciler(clients, cluster, marker);
+    return new SilenceReconciler(clients, cluster, marker, clock);
   }
 
   static SilenceContent content(Silence silence) {
@@ -111,10 +115,16 @@ public final class Silences {
    * @throws IOException if no Alertmanager accepts it; the message gives the cause for each of them
    */
   public String create(Silence silence) throws IOException, InterruptedException {
+    return post(content(silence), Optional.empty());
+  }
+
+  /** Creates or updates a silence. Returns its id, which an update may change. */
+  String post(SilenceContent content, Optional<String> id)
+      throws IOException, InterruptedException {
     List<String> failures = new ArrayList<>();
     for (AlertmanagerApi client : clients) {
       try {
-        AlertmanagerApi.Reply reply = client.send("POST", "silences", content(silence).json());
+        AlertmanagerApi.Reply reply = client.send("POST", "silences", content.json(id));
         Matcher created = CREATED.matcher(reply.text());
         if (reply.isSuccess() && created.find()) {
           return created.group(1);

@@ -9,6 +9,8 @@ import dev.panopticon.prometheus.Silences.Silence;
 import dev.panopticon.prometheus.alerting.AlertmanagerApi;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +32,7 @@ class SilenceReconcilerTest {
   private final Set<String> unanswered = new HashSet<>();
   private boolean isListForbidden;
   private int created;
+  private Instant now = NOON;
   private final SilenceReconciler reconciler = reconciler();
 
   @Test
@@ -50,9 +53,28 @@ class SilenceReconcilerTest {
     assertThat(reconciler.reconcile(List.of(DB)).active()).isEqualTo(Map.of(DB, "2"));
 
     expired.add("2");
+    stored.put("2", stored.get("2").replace(DB.to().toString(), NOON.toString()));
     reconciler.reconcile(List.of(DB));
     assertThat(reconciler.reconcile(List.of(DB)).active()).isEmpty();
     assertThat(created).isEqualTo(2);
+  }
+
+  @Test
+  void longSilence_isRenewedAfterARestart_andCreatedAgainIfItRanOut() throws Exception {
+    List<Silence> wanted =
+        List.of(new Silence("shop", List.of("db"), NOON, NOON.plusSeconds(720), "Ann", "Seen"));
+    reconciler().reconcile(wanted);
+    assertThat(stored.get("1")).contains("12:05:00Z");
+
+    now = NOON.plusSeconds(120);
+    reconciler.reconcile(wanted);
+    assertThat(stored).containsOnlyKeys("1");
+    assertThat(stored.get("1")).contains("12:07:00Z");
+
+    now = NOON.plusSeconds(600);
+    expired.add("1");
+    reconciler.reconcile(wanted);
+    assertThat(stored.get("2")).contains("12:12:00Z");
   }
 
   @Test
@@ -166,7 +188,8 @@ class SilenceReconcilerTest {
   }
 
   private SilenceReconciler reconciler() {
-    return new Silences(List.of(this::send)).reconciler("shop", "Seen");
+    return new Silences(List.of(this::send), ((InstantSource) () -> now).withZone(ZoneOffset.UTC))
+        .reconciler("shop", "Seen");
   }
 
   /** A request that gets no answer has its effect all the same. */
@@ -190,8 +213,9 @@ class SilenceReconcilerTest {
     if (body.contains("too long")) {
       return new AlertmanagerApi.Reply(400, "");
     }
-    created++;
-    stored.put(Integer.toString(created), body);
+    String update = "\"id\":\"" + created + "\",";
+    created += body.contains(update) ? 0 : 1;
+    stored.put(Integer.toString(created), body.replace(update, ""));
     return new AlertmanagerApi.Reply(200, "{\"silenceID\":\"" + created + "\"}");
   }
 

@@ -1,19 +1,19 @@
 package dev.panopticon.prometheus.alerting;
 
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
-import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -32,6 +32,10 @@ public final class ActiveAlerts {
   private final AlertRules rules;
   private final Map<Alert.Name, Alert> firing = new LinkedHashMap<>();
   private final Map<Alert.Name, Resolved> resolved = new LinkedHashMap<>();
+
+  /** The alerts that were silenced when they were last listed, and may have ended since. */
+  private final Set<Alert.Name> silenced = new HashSet<>();
+
   private long changes;
   private boolean isSent;
   private @Nullable Round last;
@@ -95,13 +99,18 @@ public final class ActiveAlerts {
 
   private void evaluate(Round round, Instant now) {
     Map<Alert.Name, Alert> wanted = new LinkedHashMap<>();
-    for (Alert alert : rules.next(round, firing.values(), betweenRounds, now)) {
-      wanted.put(alert.name(), notAfter(alert, now));
+    SourceState source = new SourceState(round.status());
+    for (Alert next : rules.next(round, firing.values(), betweenRounds, now)) {
+      Alert open = firing.get(next.name());
+      Alert alert = open == null ? reopenedIfUnnoticed(next, round, now) : next;
+      Instant seenAt =
+          open == null || source.confirms(alert, round.status()) ? lastRoundAt : open.seenAt();
+      wanted.put(alert.name(), notAfter(alert.seen(seenAt), now));
     }
     changes += wanted.keySet().equals(firing.keySet()) ? 0 : 1;
     for (Alert alert : firing.values()) {
       if (!wanted.containsKey(alert.name())) {
-        Alert ended = alert.with(ending(alert, round.status()));
+        Alert ended = alert.with(ending(alert, round.status())).with(AlertEvidence.NONE);
         resolved.put(alert.name(), new Resolved(notAfter(ended, now), now, changes));
       }
     }
@@ -111,30 +120,40 @@ public final class ActiveAlerts {
     resolved.values().removeIf(ended -> ended.at().isBefore(oldest));
     firing.clear();
     firing.putAll(wanted);
+    silenced.removeIf(name -> !firing.containsKey(name) && !resolved.containsKey(name));
+  }
+
+  /**
+   * Alertmanager does not report the end of a silenced alert, and would take the next outage for a
+   * repetition. The silence may be that of another replica, which this one cannot end first.
+   */
+  private Alert reopenedIfUnnoticed(Alert alert, Round round, Instant now) {
+    if (!silenced.contains(alert.name()) || !resolved.containsKey(alert.name())) {
+      return alert;
+    }
+    Alert.Name name =
+        alert.name().begun(alert.severity(), Optional.of(now), round.status().cluster());
+    return new Alert(name, alert.startsAt(), alert.notes(), alert.evidence());
   }
 
   /** An alert also ends when another one replaces it, which must not read like a recovery. */
   private static Alert.Notes ending(Alert alert, ClusterStatus status) {
     String id = alert.name().component();
     Alert.Notes last = alert.notes();
-    if (id.equals(RootCause.SOURCE)) {
-      return last.startingWith("It is over: samples arrive again. Before:");
-    }
-    Optional<Rating> rating = status.component(id).map(ComponentStatus::rating);
-    if (rating.filter(Rating::isHealthy).isPresent()) {
-      // The last summary often says that the recovery is not complete yet.
-      return new Alert.Notes(
-          "It is over: %s is healthy again.".formatted(id),
-          last.explanation(),
-          last.runbook(),
-          last.links());
-    }
-    return last.startingWith(
-        rating
-            .map(
-                now ->
-                    "This alert has ended, but %s is rated %s. Before:".formatted(id, now.word()))
-            .orElse("This alert has ended, because %s is no longer rated. Before:".formatted(id)));
+    String summary =
+        id.equals(RootCause.SOURCE)
+            ? "It is over: samples arrive again."
+            : status
+                .component(id)
+                .map(
+                    one ->
+                        one.rating().isHealthy()
+                            ? "It is over: %s is healthy again."
+                            : "This alert has ended, but %s is not healthy yet.")
+                .orElse("This alert has ended, because %s is no longer rated.")
+                .replace("%s", id);
+    // The last reasons would say that the fault is still there.
+    return new Alert.Notes(summary, "", last.runbook(), last.links());
   }
 
   /**
@@ -167,6 +186,59 @@ public final class ActiveAlerts {
           .forEach(cause -> components.addAll(cause.takesDown()));
       firing.keySet().removeIf(name -> components.contains(name.component()));
     }
+    takeOver(adopted, round, machineTime);
+  }
+
+  /**
+   * Follows the alerts of other replicas. One for a fault that this replica would report under
+   * other labels replaces its own. One whose sender has died or lost its source is taken over.
+   *
+   * @param found the alerts that are firing in an Alertmanager
+   * @param muted those of them that are silenced
+   */
+  synchronized void follow(List<Alert> found, List<Alert> muted, Instant machineTime) {
+    Round round = Objects.requireNonNull(last);
+    Set<Alert.Name> listed = found.stream().map(Alert::name).collect(Collectors.toSet());
+    Set<Alert.Name> stillSilenced = muted.stream().map(Alert::name).collect(Collectors.toSet());
+    silenced.removeIf(name -> listed.contains(name) && !stillSilenced.contains(name));
+    List<Alert> adopted = new ArrayList<>();
+    for (Alert alert : found) {
+      Alert.Name name = alert.name();
+      // A later outage must not continue under the labels and the silence of one that is over.
+      if (settings.isRecent(alert.seenAt(), machineTime) && !silenced.contains(name)) {
+        resolved.computeIfPresent(
+            name, (same, end) -> alert.seenAt().isAfter(end.at()) ? null : end);
+      }
+      if (firing.containsKey(name)
+          || resolved.containsKey(name)
+          || alert.seenAt().equals(Instant.EPOCH)
+          || !name.cluster().equals(round.status().cluster().id())) {
+        continue;
+      }
+      boolean replacesOwn =
+          firing
+              .keySet()
+              .removeIf(
+                  own ->
+                      !listed.contains(own)
+                          && own.component().equals(name.component())
+                          && own.severity() == name.severity());
+      if (replacesOwn
+          || alert
+              .seenAt()
+              .plus(settings.confirmedWithin())
+              .plus(betweenRounds)
+              .isBefore(lastRoundAt)) {
+        adopted.add(alert);
+      }
+    }
+    silenced.addAll(stillSilenced);
+    if (!adopted.isEmpty()) {
+      takeOver(adopted, round, machineTime);
+    }
+  }
+
+  private void takeOver(List<Alert> adopted, Round round, Instant machineTime) {
     for (Alert alert : adopted) {
       // An alert about lost nodes names all its checks. If it has none, they have recovered.
       boolean mayLackChecks = alert.evidence().checks().isEmpty() && alert.name().nodes().isEmpty();
@@ -210,30 +282,18 @@ public final class ActiveAlerts {
   }
 
   /**
-   * Returns the alerts to send now. A resolved alert is not repeated while another of its group
-   * fires: if that one is silenced, Alertmanager would report the whole group as resolved.
+   * Returns the alerts to send now.
    *
    * @param since the time since which the Alertmanager may have missed requests
-   * @param accepted the {@link Notice#changes} of the last notice that the Alertmanager accepted
    */
-  synchronized Notice notice(Instant now, Instant since, long accepted) {
-    Set<String> groups =
-        firing.keySet().stream().map(Alert.Name::fault).collect(Collectors.toSet());
+  synchronized Notice notice(Instant now, Instant since) {
     return new Notice(
         changes,
         firing.values().stream().map(alert -> notAfter(alert, now)).toList(),
         resolved.values().stream()
             .filter(ended -> !ended.at().plus(KEEPS_RESOLVED).isBefore(since))
-            .filter(
-                ended ->
-                    ended.change() > accepted || !groups.contains(ended.alert().name().fault()))
             .toList(),
         heartbeat(now));
-  }
-
-  /** Returns the alerts for an Alertmanager that has accepted none yet. */
-  Notice notice(Instant now, Instant since) {
-    return notice(now, since, 0);
   }
 
   private Optional<Heartbeat> heartbeat(Instant now) {

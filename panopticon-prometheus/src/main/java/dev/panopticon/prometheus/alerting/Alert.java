@@ -17,8 +17,13 @@ import java.util.stream.Stream;
  * @param startsAt the time at which it began to fire
  * @param notes the annotations, which may change while it is firing
  * @param evidence the checks that must be seen to recover before the alert may end
+ * @param seenAt when its fault was last measured; the epoch if that is not known
  */
-record Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence) {
+record Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence, Instant seenAt) {
+  Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence) {
+    this(name, startsAt, notes, evidence, Instant.EPOCH);
+  }
+
   Alert(Name name, Instant startsAt, Notes notes) {
     this(name, startsAt, notes, AlertEvidence.NONE);
   }
@@ -140,14 +145,18 @@ record Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence) {
   }
 
   Alert startedAt(Instant start) {
-    return new Alert(name, start, notes, evidence);
+    return new Alert(name, start, notes, evidence, seenAt);
   }
 
   Alert with(AlertEvidence newer) {
-    return new Alert(name, startsAt, notes, newer);
+    return new Alert(name, startsAt, notes, newer, seenAt);
   }
 
   Alert with(Notes newer) {
-    return new Alert(name, startsAt, newer, evidence);
+    return new Alert(name, startsAt, newer, evidence, seenAt);
+  }
+
+  Alert seen(Instant at) {
+    return new Alert(name, startsAt, notes, evidence, at);
   }
 }

@@ -54,8 +54,12 @@ final class AlertJson {
 
   /** Returns the alerts in Alertmanager's list that have exactly the labels that we would send. */
   static List<Alert> read(String document) {
+    return read(JsonValue.array(document).orElse(List.of()));
+  }
+
+  static List<Alert> read(List<JsonValue> listed) {
     List<Alert> alerts = new ArrayList<>();
-    for (JsonValue alert : JsonValue.array(document).orElse(List.of())) {
+    for (JsonValue alert : listed) {
       Map<String, String> labels = new HashMap<>();
       alert.get("labels").fields().forEach((name, value) -> labels.put(name, value.text()));
       JsonValue annotations = alert.get("annotations");
@@ -71,6 +75,7 @@ final class AlertJson {
           .flatMap(
               name ->
                   alert.get("startsAt").instant().map(at -> new Alert(name, at, notes, evidence)))
+          .map(one -> one.seen(annotations.get("last_seen").instant().orElse(Instant.EPOCH)))
           .ifPresent(alerts::add);
     }
     return alerts;
@@ -89,6 +94,7 @@ final class AlertJson {
     Map<String, String> state = new LinkedHashMap<>();
     state.put("checks", alert.evidence().text());
     state.put(RULE_LABELS, String.join(", ", alert.name().custom().keySet()));
+    state.put("last_seen", alert.seenAt().equals(Instant.EPOCH) ? "" : alert.seenAt().toString());
     write(alert.name().labels(), alert.notes(), state, alert.startsAt(), endsAt);
   }
 

@@ -6,8 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +28,7 @@ public final class AlertSender {
 
   private final ActiveAlerts alerts;
   private final AlertmanagerApi api;
+  private final OtherReplicas others;
   private final Clock clock;
   private final Duration resendEvery;
   private final Consumer<String> problems;
@@ -36,6 +39,7 @@ public final class AlertSender {
   private Set<Alert.Name> firing = Set.of();
   private boolean hasAdopted;
   private long sentChanges;
+  private Instant sentAt = Instant.EPOCH;
   private Instant due = Instant.EPOCH;
   private Optional<Duration> retry = Optional.empty();
 
@@ -44,6 +48,7 @@ public final class AlertSender {
       ActiveAlerts alerts, AlertmanagerApi api, Clock clock, Consumer<String> problems) {
     this.alerts = alerts;
     this.api = api;
+    this.others = new OtherReplicas(alerts.settings());
     this.clock = clock;
     this.resendEvery = alerts.settings().resendEvery();
     this.problems = problems;
@@ -116,17 +121,20 @@ public final class AlertSender {
    */
   private Optional<String> send() throws InterruptedException {
     try {
-      if (hasAdopted || adopt()) {
+      if (readAlerts()) {
         hasAdopted = true;
         alerts.markSent();
       }
       Instant now = clock.instant();
-      ActiveAlerts.Notice notice = alerts.notice(now, failingSince.orElse(now), sentChanges);
+      ActiveAlerts.Notice notice = alerts.notice(now, failingSince.orElse(now));
+      ActiveAlerts.Notice sent = others.filter(notice, now);
       Optional<String> failure =
-          new AlertPost(api).send(AlertJson.of(notice, alerts.settings(), now));
+          new AlertPost(api).send(AlertJson.of(sent, alerts.settings(), now));
       if (failure.isEmpty()) {
         alerts.markSent();
         sentChanges = notice.changes();
+        sentAt = now;
+        others.accepted(sent);
         noteAccepted(notice);
       }
       return failure;
@@ -136,24 +144,68 @@ public final class AlertSender {
   }
 
   /**
-   * Takes over the alerts of an earlier run. Returns false if it is worth trying again. A failure
-   * must not keep alerts from being sent, because a proxy may allow nothing else.
+   * Reads the alerts of an earlier run and of other replicas. Returns false if it is worth trying
+   * again. A failure must not keep alerts from being sent, because a proxy may allow nothing else.
    */
-  private boolean adopt() throws InterruptedException {
-    String path =
-        "alerts?"
-            + filter("alertname", ActiveAlerts.ALERT_NAME)
-            + "&"
-            + filter("cluster", alerts.cluster().orElseThrow());
+  private boolean readAlerts() throws InterruptedException {
+    String path = listPath(alerts.cluster().orElseThrow());
     try {
       AlertmanagerApi.Reply reply = api.send("GET", path, new byte[0]);
-      if (reply.isSuccess()) {
-        alerts.adopt(AlertJson.read(reply.text()), clock.instant());
+      Optional<List<JsonValue>> listed = JsonValue.array(reply.text());
+      if (reply.isSuccess() && listed.isPresent()) {
+        compare(listed.get());
       }
       return reply.status() / 100 != 5 && reply.status() != TOO_MANY_REQUESTS;
     } catch (IOException failed) {
       return false;
     }
+  }
+
+  private void compare(List<JsonValue> listed) throws IOException, InterruptedException {
+    Instant now = clock.instant();
+    List<Alert> found = AlertJson.read(listed);
+    if (!hasAdopted) {
+      alerts.adopt(found, now);
+    }
+    List<JsonValue> silenced =
+        listed.stream()
+            .filter(one -> !one.get("status").get("silencedBy").items().isEmpty())
+            .toList();
+    alerts.follow(found, AlertJson.read(silenced), now);
+    List<Alert.Name> gone = others.read(found);
+    if (!gone.isEmpty() && hasKeptAlerts(now)) {
+      others.haveEnded(gone, now);
+    }
+  }
+
+  /** Returns false if the alerts may have expired, or been lost in a restart of Alertmanager. */
+  private boolean hasKeptAlerts(Instant now) throws IOException, InterruptedException {
+    String status = api.send("GET", "status", new byte[0]).text();
+    return now.isBefore(sentAt.plus(alerts.settings().lifetime()))
+        && JsonValue.array("[" + status + "]").orElse(List.of()).stream()
+            .flatMap(one -> one.get("uptime").instant().stream())
+            .anyMatch(sentAt::isAfter);
+  }
+
+  /** Returns whether an Alertmanager has an alert for a later fault of one of these components. */
+  public static boolean isReopened(
+      AlertmanagerApi api, String cluster, List<String> components, Instant since)
+      throws InterruptedException {
+    try {
+      return AlertJson.read(api.send("GET", listPath(cluster), new byte[0]).text()).stream()
+          .map(Alert::name)
+          .filter(name -> components.contains(name.component()) && !name.reopened().isEmpty())
+          .anyMatch(name -> Instant.parse(name.reopened()).isAfter(since));
+    } catch (IOException | DateTimeParseException unknown) {
+      return false;
+    }
+  }
+
+  private static String listPath(String cluster) {
+    return "alerts?"
+        + filter("alertname", ActiveAlerts.ALERT_NAME)
+        + "&"
+        + filter("cluster", cluster);
   }
 
   /** The value is an id, which needs no escapes within quotes. */

@@ -2,6 +2,7 @@ package dev.panopticon.prometheus.alerting;
 
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +53,16 @@ public record AlertSettings(
   /** Returns how long a firing alert lasts if it is not sent again. */
   Duration lifetime() {
     return resendEvery.multipliedBy(INTERVALS_UNTIL_END);
+  }
+
+  /** Returns whether a replica that saw a fault at this time may be about to report it again. */
+  boolean isRecent(Instant seenAt, Instant now) {
+    return Duration.between(seenAt, now).abs().compareTo(confirmedWithin()) < 0;
+  }
+
+  /** Returns the time within which a replica that sees a fault sends its alert again. */
+  Duration confirmedWithin() {
+    return resendEvery.multipliedBy(2);
   }
 
   /** Returns how long the heartbeat lasts if it is not sent again. */

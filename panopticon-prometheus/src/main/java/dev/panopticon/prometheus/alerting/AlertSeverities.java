@@ -143,6 +143,12 @@ final class AlertSeverities {
     return guessed.contains(component);
   }
 
+  /** Returns whether a cause has no alert yet, because no check of it has passed its hold time. */
+  boolean isWaiting(String cause) {
+    return !alerted.containsKey(cause)
+        && round.status().component(cause).filter(one -> one.troubled().isEmpty()).isPresent();
+  }
+
   private boolean isGuess(ComponentStatus component, CheckStatus check) {
     Fault fault = faults.get(subject(component, check));
     return check.rating() == Rating.CRITICAL

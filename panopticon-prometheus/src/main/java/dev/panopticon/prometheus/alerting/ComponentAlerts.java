@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds the {@linkplain AlertState state} and the event of each alert of one component in a round.
@@ -214,25 +215,34 @@ final class ComponentAlerts {
   }
 
   /**
-   * Returns the group of the guessed cause, or an empty string. An alert shares it for as long as
-   * the cause has a critical alert, and the component is not to blame for any fault itself.
+   * Returns the group of a cause, or an empty string. An alert shares it for as long as the cause
+   * has a critical alert or waits for its hold time, and the component is not to blame for any
+   * fault itself. After that, it moves on to the group of a remaining cause.
    */
   private String causeToJoin(Optional<Alert> open) {
     boolean isInGap = open.isPresent() && context.source().cause().isPresent();
     if (!isInGap && failing.stream().anyMatch(check -> component.explainedBy(check).isEmpty())) {
       return "";
     }
-    List<String> guessed = context.severities().guessedCauses(component);
-    return context.after().stream()
-        .map(Alert::name)
-        .filter(other -> other.severity() == Rating.CRITICAL && other.cause().isEmpty())
-        .filter(
-            other ->
-                open.map(alert -> alert.name().cause().equals(other.fault()))
-                    .orElseGet(() -> guessed.contains(other.component())))
-        .map(Alert.Name::fault)
-        .findFirst()
-        .orElse("");
+    Optional<String> joined = open.map(alert -> alert.name().cause());
+    if (joined.filter(String::isEmpty).isPresent()) {
+      return "";
+    }
+    List<String> causes =
+        open.isPresent() ? component.explainedBy() : context.severities().guessedCauses(component);
+    List<String> groups =
+        Stream.concat(
+                context.after().stream()
+                    .map(Alert::name)
+                    .filter(other -> other.severity() == Rating.CRITICAL && other.cause().isEmpty())
+                    .filter(
+                        other ->
+                            causes.contains(other.component())
+                                || joined.equals(Optional.of(other.fault())))
+                    .map(Alert.Name::fault),
+                component.explainedBy().stream().filter(context.severities()::isWaiting))
+            .toList();
+    return joined.filter(groups::contains).or(() -> groups.stream().findFirst()).orElse("");
   }
 
   private AlertState state(Optional<Alert> open, Alert.Name name, boolean isUnseen) {

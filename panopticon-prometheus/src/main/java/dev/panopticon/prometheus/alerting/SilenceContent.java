@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
@@ -38,19 +39,26 @@ public record SilenceContent(
     return matchers;
   }
 
-  /** Ignores the start, because Alertmanager moves one that lies in the past. */
-  public boolean isSameAs(SilenceContent other) {
+  /** Returns a copy for another period. */
+  public SilenceContent between(Instant start, Instant end) {
+    return new SilenceContent(matchers, start, end, by, comment);
+  }
+
+  /** Returns whether another silence is this one, for a part of its period. */
+  public boolean includes(SilenceContent other) {
     return Set.copyOf(matchers).equals(Set.copyOf(other.matchers))
-        && to.toEpochMilli() == other.to.toEpochMilli()
+        && from.toEpochMilli() <= other.from.toEpochMilli()
+        && to.toEpochMilli() >= other.to.toEpochMilli()
         && by.equals(other.by)
         && comment.equals(other.comment);
   }
 
-  /** Returns the body of the request that creates it. */
-  public byte[] json() {
+  /** Returns the body of the request that creates it, or that updates the one with an id. */
+  public byte[] json(Optional<String> id) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), bytes)) {
       json.writeStartObject();
+      id.ifPresent(known -> json.writeStringProperty("id", known));
       json.writeArrayPropertyStart("matchers");
       for (SilenceMatcher matcher : matchers) {
         json.writeStartObject();

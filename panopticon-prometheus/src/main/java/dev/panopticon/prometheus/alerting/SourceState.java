@@ -80,4 +80,20 @@ final class SourceState {
         && Signs.isOwn(measured)
         && measured.rating() == Rating.UNKNOWN;
   }
+
+  /** Returns whether the samples of this very round show the fault of an alert. */
+  boolean confirms(Alert alert, ClusterStatus status) {
+    ComponentStatus component = status.component(alert.name().component()).orElse(null);
+    if (component == null) {
+      return isFailingNow && alert.name().component().equals(RootCause.SOURCE);
+    }
+    if (alert.evidence().checks().isEmpty()) {
+      return !affects(component) && !alert.severity().isWorseThan(component.rating());
+    }
+    return !isEmpty
+        && component.checks().stream()
+            .filter(alert.evidence()::has)
+            .map(CheckStatus::measured)
+            .anyMatch(check -> showsFault(check) && !alert.severity().isWorseThan(check.rating()));
+  }
 }

@@ -1,6 +1,8 @@
 package dev.panopticon.samples.statuspage;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.prometheus.SilenceReconciler;
@@ -8,7 +10,10 @@ import dev.panopticon.prometheus.Silences.Silence;
 import dev.panopticon.samples.statuspage.archive.AcknowledgementRepository;
 import dev.panopticon.samples.statuspage.archive.AcknowledgementRepository.Acknowledgement;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +32,22 @@ final class AlertRelay {
 
   private static final Logger LOG = LoggerFactory.getLogger(AlertRelay.class);
 
+  /** After this time without samples, a silence could hide a new outage from another replica. */
+  private static final Duration MAX_UNSEEN = Duration.ofMinutes(5);
+
   private final String cluster;
   private final String marker;
   private final AcknowledgementRepository acknowledgements;
   private final BiConsumer<Round, List<AcknowledgedFaults>> delivery;
   private final SilenceReconciler reconciler;
   private final Clock clock;
+
+  /**
+   * The acknowledgements that are no longer silenced, because their outage may have ended unseen.
+   */
+  private final Set<Long> outdated = new HashSet<>();
+
+  private volatile Map<String, Instant> unseenSince = Map.of();
   private volatile Optional<Cluster> rules = Optional.empty();
   private volatile SilenceReconciler.Result silences =
       new SilenceReconciler.Result(Map.of(), List.of(), List.of());
@@ -61,6 +76,16 @@ final class AlertRelay {
   /** Ends the acknowledgements that no longer apply and hands over the alerts, without waiting. */
   void accept(Round round) {
     delivery.accept(round, acknowledgements.review(round, clock.instant()));
+    Map<String, Instant> unseen = new HashMap<>();
+    for (ComponentStatus component : round.status().components()) {
+      String id = component.component().id();
+      if (!component.troubled().isEmpty()
+          && component.troubled().stream()
+              .noneMatch(check -> check.measured().isAnswered() || check.measured().isRejected())) {
+        unseen.put(id, unseenSince.getOrDefault(id, clock.instant()));
+      }
+    }
+    unseenSince = unseen;
     rules = Optional.of(round.status().cluster());
   }
 
@@ -95,11 +120,22 @@ final class AlertRelay {
         .faults()
         .forEach(
             (one, faults) -> {
-              if (one.until().isPresent() && !one.isExpired(now)) {
+              if (isUnseen(one, now)) {
+                outdated.add(one.id());
+              }
+              boolean isOutdated =
+                  outdated.contains(one.id()) && one.at().plus(MAX_UNSEEN).isBefore(now);
+              if (one.until().isPresent() && !one.isExpired(now) && !isOutdated) {
                 wanted.put(one.id(), silence(one, faults));
               }
             });
     return wanted;
+  }
+
+  private boolean isUnseen(Acknowledgement one, Instant now) {
+    return !one.components().contains(RootCause.SOURCE)
+        && one.components().stream()
+            .anyMatch(id -> unseenSince.getOrDefault(id, now).plus(MAX_UNSEEN).isBefore(now));
   }
 
   private Silence silence(Acknowledgement one, AcknowledgedFaults faults) {

@@ -107,7 +107,7 @@ class SilencesIT {
         assertThat(silence.path("comment").asString())
             .matches("Acknowledged on status page \\w{8}: a \"b\"");
         assertThat(Instant.parse(silence.path("endsAt").asString()))
-            .isEqualTo(given.path("until").asString());
+            .isBefore(Instant.now().plusSeconds(301));
 
         page.delete(ACKNOWLEDGEMENTS + "/" + given.path("id"));
         awaitAll(server, "alerts", "active");

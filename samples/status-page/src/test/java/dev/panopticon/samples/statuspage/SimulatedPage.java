@@ -38,6 +38,7 @@ public final class SimulatedPage {
   private final SimulatedDisk disk = SimulatedDisk.empty();
   private final AlertmanagerApi alertmanager;
   private final Clock clock;
+  private final String marker;
   private Archive archive;
   private StatusTracker tracker;
   private AlertRelay relay;
@@ -47,6 +48,11 @@ public final class SimulatedPage {
   private boolean isRunning;
 
   public SimulatedPage(AlertmanagerApi alertmanager, Clock clock) {
+    this(alertmanager, clock, SilenceMarker.WITHOUT_ID);
+  }
+
+  public SimulatedPage(AlertmanagerApi alertmanager, Clock clock, String marker) {
+    this.marker = marker;
     this.alertmanager = alertmanager;
     this.clock = clock;
     setRunning(true);
@@ -75,10 +81,10 @@ public final class SimulatedPage {
     relay =
         new AlertRelay(
             CLUSTER,
-            SilenceMarker.WITHOUT_ID,
+            marker,
             archive.acknowledgements(),
             (round, acknowledged) -> alerts.update(round, acknowledged, clock.instant()),
-            Reconcilers.of(alertmanager, CLUSTER, SilenceMarker.WITHOUT_ID),
+            Reconcilers.of(alertmanager, CLUSTER, marker, clock),
             clock);
   }
 

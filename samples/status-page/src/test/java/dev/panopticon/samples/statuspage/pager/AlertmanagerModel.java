@@ -33,6 +33,7 @@ final class AlertmanagerModel {
   private final Map<Group, Notification> lastSent = new HashMap<>();
   private final Map<String, Silence> silences = new LinkedHashMap<>();
   private int createdSilences;
+  private Instant startedAt = Instant.EPOCH;
 
   /** The HTTP status and the body of a response. */
   record Response(int status, String body) {}
@@ -60,6 +61,7 @@ final class AlertmanagerModel {
     String resource = path.split("[/?]", 2)[0];
     return switch (method + " " + resource) {
       case "POST alerts" -> receive(JsonMapper.shared().readTree(body));
+      case "GET status" -> new Response(200, "{\"uptime\":\"" + startedAt + "\"}");
       case "GET alerts" -> listAlerts();
       case "POST silences" -> silence((ObjectNode) JsonMapper.shared().readTree(body));
       case "GET silences" -> listSilences();
@@ -89,7 +91,11 @@ final class AlertmanagerModel {
 
   private Response listAlerts() {
     ArrayNode list = JsonMapper.shared().createArrayNode();
-    firing().forEach(alert -> list.add(alerts.get(alert).json()));
+    for (Map<String, String> alert : firing()) {
+      ObjectNode json = (ObjectNode) alerts.get(alert).json();
+      silencing(alert).forEach(json.putObject("status").putArray("silencedBy")::add);
+      list.add(json);
+    }
     return new Response(200, list.toString());
   }
 
@@ -135,6 +141,7 @@ final class AlertmanagerModel {
 
   /** Loses all alerts, as any restart does. A crash also loses what was not saved to disk. */
   void restart(boolean isCrash) {
+    startedAt = clock.instant();
     alerts.clear();
     nextFlush.clear();
     if (isCrash) {
@@ -154,10 +161,15 @@ final class AlertmanagerModel {
 
   /** Returns whether a silence or an inhibit rule mutes an alert. */
   boolean isMuted(Map<String, String> alert) {
-    return silences.values().stream()
-            .filter(silence -> silence.state(clock.instant()).equals("active"))
-            .anyMatch(silence -> LabelMatcher.allMatch(silence.matchers(), alert))
+    return !silencing(alert).isEmpty()
         || firing().stream().anyMatch(source -> routing.inhibits(source, alert));
+  }
+
+  private List<String> silencing(Map<String, String> alert) {
+    return silences.keySet().stream()
+        .filter(id -> silences.get(id).state(clock.instant()).equals("active"))
+        .filter(id -> LabelMatcher.allMatch(silences.get(id).matchers(), alert))
+        .toList();
   }
 
   /** Returns the notifications of the groups whose interval has passed. */

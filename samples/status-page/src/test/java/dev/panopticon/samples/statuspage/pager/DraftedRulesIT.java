@@ -83,7 +83,9 @@ class DraftedRulesIT {
         .containsExactly(
             "pager FIRING: redis critical, web critical",
             "pager RESOLVED: redis critical (resolved), web critical (resolved)");
-    assertThat(lastAlerts).contains("\"summary\":\"It is over: redis is healthy again.\"");
+    assertThat(lastAlerts)
+        .contains("\"summary\":\"It is over: redis is healthy again.\"")
+        .doesNotContain("is critical", "rated critical", "explanation");
     assertThat(users).contains("web serves its requests again, but not yet for long enough");
   }
 
