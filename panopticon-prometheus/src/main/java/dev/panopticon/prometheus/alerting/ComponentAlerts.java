@@ -220,14 +220,18 @@ final class ComponentAlerts {
    * fault itself. After that, it moves on to the group of a remaining cause.
    */
   private String causeToJoin(Optional<Alert> open) {
+    Optional<String> joined = open.map(alert -> alert.name().cause());
+    // To leave a group in which the cause has never fired would only repeat the notification.
+    if (joined
+        .filter(group -> group.isEmpty() || context.severities().isWaiting(group))
+        .isPresent()) {
+      return joined.orElseThrow();
+    }
     boolean isInGap = open.isPresent() && context.source().cause().isPresent();
     if (!isInGap && failing.stream().anyMatch(check -> component.explainedBy(check).isEmpty())) {
       return "";
     }
-    Optional<String> joined = open.map(alert -> alert.name().cause());
-    if (joined.filter(String::isEmpty).isPresent()) {
-      return "";
-    }
+
     List<String> causes =
         open.isPresent() ? component.explainedBy() : context.severities().guessedCauses(component);
     List<String> groups =

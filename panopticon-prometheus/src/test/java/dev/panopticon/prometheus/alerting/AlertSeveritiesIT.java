@@ -99,7 +99,7 @@ class AlertSeveritiesIT {
           aftermath of a warning | db=2 errors=2 +3; db=1 +1; errors=0 +1   | db critical; db critical; db warning
           aftermath and restart  | db=2 errors=2 +3; db=0 restart +1        | db critical; db critical
           aftermath is too long  | db=2 errors=2 +3; db=0 +5                | db critical; app critical
-          cause never in effect  | queue=2 errors=2 +1; queue=0 +1          | none; app critical
+          cause never in effect  | queue=2 errors=2 +1; queue=0 +1          | none; app critical with queue
           guess in maintenance   | mute:redis redis=2 errors=2 +3; redis=0 +1 | app critical; app critical
           cause in maintenance   | mute:queue queue=2 errors=2 +5           | app critical
           acknowledged before    | redis=2 +1 ack:redis; errors=2 +3        | redis critical; redis critical, app critical with redis

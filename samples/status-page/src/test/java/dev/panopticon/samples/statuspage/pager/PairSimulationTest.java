@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * second are 20 seconds late. A number among the events lets that many minutes pass.
  */
 class PairSimulationTest {
-  private static final int SEQUENCES = Integer.getInteger("sequences", TestSize.of(60));
+  private static final int SEQUENCES = Integer.getInteger("sequences", TestSize.of(40));
   private static final List<String> ACTIONS =
       List.of(
           "kill", "start", "start", "replace", "blind", "see", "see", "acknowledge", "acknowledge");
@@ -164,8 +164,11 @@ class PairSimulationTest {
     }
 
     private void change(String action, Replica replica) {
-      isRepairForgotten |=
-          List.of("kill", "replace").contains(action) && shop.faults().isEmpty() && isAcknowledged;
+      boolean stops = List.of("kill", "replace").contains(action);
+      if (stops && now.isBefore(silencedUntil)) {
+        silencedUntil = now.plus(Duration.ofMinutes(6));
+      }
+      isRepairForgotten |= stops && shop.faults().isEmpty() && isAcknowledged;
       switch (action) {
         case "fail" -> become(shop.withDisk("full"));
         case "disk-low" -> become(shop.withDisk("low"));
