@@ -1,4 +1,4 @@
-# Consul through consul_exporter, one next to each server. It counts every machine with a Consul agent: where
+# Consul through consul_exporter, usually one per server. It counts every machine with a Consul agent: where
 # clients run beside the servers, set consul_peers. Raft needs a majority of the servers.
 panopticon: 1
 component: consul
@@ -8,8 +8,9 @@ runbook: "First: `consul operator raft list-peers -stale`. Without a majority, n
 parameters:
   nodes: { type: number, min: 1, description: number of servers and clients, found-by: max(consul_raft_peers) }
   consul_peers: { type: number, default: nodes, min: 1, description: number of servers, found-by: max(consul_raft_peers) }
+  consul_exporters: { type: number, default: consul_peers, min: 1, description: "number of exporters; each reports on all servers" }
   consul_exporter_job: { type: text, default: consul, description: the job label of the exporters, found-by: consul_up }
-voters: consul_peers
+voters: consul_exporters
 jobs: ${consul_exporter_job}    # adds the check up
 roles:
   host: { description: the machines of the servers, optional: true, default: host }
@@ -52,6 +53,7 @@ checks:
     # Newer exporters have one series per status, older ones lack the label: hence "passing|".
     query: consul_health_node_status{check="serfHealth",status=~"passing|"}
     by: node
+    voters: consul_peers
     healthy: value == 1
     # Clients count here, too, and may be switched off: as many healthy nodes as there are servers are enough.
     combine: { healthy: consul_peers, warning: quorum(consul_peers) }

@@ -18,7 +18,7 @@ parameters:
     type: text
     default: envoy
     description: the job label of the instances
-    found-by: envoy_server_live
+    found-by: envoy_cluster_membership_total{envoy_cluster_name!=""}    # the sidecars of Istio rename this label
   short_window:
     type: duration
     default: 1m

@@ -29,7 +29,7 @@ parameters:
     type: text
     default: envoy
     description: the job label of the instances
-    found-by: envoy_server_live
+    found-by: envoy_cluster_membership_total{envoy_cluster_name!=""}    # the sidecars of Istio rename this label
 voters: envoy_servers
 jobs: ${envoy_job}
 roles:

@@ -41,7 +41,8 @@ init:
   id: postgres
   clients: hikaricp_connections_max or jdbc_connections_max or r2dbc_pool_max_allocated_connections
   when: >-                # none was a replica within a day; anything else may be a split brain
-    max(max_over_time(pg_replication_is_replica[1d])) == 0 and (count(up) > 1 or count(pg_up) > 1)
+    max(max_over_time(pg_replication_is_replica[1d]) or max_over_time(pg_settings_in_hot_standby[1d])) == 0
+    and (count(up) > 1 or count(pg_up) > 1)
   disable: [one-primary, replicas]
   require-all: reachable
   reason: these servers are independent
@@ -70,16 +71,20 @@ checks:
     healthy: value == 1
     combine: *any
   one-primary:
-    title: Number of primaries (needs exporter 0.14 or newer)
+    title: Number of primaries (needs exporter 0.14 or PostgreSQL 14)
     fault: does not report exactly one primary
     unit: primaries
     runbook: >-
       First: `psql -c "select pg_is_in_recovery()"` on each server, then stop the clients of the wrong primary.
       Without a primary, nothing can be written; with two, both take writes, and those of one will be lost.
     queries:
+      replicas:
+        - pg_replication_is_replica{job="${postgres_job}"}   # 0 on the primary
+        - pg_settings_in_hot_standby{job="${postgres_job}"}
       # Counts only servers that also report their role: a silent replica must not count as a primary.
-      servers: pg_scrape_collector_success{job="${postgres_job}",collector="replication"}
-      replicas: pg_replication_is_replica{job="${postgres_job}"}     # 0 on the primary
+      servers:
+        - pg_scrape_collector_success{job="${postgres_job}",collector="replication"}
+        - pg_up{job="${postgres_job}"}                       # exporters before 0.14
       connected: pg_up{job="${postgres_job}"}
       replayed: pg_replication_last_replay_seconds{job="${postgres_job}"}   # 0 before the first transaction
       standbys: pg_settings_in_hot_standby{job="${postgres_job}"}    # since PostgreSQL 14
@@ -87,8 +92,7 @@ checks:
     fold: sum
     absent: -1
     value: servers - replicas
-    valid: replicas >= 0
-    silent: unknown       # an exporter before 0.14; `reachable` rates servers that do not answer
+    silent: unknown       # no role is reported; `reachable` rates servers that do not answer
     healthy: value == 1
     # Ours. Either the primary's exporter is lost, but the replicas replayed a transaction a moment ago. Or the primary
     # answers, but has no connection left for the query about its role, which the check connections reports.
@@ -104,7 +108,9 @@ checks:
       of Prometheus. Otherwise promote the most up-to-date replica. Without a primary, nothing can be written.
     # Unlike a dead exporter, a primary that is no longer a target is lost, however recent its last write is.
     queries:
-      replica: pg_replication_is_replica{job="${postgres_job}"}
+      replica:
+        - pg_replication_is_replica{job="${postgres_job}"}
+        - pg_settings_in_hot_standby{job="${postgres_job}"}
       standby: pg_settings_in_hot_standby{job="${postgres_job}"}
       scraped: up{job="${postgres_job}"}
       connected: pg_up{job="${postgres_job}"}
