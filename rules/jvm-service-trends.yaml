@@ -6,9 +6,6 @@ component: jvm-service-trends
 extends: classpath:service.yaml
 title: JVM service (requests)
 description: Application on several instances, some of which are needed to carry the load. Its answers to requests.
-runbook: >-
-  First: `kubectl logs --since=10m deploy/${service_job} | grep Exception`; without Kubernetes, use
-  `journalctl -u ${service_job} --since -10min`. Then look at the last release of the service.
 parameters:
   service_job: { type: text, description: the job label of the instances, found-by: http_server_requests_seconds_count }
   service_instances: { type: number, min: 1, description: number of instances }

@@ -8,7 +8,7 @@ component: jvm-service
 title: JVM service
 description: Application on several instances, some of which are needed to carry the load.
 runbook: >-
-  First: `kubectl logs --since=10m deploy/${service_job}`; without Kubernetes, `journalctl -u ${service_job} --since -10min`.
+  First: `journalctl -u ${service_job} --since -10min` on a failing machine, or the log of its container.
   Then look at the last release of the service, and at what it depends on.
 parameters:
   service_job:

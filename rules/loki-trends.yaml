@@ -87,7 +87,8 @@ checks:
     title: Failed writes to the storage
     fault: cannot write to its storage
     runbook: >-
-      First: `kubectl logs POD --since=1h | grep 'failed to flush'` for an ingester. Ingesters keep the lines in
+      First: `journalctl -u loki --since -1h | grep 'failed to flush'` (in Kubernetes, `kubectl logs POD`)
+      for an ingester. Ingesters keep the lines in
       memory until it is full.
     queries:
       itself: max(up{job=~"${loki_job}"})
@@ -102,7 +103,7 @@ checks:
     title: Mean response time of writes
     fault: takes log lines slowly
     runbook: >-
-      First: `kubectl top pods` shows whether the instances lack CPU or memory. Then check the disks of the ingesters.
+      First: `top` or `kubectl top pods` shows whether the instances lack CPU or memory. Then check the disks of the ingesters.
     durations: loki_request_duration_seconds{job=~"${loki_job}",route=~".*push|otlp.*"}
     targets: *job
     window: short_window
@@ -113,7 +114,7 @@ checks:
     title: Mean response time of queries
     fault: answers queries slowly
     runbook: >-
-      First: `kubectl top pods` shows whether the instances lack CPU or memory. Then check the object store.
+      First: `top` or `kubectl top pods` shows whether the instances lack CPU or memory. Then check the object store.
     durations: loki_request_duration_seconds{job=~"${loki_job}",route=~"loki_api_v1_(query|label|series).*"}
     targets: *job
     window: short_window

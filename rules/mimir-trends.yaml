@@ -5,7 +5,8 @@ component: mimir-trends
 title: Mimir (trends)
 description: Long-term storage for metrics. How reliably it takes samples and answers queries.
 runbook: >-
-  First: `kubectl logs POD --since=1h | grep -E 'level=(warn|error)'` names the request that failed. Samples or
+  First: `journalctl -u mimir --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs POD`)
+  names the request that failed. Samples or
   answers are missing.
 parameters:
   mimir_job: { type: text, description: the job label of the instances, found-by: cortex_build_info }
@@ -93,7 +94,7 @@ checks:
     symptom: true
     unit: queries
     runbook: >-
-      First: `kubectl get pods -A | grep querier` shows whether the queriers run. Start more of them: queries wait
+      First: `pgrep -a mimir` or `kubectl get pods -A` shows whether the queriers run. Start more of them: queries wait
       until they time out.
     queries:
       running: up{job="${mimir_job}"}
@@ -108,7 +109,7 @@ checks:
     title: Mean response time of writes
     fault: takes samples slowly
     runbook: >-
-      First: `kubectl top pods` shows whether the instances lack CPU or memory. Then check the disks of the ingesters.
+      First: `top` or `kubectl top pods` shows whether the instances lack CPU or memory. Then check the disks of the ingesters.
     durations: cortex_request_duration_seconds{job="${mimir_job}",route=~".*[Pp]ush|otlp.*"}
     by: job
     voters: 0             # no request yet
@@ -120,7 +121,7 @@ checks:
     title: Mean response time of queries
     fault: answers queries slowly
     runbook: >-
-      First: `kubectl top pods` shows whether the instances lack CPU or memory. Then check the object store.
+      First: `top` or `kubectl top pods` shows whether the instances lack CPU or memory. Then check the object store.
     durations: cortex_request_duration_seconds{job="${mimir_job}",route=~".*api_v1_query(_range)?"}
     by: job
     voters: 0             # no request yet

@@ -78,7 +78,8 @@ checks:
     fault: does not upload its blocks
     unit: seconds
     runbook: >-
-      First: `kubectl logs POD --since=1h | grep -E 'level=(warn|error)'` for the ingester shows the answer of the
+      First: `journalctl -u mimir --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs POD`)
+      for the ingester shows the answer of the
       object store. Samples that exist only on its disk may be lost.
     queries:
       oldest: cortex_ingester_oldest_unshipped_block_timestamp_seconds{job="${mimir_job}"}
@@ -96,7 +97,8 @@ checks:
     title: Last synchronisation with the object store
     fault: does not see new blocks
     runbook: >-
-      First: `kubectl logs POD --since=1h | grep -E 'level=(warn|error)'` for the store gateway shows the answer of
+      First: `journalctl -u mimir --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs POD`)
+      for the store gateway shows the answer of
       the object store. Queries lack newer blocks.
     query: cortex_bucket_stores_blocks_last_successful_sync_timestamp_seconds{job="${mimir_job}",component="store-gateway"}
     voters: 0             # only store gateways have it
@@ -107,7 +109,8 @@ checks:
     fault: does not compact its blocks
     unit: seconds
     runbook: >-
-      First: `kubectl logs POD --since=1h | grep level=error` for the compactor names the tenant and the block.
+      First: `journalctl -u mimir --since -1h | grep level=error` (in Kubernetes, `kubectl logs POD`)
+      for the compactor names the tenant and the block.
       Queries become slower each day.
     queries:
       last: cortex_compactor_last_successful_run_timestamp_seconds{job="${mimir_job}"}   # 0 before the first success
@@ -123,7 +126,8 @@ checks:
     title: Runtime configuration reload
     fault: refuses its new limits
     runbook: >-
-      First: `kubectl logs POD --since=1h | grep level=error` names the mistake in the file of limits. The old limits
+      First: `journalctl -u mimir --since -1h | grep level=error` (in Kubernetes, `kubectl logs POD`)
+      names the mistake in the file of limits. The old limits
       stay in effect until it is corrected.
     query: cortex_runtime_config_last_reload_successful{job="${mimir_job}"}
     voters: 0             # only where such a file is configured

@@ -5,7 +5,8 @@ component: otel-collector-trends
 title: OpenTelemetry Collector (trends)
 description: Receives traces, metrics and logs, and forwards them to the systems that store them. How much it loses.
 runbook: >-
-  First: `kubectl logs POD --since=1h | grep 'Exporting failed'` names the exporter and the answer of its target. An
+  First: `journalctl -u 'otelcol*' --since -1h | grep 'Exporting failed'` (in Kubernetes, `kubectl logs POD`)
+  names the exporter and the answer of its target. An
   exporter gives up after 5 minutes of retries.
 parameters:
   otel_collectors: { type: number, min: 1, description: number of instances }
@@ -88,7 +89,8 @@ checks:
     symptom: true
     unit: items
     runbook: >-
-      First: `kubectl logs POD --since=1h | grep 'above soft limit'` shows whether it lacks memory. Give it more, or
+      First: `journalctl -u 'otelcol*' --since -1h | grep 'above soft limit'` (in Kubernetes, `kubectl logs POD`)
+      shows whether it lacks memory. Give it more, or
       add instances. Senders try again for a while, then lose their data.
     queries:
       running: up{job="${otel_job}"}

@@ -46,7 +46,8 @@ checks:
     fault: cannot forward its data in time
     unit: ratio
     runbook: >-
-      First: `kubectl logs POD --since=1h | grep 'Exporting failed'` names the exporter and the answer of its target.
+      First: `journalctl -u 'otelcol*' --since -1h | grep 'Exporting failed'` (in Kubernetes, `kubectl logs POD`)
+      names the exporter and the answer of its target.
       What does not fit into a full queue is lost.
     queries:
       running:            # each queue, or else the collector itself

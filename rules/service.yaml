@@ -9,7 +9,7 @@ component: service
 title: Service
 description: Instances of one application that answer requests or process work.
 runbook: >-
-  First: `kubectl logs --since=10m deploy/${service_job}`; without Kubernetes, `journalctl -u ${service_job} --since -10min`.
+  First: `journalctl -u ${service_job} --since -10min` on a failing machine, or the log of its container.
   Then look at the last release of the service, and at what it depends on.
 parameters:
   service_job: { type: text, description: the job label of the instances }

@@ -109,7 +109,8 @@ checks:
     fault: fails to write or list its blocks
     unit: failures
     runbook: >-
-      First: `kubectl logs POD --since=1h | grep -E 'flush|failed to poll'` shows the answer of the object store. Then
+      First: `journalctl -u tempo --since -1h | grep -E 'flush|failed to poll'` (in Kubernetes, `kubectl logs POD`)
+      shows the answer of the object store. Then
       check its credentials, and the free space of the instances.
     queries:
       itself: *itself
@@ -125,7 +126,8 @@ checks:
     fault: fails to compact or delete its blocks
     unit: failures
     runbook: >-
-      First: `kubectl logs POD --since=1h | grep -E 'error during compaction|job failed'` for a compactor or the
+      First: `journalctl -u tempo --since -1h | grep -E 'error during compaction|job failed'` (in Kubernetes, `kubectl logs POD`)
+      for a compactor or the
       backend scheduler. Queries become slower as blocks pile up.
     queries:
       itself: *itself
@@ -140,7 +142,7 @@ checks:
     title: Mean response time of queries
     fault: answers queries slowly
     runbook: >-
-      First: `kubectl top pods` shows whether the instances lack CPU or memory. Then check the object store.
+      First: `top` or `kubectl top pods` shows whether the instances lack CPU or memory. Then check the object store.
     durations: tempo_request_duration_seconds{job=~"${tempo_jobs}",route=~".*api_(v2_)?(traces|search|metrics).*",route!~"querier_.*"}
     targets: *itself
     window: short_window

@@ -124,7 +124,8 @@ checks:
     title: Overrides reload
     fault: refuses its new limits
     runbook: >-
-      First: `kubectl logs POD --since=1h | grep 'failed to load config'` names the mistake in the file of overrides.
+      First: `journalctl -u tempo --since -1h | grep 'failed to load config'` (in Kubernetes, `kubectl logs POD`)
+      names the mistake in the file of overrides.
       The old limits stay.
     query: tempo_runtime_config_last_reload_successful{job="${tempo_job}"}
     voters: 0             # only where such a file is configured

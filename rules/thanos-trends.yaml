@@ -5,7 +5,8 @@ component: thanos-trends
 title: Thanos (trends)
 description: Long-term storage for Prometheus. How reliably it answers queries, takes samples and reaches its object store.
 runbook: >-
-  First: `kubectl logs POD --since=1h | grep -E 'level=(warn|error)'` names the request or operation that failed.
+  First: `journalctl -u 'thanos*' --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs POD`)
+  names the request or operation that failed.
 parameters:
   thanos_job: { type: text, description: the job label of the instances, found-by: thanos_status }
   thanos_instances: { type: number, min: 1, description: number of instances }
@@ -72,7 +73,8 @@ checks:
     title: Failed operations on the object store
     fault: fails to reach its object store
     runbook: >-
-      First: `kubectl logs POD --since=1h | grep -E 'level=(warn|error)'` shows the answer of the object store. Then
+      First: `journalctl -u 'thanos*' --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs POD`)
+      shows the answer of the object store. Then
       check its credentials and limits. Samples that are not uploaded in time are lost.
     symptom: false
     requests: thanos_objstore_bucket_operations_total{job="${thanos_job}"}
@@ -88,7 +90,8 @@ checks:
     fault: drops alerts
     unit: alerts
     runbook: >-
-      First: `kubectl logs POD --since=1h | grep -E 'level=(warn|error)'` for the ruler names the Alertmanager and its
+      First: `journalctl -u 'thanos*' --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs POD`)
+      for the ruler names the Alertmanager and its
       answer. No notifications are sent.
     queries:
       running: up{job="${thanos_job}"}
@@ -120,7 +123,7 @@ checks:
     title: Mean response time of writes
     fault: takes samples slowly
     runbook: >-
-      First: `kubectl top pods` shows whether the instances lack CPU or memory. Then check the disks of the receivers.
+      First: `top` or `kubectl top pods` shows whether the instances lack CPU or memory. Then check the disks of the receivers.
     durations: http_request_duration_seconds{job="${thanos_job}",handler=~"receive|otlp"}
     by: job
     voters: 0             # no request yet
@@ -133,7 +136,7 @@ checks:
     title: Mean response time of queries
     fault: answers queries slowly
     runbook: >-
-      First: `kubectl top pods` shows whether the instances lack CPU or memory. Then check the object store.
+      First: `top` or `kubectl top pods` shows whether the instances lack CPU or memory. Then check the object store.
     durations: http_request_duration_seconds{job="${thanos_job}",handler=~"query|query_range|query-frontend"}
     by: job
     voters: 0             # no request yet

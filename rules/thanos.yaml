@@ -42,7 +42,8 @@ checks:
     title: Ready instances
     fault: is not ready
     runbook: >-
-      First: `kubectl logs POD --tail=50` shows what it waits for. A sidecar waits for its Prometheus, a store gateway
+      First: `journalctl -u 'thanos*' -n 50` (in Kubernetes, `kubectl logs POD`)
+      shows what it waits for. A sidecar waits for its Prometheus, a store gateway
       for the object store, and a receiver for its hashring.
     query: thanos_status{job="${thanos_job}",check="ready"}
     healthy: value == 1
@@ -72,7 +73,8 @@ checks:
     title: Halted compactor
     fault: has stopped compacting
     runbook: >-
-      First: `kubectl logs POD | grep halting` for the compactor names the block. Exclude it with `thanos tools bucket
+      First: `journalctl -u 'thanos*' | grep halting` (in Kubernetes, `kubectl logs POD`)
+      for the compactor names the block. Exclude it with `thanos tools bucket
       mark --objstore.config-file=FILE --id=BLOCK --marker=no-compact-mark.json --details=halted`, then restart the
       compactor: it does not go on by itself.
     query: thanos_compact_halted{job="${thanos_job}"}
@@ -84,7 +86,8 @@ checks:
     title: Configuration reload
     fault: refuses its new configuration
     runbook: >-
-      First: `kubectl logs POD --since=1h | grep level=error` names the mistake. The instance runs on with its old
+      First: `journalctl -u 'thanos*' --since -1h | grep level=error` (in Kubernetes, `kubectl logs POD`)
+      names the mistake. The instance runs on with its old
       configuration.
     # A receiver reports 0 only until it has loaded its first hashring: a later mistake shows only in its log.
     query:
