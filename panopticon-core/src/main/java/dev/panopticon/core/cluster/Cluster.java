@@ -4,6 +4,7 @@ import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.check.NodeMaintenance;
+import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.plan.CheckQueries;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A complete set of rules: components with their checks and dependencies. Immutable and
@@ -63,6 +65,7 @@ public final class Cluster {
     boolean downgradesUnneeded;
     Map<String, String> labels = Map.of();
     Set<String> disabled = Set.of();
+    Coverage coverage = Coverage.NONE;
 
     Settings(String id) {
       this.id = id;
@@ -76,10 +79,12 @@ public final class Cluster {
       downgradesUnneeded = other.downgradesUnneeded;
       labels = other.labels;
       disabled = other.disabled;
+      coverage = other.coverage;
     }
 
     List<Object> values() {
-      return List.of(id, about, hostLabel, together, downgradesUnneeded, labels, disabled);
+      return List.of(
+          id, about, hostLabel, together, downgradesUnneeded, labels, disabled, coverage);
     }
   }
 
@@ -209,6 +214,20 @@ public final class Cluster {
    */
   public Cluster withDisabled(Set<String> paths) {
     return with(copy -> copy.disabled = Set.copyOf(paths));
+  }
+
+  /**
+   * Returns a copy whose statuses say what its rules leave out.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports") // for the other modules of Panopticon
+  public Cluster withCoverage(Coverage coverage) {
+    return with(copy -> copy.coverage = coverage);
+  }
+
+  Coverage coverage() {
+    return settings.coverage;
   }
 
   /**
@@ -392,7 +411,10 @@ public final class Cluster {
    */
   public Set<Query> queries() {
     return new CheckQueries(
-        components.values().stream().flatMap(component -> component.checks().stream()).toList());
+        Stream.concat(
+                components.values().stream().flatMap(component -> component.checks().stream()),
+                settings.coverage.targets().stream())
+            .toList());
   }
 
   /**

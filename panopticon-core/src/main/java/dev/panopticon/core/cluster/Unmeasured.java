@@ -3,7 +3,9 @@ package dev.panopticon.core.cluster;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.text.Text;
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
 /** Finds what counts as healthy only because nothing was measured. */
 final class Unmeasured {
   private static final int MAX_NAMED = 8;
+  private static final WeakCache<Cluster, List<Coverage.Selection>> SELECTIONS = new WeakCache<>();
 
   private final ClusterStatus status;
 
@@ -53,7 +56,53 @@ final class Unmeasured {
       clauses.add(
           names(unchecked) + Text.plural(unchecked.size(), " has", " have") + " no working check");
     }
+    List<String> off = status.cluster().coverage().switchedOff();
+    if (!off.isEmpty()) {
+      clauses.add(
+          names(off)
+              + Text.plural(off.size(), " is", " are")
+              + " switched off for lack of metrics");
+    }
+    List<String> jobs = unratedJobs();
+    if (!jobs.isEmpty()) {
+      clauses.add(
+          Text.plural(jobs.size(), "no rule rates the job ", "no rule rates the jobs ")
+              + Text.visible(names(jobs))
+              + " (run `panopticon init --update`)");
+    }
     return clauses.isEmpty() ? "" : "Not measured: " + String.join("; ", clauses) + ".";
+  }
+
+  private List<String> unratedJobs() {
+    Cluster cluster = status.cluster();
+    if (cluster.coverage().targets().isEmpty()) {
+      return List.of();
+    }
+    List<Coverage.Selection> read =
+        SELECTIONS.get(
+            cluster,
+            key ->
+                Coverage.selections(
+                    key.components().stream().flatMap(one -> one.checks().stream())));
+    return cluster
+        .coverage()
+        .unrated(
+            status.scenario().snapshot(),
+            read,
+            id -> cluster.isDisabled(id) || isRatedByCallers(id));
+  }
+
+  /** A member of a service graph or mesh is rated without reading its job. */
+  private boolean isRatedByCallers(String id) {
+    return status
+        .cluster()
+        .component(id)
+        .map(Component::checks)
+        .filter(
+            checks ->
+                checks.stream().anyMatch(Check::isSymptom)
+                    && checks.stream().noneMatch(Check::isUp))
+        .isPresent();
   }
 
   private static String names(List<String> ids) {

@@ -6,11 +6,14 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Selector;
 import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.draft.ServiceCounter.Fit;
+import dev.panopticon.rules.internal.loader.Kind;
+import dev.panopticon.rules.internal.probe.Selectors;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +24,7 @@ final class Applications {
   /** For a server that cannot be searched, and a class path without the shapes. */
   static final Applications NONE = new Applications(Optional.empty(), Optional.empty(), Map.of());
 
+  static final String HTTP = "http";
   static final String JOB = "service_job";
   static final String REQUESTS = "service_requests";
 
@@ -125,12 +129,12 @@ final class Applications {
         .toList();
   }
 
-  /** Returns a component of {@link #pack} with the parameters for the counter of its job. */
-  DraftComponent withCounter(DraftComponent component) {
-    Job job = component.jobs().get(0);
+  /** Returns the parameters of {@link #pack} for the counter of a job, if it has one. */
+  Map<String, Line> parameters(Job job) {
+    Map<String, Line> parameters = new LinkedHashMap<>();
     ServiceCounter best = counter(job).orElse(null);
-    if (best == null || !component.has(Shapes.PACK)) {
-      return component;
+    if (best == null) {
+      return parameters;
     }
     List<String> others =
         counters.getOrDefault(job, List.of()).stream()
@@ -139,15 +143,27 @@ final class Applications {
             .toList();
     String also = others.isEmpty() ? "" : "these fit too: " + Text.list(others, MAX_NAMED);
     String guess = best.fit() == Fit.GUESS ? "a guess: no counter of failures exists yet" : "";
-    DraftComponent told =
-        component
-            .withParameter(REQUESTS, new Line(promql(best.requests()), also))
-            .withParameter("service_failed", new Line(promql(best.failed()), guess));
+    parameters.put(REQUESTS, new Line(promql(best.requests()), also));
+    parameters.put("service_failed", new Line(promql(best.failed()), guess));
     if (!best.route().isEmpty()) {
-      told = told.withParameter("service_route", Line.of(YamlValues.name(best.route())));
+      parameters.put("service_route", Line.of(YamlValues.name(best.route())));
     }
     if (!best.durations().isEmpty()) {
-      told = told.withParameter("service_durations", Line.of(promql(best.durations())));
+      parameters.put("service_durations", Line.of(promql(best.durations())));
+    }
+    return parameters;
+  }
+
+  /** Returns a component of {@link #pack} with the parameters for the counter of its job. */
+  DraftComponent withCounter(DraftComponent component) {
+    Job job = component.jobs().get(0);
+    ServiceCounter best = counter(job).orElse(null);
+    if (best == null || !component.has(Shapes.PACK)) {
+      return component;
+    }
+    DraftComponent told = component;
+    for (Map.Entry<String, Line> parameter : parameters(job).entrySet()) {
+      told = told.withParameter(parameter.getKey(), parameter.getValue());
     }
     for (String check : List.of("requests", "errors")) {
       if (best.fit() == Fit.GUESS) {
@@ -156,6 +172,9 @@ final class Applications {
                 check, "proves-health", new Line("false", "until service_failed is known"));
       }
     }
+    if (best.protocol().isEmpty()) {
+      told = asWeakMatch(told);
+    }
     for (String check : List.of("restarts", "callers")) {
       String id = told.idOf(Shapes.PACK, check);
       if (!id.equals(check)) {
@@ -163,6 +182,52 @@ final class Applications {
       }
     }
     return told;
+  }
+
+  /** Work may fail because of its content, and may pause, while the service is sound. */
+  private static DraftComponent asWeakMatch(DraftComponent component) {
+    Line limit =
+        new Line("80%", "only the name of the counter fits; lower this if failures hurt users");
+    return component
+        .withCheckKey(component.idOf(Shapes.PACK, "requests"), "warning", limit)
+        .withCheckKey(component.idOf(Shapes.PACK, "errors"), "warning", Line.of(limit.yaml()))
+        .withCheckKey(
+            component.idOf(Shapes.PACK, "traffic"),
+            "enabled",
+            new Line("false", "its work may pause"));
+  }
+
+  /** Adds a check for the protocol that the packs of a service do not rate, if it serves two. */
+  DraftComponent withSecondProtocol(DraftComponent component) {
+    Job job = component.jobs().get(0);
+    String rated =
+        counter(job)
+            .filter(one -> component.has(Shapes.PACK))
+            .map(ServiceCounter::protocol)
+            .orElse(HTTP);
+    ServiceCounter other =
+        counters.getOrDefault(job, List.of()).stream()
+            .filter(one -> one.fit() == Fit.REQUESTS && !one.protocol().equals(rated))
+            .findFirst()
+            .orElse(null);
+    if (other == null
+        || component.packs().stream()
+            .noneMatch(one -> one.checks().contains("requests") && one.kind() == Kind.SERVICE)) {
+      return component;
+    }
+    boolean isCounter = !Selectors.in(other.failed()).isEmpty();
+    Map<String, Line> check = new LinkedHashMap<>();
+    check.put("requests", Line.of(promql(UnknownJobs.of(job, other.requests()))));
+    check.put(
+        "failed",
+        Line.of(promql(isCounter ? UnknownJobs.of(job, other.failed()) : other.failed())));
+    check.put("by", Line.of("whole-cluster"));
+    check.put("targets", Line.of(promql(UnknownJobs.of(job, "count(up)"))));
+    check.put("window", Line.of(ShortWindows.PARAMETER));
+    check.put("healthy", Line.of("service_errors_healthy"));
+    check.put("warning", Line.of("service_errors_warning"));
+    check.put("critical-from", new Line("10", "failures"));
+    return component.withCheck(other.protocol() + "-requests", check);
   }
 
   private static String promql(String text) {

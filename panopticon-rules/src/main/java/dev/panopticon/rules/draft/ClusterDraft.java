@@ -10,6 +10,8 @@ import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.probe.DeadSelectors;
 import dev.panopticon.rules.problem.Problems;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +34,8 @@ import java.util.stream.Stream;
  */
 public final class ClusterDraft {
   private static final int MAX_NAMED = 50;
+  private static final int MAX_JOB_LINES = 16;
+  private static final String NAMESPACE = "namespace";
   private static final int MAX_UNFINISHED = 5;
 
   private final String cluster;
@@ -96,11 +101,16 @@ public final class ClusterDraft {
         new ArrayList<>(
             ShortWindows.set(server, new UnknownJobs(inventory, server, sizes).addTo(known)));
     all.replaceAll(inventory.applications()::withCounter);
+    all.replaceAll(inventory.applications()::withSecondProtocol);
     all.replaceAll(component -> LogCommands.add(component, inventory));
     all = Backends.markProxies(inventory, BatchChecks.add(inventory, server, all));
     List<DraftComponent> chosen = families.choose(GatewayChecks.add(inventory, server, all));
     List<DraftComponent> components =
-        new Workloads(inventory, server, packs).apply(chosen, families.all());
+        new Workloads(inventory, server, packs).apply(chosen, families);
+    if (where.containsKey(NAMESPACE)
+        && components.stream().noneMatch(one -> one.kind() == Kind.MACHINES)) {
+      addNodes(source, where, inventory, components);
+    }
     components.sort(Comparator.comparing(DraftComponent::kind).thenComparing(DraftComponent::id));
     Calls calls = Calls.of(inventory, server, components);
     return new ClusterDraft(
@@ -113,6 +123,37 @@ public final class ClusterDraft {
         calls.withHostNames(components),
         families.withoutGuessedCalls(Edges.of(inventory, calls, components)),
         new Fitting(List.of(), List.of(), List.of()));
+  }
+
+  /** The pods of a namespace run on nodes whose exporters are in another namespace, or in none. */
+  private static void addNodes(
+      SampleSource source,
+      Map<String, String> where,
+      Inventory inventory,
+      List<DraftComponent> components) {
+    Map<String, String> wider = new LinkedHashMap<>(where);
+    wider.remove(NAMESPACE);
+    try {
+      ClusterDraft site = of("site", source, wider);
+      for (DraftComponent nodes : site.components) {
+        if (nodes.kind() == Kind.MACHINES) {
+          inventory.adopt(site.inventory, nodes.jobs());
+          List<Job> parts =
+              nodes.jobs().stream()
+                  .map(job -> job.part(job.name(), Map.of(NAMESPACE, "")))
+                  .toList();
+          String id = Ids.free(nodes.id(), components.stream().map(DraftComponent::id).toList());
+          components.add(
+              nodes
+                  .withId(id)
+                  .withKey(
+                      TargetKeys.WHERE,
+                      Line.of(TargetKeys.where(parts, inventory.targets(nodes.jobs())))));
+        }
+      }
+    } catch (DraftException failed) {
+      inventory.leaveOut("the nodes", String.valueOf(failed.getMessage()));
+    }
   }
 
   /**
@@ -129,7 +170,7 @@ public final class ClusterDraft {
    * @throws DraftException if a query fails
    */
   public ClusterDraft fittedTo(Cluster loaded, Snapshot snapshot) throws DraftException {
-    Map<String, String> unseen =
+    Map<String, Line> unseen =
         new UnseenMetrics(snapshot, inventory.leftOut()).find(server, loaded);
     List<String> unproved = new ArrayList<>(blindChecks(loaded, snapshot));
     unproved.removeAll(unseen.keySet());
@@ -137,7 +178,7 @@ public final class ClusterDraft {
     List<DraftComponent> fitted = new ArrayList<>();
     for (DraftComponent component : components) {
       String prefix = component.id() + "/";
-      Map<String, String> own = new LinkedHashMap<>();
+      Map<String, Line> own = new LinkedHashMap<>();
       unseen.forEach(
           (path, reason) -> {
             if (path.startsWith(prefix)) {
@@ -213,12 +254,30 @@ public final class ClusterDraft {
    * @throws IllegalArgumentException if the file has errors
    */
   public List<String> comparedWith(Path clusterFile) {
+    return comparison(clusterFile).lines();
+  }
+
+  /**
+   * Returns the text of a cluster file with a component added for each new job. No line is changed
+   * or removed, so {@link #comparedWith} may still find differences. Nothing is written.
+   *
+   * @throws IllegalArgumentException if the file has errors
+   * @throws IOException if the file cannot be read as UTF-8
+   * @throws DraftException if the layout of the file has no room for further lines
+   */
+  public String addedTo(Path clusterFile) throws IOException, DraftException {
+    List<String> added = comparison(clusterFile).added();
+    String text = Files.readString(clusterFile);
+    return added.isEmpty() ? text : Insertion.into(text, added);
+  }
+
+  private DraftComparison comparison(Path clusterFile) {
     LoadedCluster loaded =
         new ClusterLoader(new Problems())
             .load(clusterFile, Map.of())
             .orElseThrow(
                 () -> new IllegalArgumentException("the file must load, was " + clusterFile));
-    return new DraftComparison(this, loaded.discover(server.source())).lines();
+    return new DraftComparison(this, loaded.discover(server.source()));
   }
 
   /** Returns the YAML of the cluster file, with comments that explain what to edit. */
@@ -227,16 +286,13 @@ public final class ClusterDraft {
   }
 
   /**
-   * Returns a summary for the user, with one line per job: the rule packs that cover it, its number
-   * of targets, and the targets that are down. The last lines say what is not rated, if anything:
-   * the checks for which {@link #fittedTo} found no metrics, and the jobs without request metrics.
+   * Returns a summary for the user, with one line per job, or on a large site per pack: the rule
+   * packs that cover it, its number of targets, and the targets that are down. The last lines say
+   * what is not rated, if anything: the checks for which {@link #fittedTo} found no metrics, and
+   * the jobs without request metrics.
    */
   public List<String> summary() {
-    List<String> lines = new ArrayList<>();
-    int width = inventory.jobs().stream().mapToInt(job -> job.title().length()).max().orElse(0);
-    for (Job job : inventory.jobs()) {
-      lines.add(job.title() + " ".repeat(width - job.title().length()) + "  " + summary(job));
-    }
+    List<String> lines = jobLines();
     lines.addAll(families.summary());
     lines.addAll(inventory.warnings());
     omissions().forEach((job, why) -> lines.add("left out: %s; %s".formatted(job, why)));
@@ -263,26 +319,57 @@ public final class ClusterDraft {
     return lines;
   }
 
+  private List<String> jobLines() {
+    List<String> lines = new ArrayList<>();
+    int width = inventory.jobs().stream().mapToInt(job -> job.title().length()).max().orElse(0);
+    Map<String, List<String>> groups = new TreeMap<>();
+    for (Job job : inventory.jobs()) {
+      if (inventory.jobs().size() <= MAX_JOB_LINES) {
+        lines.add(job.title() + " ".repeat(width - job.title().length()) + "  " + summary(job));
+      } else if (!inventory.leftOut().contains(job.label())) {
+        String pack =
+            rating(job).findFirst().map(one -> packOf(job, one).name()).orElse("no pack knows");
+        groups.computeIfAbsent(pack, key -> new ArrayList<>()).add(job.title());
+        if (!missing(job).isEmpty()) {
+          groups.computeIfAbsent("with missing targets", key -> new ArrayList<>()).add(job.title());
+        }
+      } else {
+        groups
+            .computeIfAbsent("left out, as they never answered", key -> new ArrayList<>())
+            .add(job.title());
+      }
+    }
+    groups.forEach((pack, jobs) -> lines.add(pack + ": " + Text.list(jobs, MAX_UNFINISHED)));
+    return lines;
+  }
+
+  private Stream<DraftComponent> rating(Job job) {
+    return Stream.concat(families.all().stream(), components.stream())
+        .filter(component -> component.kind() != Kind.UNKNOWN && !component.packs().isEmpty())
+        .filter(component -> !component.lacksCounter() && inventory.isRated(job, component));
+  }
+
+  private String missing(Job job) {
+    return sizes.missing(
+        List.of(job),
+        components.stream()
+            .filter(one -> one.jobs().equals(List.of(job)))
+            .mapToInt(DraftComponent::size)
+            .max()
+            .orElse(0));
+  }
+
   private String summary(Job job) {
     if (inventory.leftOut().contains(job.label())) {
       return "left out: it never answered";
     }
     List<String> packs =
-        Stream.concat(families.all().stream(), components.stream())
-            .filter(component -> component.kind() != Kind.UNKNOWN && !component.packs().isEmpty())
-            .filter(component -> !component.lacksCounter())
-            .filter(component -> inventory.isRated(job, component))
+        rating(job)
             .map(component -> packOf(job, component).name() + counterOf(component))
             .distinct()
             .toList();
     List<Target> targets = inventory.targets(Set.of(job));
-    int size =
-        components.stream()
-            .filter(component -> component.jobs().equals(List.of(job)))
-            .mapToInt(DraftComponent::size)
-            .max()
-            .orElse(0);
-    String missing = sizes.missing(List.of(job), size);
+    String missing = missing(job);
     return (packs.isEmpty()
             ? "no pack knows it: %d, only checked for %s"
                 .formatted(targets.size(), job.pushes() ? "pushing" : "being up")
@@ -356,6 +443,10 @@ public final class ClusterDraft {
 
   Map<String, String> where() {
     return Collections.unmodifiableMap(where);
+  }
+
+  ServerQueries server() {
+    return server;
   }
 
   Inventory inventory() {

@@ -2,6 +2,7 @@ package dev.panopticon.rules.draft;
 
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.draft.ServiceCounter.Fit;
 import java.util.ArrayList;
@@ -79,13 +80,16 @@ final class CounterFinder {
   }
 
   private Optional<ServiceCounter> byLabel(Metric metric, Shapes shape, Fit kind) {
+    if (!hasMoved(metric)) {
+      return Optional.empty();
+    }
     return metric.labels().stream()
         .filter(label -> !matching(shape, metric, label).isEmpty())
         .filter(
             label -> metric.values(label).stream().noneMatch(one -> shape.matches("foreign", one)))
         .findFirst()
         .map(label -> shape.text("failed").replace("$label", Names.label(label)))
-        .map(failed -> counter(metric, kind, selector(metric.name(), metric), failed));
+        .map(failed -> counter(metric, shape, kind, kind, selector(metric.name(), metric), failed));
   }
 
   /** Returns the values of a label that an entry of the shapes describes. */
@@ -109,6 +113,10 @@ final class CounterFinder {
         metrics.stream()
             .filter(one -> one.name().matches(pattern))
             .max(Comparator.comparingInt(one -> one.name().length()));
+    if ((sibling.isEmpty() && !shapes.matches("guessed", metric.name()))
+        || !(hasMoved(metric) || sibling.filter(this::hasMoved).isPresent())) {
+      return Optional.empty();
+    }
     String failed =
         sibling
             .map(one -> without("callers-faults", one, selector(one.name(), one)))
@@ -122,10 +130,17 @@ final class CounterFinder {
                 .replace("$failed", "%2$s")
                 .formatted(own, failed)
             : own;
-    return Optional.of(counter(metric, sibling.isPresent() ? kind : Fit.GUESS, total, failed));
+    return Optional.of(
+        counter(metric, shape, kind, sibling.isPresent() ? kind : Fit.GUESS, total, failed));
   }
 
-  private ServiceCounter counter(Metric metric, Fit kind, String requests, String failed) {
+  private boolean hasMoved(Metric metric) {
+    List<Sample> scrapes = metric.select(shapes.text("scrapes"));
+    return metric.series().stream().anyMatch(one -> one.value() > 0 && !scrapes.contains(one));
+  }
+
+  private ServiceCounter counter(
+      Metric metric, Shapes shape, Fit section, Fit kind, String requests, String failed) {
     String selector = selector(metric.name(), metric);
     Fit fit = kind;
     if (kind != Fit.GUESS && metric.select(selector).stream().noneMatch(one -> one.value() > 0)) {
@@ -135,7 +150,16 @@ final class CounterFinder {
     }
     // Nobody waits for a task, so there is no time that it should take.
     String durations = kind == Fit.REQUESTS ? durations(metric) : "";
-    return new ServiceCounter(metric, fit, selector, requests, failed, route(metric), durations);
+    String protocol = shape.has("protocol") ? shape.text("protocol") : Applications.HTTP;
+    return new ServiceCounter(
+        metric,
+        fit,
+        selector,
+        requests,
+        failed,
+        route(metric),
+        durations,
+        section == Fit.WORK ? "" : protocol);
   }
 
   /** A label with paths names the route, whatever it is called. */

@@ -3,16 +3,23 @@ package dev.panopticon.rules.draft;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
+import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Selector;
+import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
+import dev.panopticon.rules.internal.loader.UnratedJobs;
+import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.problem.Place;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -29,8 +36,13 @@ import java.util.stream.Stream;
 
 /** Compares a draft with an existing cluster file, and proposes what to add to the file. */
 final class DraftComparison {
+  private static final String RATED_APART = "kubernetes_rated_apart";
+
   private final ClusterDraft draft;
   private final LoadedCluster file;
+
+  /** The components of the draft that the file should have. */
+  private final List<DraftComponent> wanted = new ArrayList<>();
 
   /** For each component of the file, its matchers of the label {@code job} by their text. */
   private final Map<String, Map<String, Selector>> jobs = new HashMap<>();
@@ -58,7 +70,12 @@ final class DraftComparison {
     file.cluster().components().forEach(one -> jobs.put(one.id(), jobMatchers(one)));
     Set<String> taken = new HashSet<>();
     file.sources().forEach(source -> taken.add(source.id()));
-    for (DraftComponent component : draft.components()) {
+    wanted.addAll(draft.components());
+    if (file.cluster().discovery().isEmpty()) {
+      wanted.addAll(draft.families().replaced());
+    }
+    wanted.removeIf(this::isLeftOut);
+    for (DraftComponent component : wanted) {
       Optional<LoadedComponent> counterpart = counterpart(component);
       if (counterpart.isPresent()) {
         counterparts.put(component.id(), counterpart.get());
@@ -69,6 +86,21 @@ final class DraftComparison {
         ids.put(component.id(), id);
       }
     }
+  }
+
+  private boolean isLeftOut(DraftComponent component) {
+    Coverage coverage = new Coverage(List.of(), UnratedJobs.ignored(file.root()), List.of());
+    return draft.inventory().targets(component.jobs()).stream()
+        .map(Target::labels)
+        .allMatch(
+            target ->
+                coverage.ignores(target)
+                    || file.where().stream()
+                        .anyMatch(
+                            one ->
+                                !one.allows(target.value(one.label()))
+                                    && (!draft.where().containsKey(one.label())
+                                        || component.kind() == Kind.MACHINES)));
   }
 
   private static boolean usesExtends(Mapping root) {
@@ -172,27 +204,46 @@ final class DraftComparison {
         .anyMatch(one -> names.contains(one.id()) && file.cluster().component(one.id()).isEmpty());
   }
 
+  /** Returns the entries for the jobs that are new, each after an empty line. */
+  List<String> added() {
+    return wanted.stream()
+        .filter(one -> ids.containsKey(one.id()) && !counterparts.containsKey(one.id()))
+        .flatMap(one -> Stream.concat(Stream.of(""), text(one).stream()))
+        .toList();
+  }
+
   /** Returns the lines to print; empty if there are no differences. */
   List<String> lines() {
-    List<String> added = new ArrayList<>();
     List<String> replaced = new ArrayList<>();
     List<String> connected = new ArrayList<>();
-    List<String> counts = new ArrayList<>();
-    for (DraftComponent component : draft.components()) {
+    List<String> edits = new ArrayList<>();
+    for (DraftComponent component : wanted) {
       LoadedComponent old = counterparts.get(component.id());
       if (old == null) {
-        if (ids.containsKey(component.id())) {
-          added.addAll(text(component));
-        }
+
         continue;
       }
-      if (lacksPack(component, old)) {
+      if (hasLostCounter(component, old)) {
+        edits.addAll(newCounter(component, old));
+      } else if (lacksPack(component, old)) {
+        replaced.add("  # " + at(old.source().place()));
         replaced.addAll(text(component));
       } else if (isOlder) {
         connected.addAll(missingEdges(component, old.component()));
       }
       if (!ratesMore(old, component)) {
-        differentCount(component, old.component()).ifPresent(counts::add);
+        differentCount(component, old.component())
+            .ifPresent(
+                one ->
+                    edits.add(
+                        one + "; if that is intended, change it at " + at(old.source().place())));
+      } else if (component.jobs().get(0).where().keySet().equals(Set.of("namespace"))
+          && !old.source().map().has(TargetKeys.WHERE)) {
+        String edit =
+            "%s: %s rates several namespaces as one; add `where: { namespace: NAME }`, and update again"
+                .formatted(at(old.source().place()), old.component().id());
+        edits.remove(edit);
+        edits.add(edit);
       }
     }
     List<String> lines = new ArrayList<>();
@@ -201,10 +252,13 @@ final class DraftComparison {
           lines,
           "services can be found by their calls; add these lines under `components`:",
           draft.families().ofCalls().stream()
-              .flatMap(family -> DraftText.print(family, Map.of()).lines())
+              .flatMap(family -> DraftText.print(family, Map.of(), Map.of()).lines())
               .toList());
     }
-    section(lines, "new jobs; add these lines under `components`:", added);
+    section(
+        lines,
+        "new jobs; run `panopticon init --update`, or add these lines under `components`:",
+        added().stream().filter(line -> !line.isEmpty()).toList());
     section(
         lines,
         "more can be rated; put these under `components`, in place of the include or component of"
@@ -220,8 +274,117 @@ final class DraftComparison {
           "machines count as one; add this at the top:",
           draft.inventory().machineLabel().map(DraftText::hostLabel).stream().toList());
     }
-    lines.addAll(counts);
-    gone().forEach(job -> lines.add("no targets any more: " + job));
+    lines.addAll(edits);
+    lines.addAll(ratedTwice());
+    for (String job : gone()) {
+      lines.add("no targets any more: " + job);
+      file.components().stream()
+          .filter(one -> jobs.getOrDefault(one.component().id(), Map.of()).containsKey(job))
+          .forEach(one -> lines.addAll(removal(one)));
+    }
+    return lines;
+  }
+
+  private static String at(Place place) {
+    return place.source().name().replaceFirst(".*[/\\\\]", "") + ":" + place.line();
+  }
+
+  private List<String> removal(LoadedComponent old) {
+    String id = old.component().id();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "  %s: if %s is retired, delete it; if its job was renamed, change that"
+            .formatted(at(old.source().place()), id));
+    file.sources().stream()
+        .map(one -> one.map().section("depends-on"))
+        .filter(edges -> edges.has(id))
+        .map(
+            edges ->
+                "  %s: delete the dependency on %s with it".formatted(at(edges.keyPlace(id)), id))
+        .distinct()
+        .forEach(lines::add);
+    return lines;
+  }
+
+  /** A deployment that has got a component is a second cause until the pack for all skips it. */
+  private List<String> ratedTwice() {
+    List<String> lines = new ArrayList<>();
+    for (LoadedComponent all : file.components()) {
+      if (all.parameters().declared().get(RATED_APART) instanceof List<?> skipped) {
+        Place place =
+            all.source().map().section("with").has(RATED_APART)
+                ? all.source().map().section("with").keyPlace(RATED_APART)
+                : all.source().place();
+        file.components().stream()
+            .filter(one -> !one.source().map().has(TargetKeys.WHERE))
+            .flatMap(one -> Stream.ofNullable(one.parameters().declared().get("deployment")))
+            .filter(name -> !skipped.contains(name))
+            .forEach(
+                name ->
+                    lines.add(
+                        "%s: add %s to `%s`, so that it is one cause"
+                            .formatted(at(place), name, RATED_APART)));
+      }
+    }
+    return lines;
+  }
+
+  /** Returns whether a service is up, but has none of the counters that the file reads. */
+  private boolean hasLostCounter(DraftComponent component, LoadedComponent old) {
+    Job job = component.jobs().get(0);
+    List<String> read =
+        old.checks().stream()
+            .filter(one -> one.isRequestCheck() && one.check().id().matches("(service-)?requests"))
+            .flatMap(one -> one.check().queries().stream())
+            .flatMap(query -> Queries.selectors(query.text()).stream())
+            .flatMap(selector -> selector.name().stream())
+            .filter(name -> !name.equals(Job.UP))
+            .distinct()
+            .toList();
+    if (read.isEmpty()
+        || !component.isApplication()
+        || lacksCounter(old)
+        || draft.inventory().targets(List.of(job)).stream().noneMatch(Target::isUp)
+        || draft.inventory().applications().metrics(job).stream()
+            .map(Metric::name)
+            .anyMatch(read::contains)
+        || (!old.source().with().containsKey(Applications.REQUESTS)
+            && !draft.inventory().hasRequests(job))) {
+      return false;
+    }
+    // The search for counters does not read every metric.
+    return draft
+        .server()
+        .tryToAsk(
+            read.stream()
+                .map(
+                    name ->
+                        MatcherInserter.insert(
+                            job.matchers(),
+                            "count(last_over_time(%s[5m]))".formatted(Names.selector(name))))
+                .toList())
+        .filter(List::isEmpty)
+        .isPresent();
+  }
+
+  private List<String> newCounter(DraftComponent component, LoadedComponent old) {
+    Entry told = old.source().with().get(Applications.REQUESTS);
+    String start =
+        "%s: the counter of %s is gone; "
+            .formatted(
+                at(told == null ? old.source().place() : told.key().place()), old.component().id());
+    if (draft.lacksRequests(component)) {
+      return List.of(start + "no other fits, so name the new one after its first requests");
+    }
+    Map<String, Line> counter =
+        draft.inventory().applications().parameters(component.jobs().get(0));
+    if (told == null || counter.isEmpty()) {
+      return Stream.concat(
+              Stream.of(start + "take `extends` and `with` from this:"), text(component).stream())
+          .toList();
+    }
+    List<String> lines = new ArrayList<>(List.of(start + "write this under `with`:"));
+    counter.forEach((name, value) -> lines.add("      " + name + ": " + value));
     return lines;
   }
 
@@ -234,7 +397,16 @@ final class DraftComparison {
 
   private List<String> text(DraftComponent component) {
     String id = ids.getOrDefault(component.id(), component.id());
-    return DraftText.print(component.withId(id), edges(component)).lines().toList();
+    Map<String, Line> shared = new HashMap<>(component.parameters());
+    shared
+        .entrySet()
+        .removeIf(
+            one ->
+                !file.root()
+                    .section("parameters")
+                    .text(one.getKey())
+                    .equals(one.getValue().yaml()));
+    return DraftText.print(component.withId(id), edges(component), shared).lines().toList();
   }
 
   /** Returns the dependencies of a component, with the ids of the file. */

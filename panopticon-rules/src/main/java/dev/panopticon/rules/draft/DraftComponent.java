@@ -113,9 +113,9 @@ record DraftComponent(
    * Returns a copy in which some checks are disabled. An added pack is left out altogether if none
    * of its checks remains.
    *
-   * @param reasons the reason for each check, by its id
+   * @param reasons the value of {@code enabled} for each check, by its id
    */
-  DraftComponent without(Map<String, String> reasons) {
+  DraftComponent without(Map<String, Line> reasons) {
     Map<String, String> before = checkIds(packs);
     List<Pack> kept =
         packs.stream()
@@ -126,20 +126,20 @@ record DraftComponent(
                             .filter(check -> check.getKey().startsWith(pack.name() + "/"))
                             .anyMatch(check -> !reasons.containsKey(check.getValue())))
             .toList();
-    Map<String, String> left = new LinkedHashMap<>(reasons);
+    Map<String, Line> left = new LinkedHashMap<>(reasons);
     left.keySet().removeAll(Set.copyOf(before.values()));
     // A check that was renamed may get its own id back if another pack is left out.
     checkIds(kept)
         .forEach(
             (origin, check) -> {
-              String why = reasons.get(before.getOrDefault(origin, check));
+              Line why = reasons.get(before.getOrDefault(origin, check));
               if (why != null) {
                 left.put(check, why);
               }
             });
     Map<String, Map<String, Line>> changed = new LinkedHashMap<>(checks);
     changed.keySet().removeIf(id -> before.containsValue(id) && !checkIds(kept).containsValue(id));
-    left.forEach((check, why) -> changed.put(check, Map.of("enabled", new Line("false", why))));
+    left.forEach((check, why) -> changed.put(check, Map.of("enabled", why)));
     Map<String, Line> declared = new LinkedHashMap<>(parameters);
     declared.keySet().removeIf(name -> kept.stream().noneMatch(pack -> pack.declares(name)));
     return new DraftComponent(id, kind, kept, jobs, size, declared, keys, changed);

@@ -2,6 +2,7 @@ package dev.panopticon.rules.draft;
 
 import dev.panopticon.core.sample.VisibleText;
 import dev.panopticon.rules.internal.loader.Kind;
+import dev.panopticon.rules.internal.loader.UnratedJobs;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,9 @@ final class DraftText {
       # The targets that may be down, such as new ones. Checks whose `voters` is a minimum take them for removed.
       may-be-down: |-
       """;
+
+  private static final String IGNORED =
+      "# Each status names the jobs that have no rules. Add them with `panopticon init --update`, or list them here.\n";
 
   private static final String HEAD =
       """
@@ -63,7 +67,12 @@ final class DraftText {
 
   private static final int MAX_WIDTH = 100;
 
+  /** With more components, the file leaves out empty lines and values that are the default. */
+  private static final int MAX_SPACIOUS = 25;
+
   private final StringBuilder text = new StringBuilder();
+
+  private boolean isCompact;
 
   private DraftText() {}
 
@@ -72,9 +81,9 @@ final class DraftText {
   }
 
   /** Returns the entry of one component in the cluster file. */
-  static String print(DraftComponent component, Map<String, Line> edges) {
+  static String print(DraftComponent component, Map<String, Line> edges, Map<String, Line> shared) {
     DraftText text = new DraftText();
-    text.component(component, edges, Map.of());
+    text.component(component, edges, shared);
     return text.text.toString();
   }
 
@@ -112,6 +121,8 @@ final class DraftText {
     if (draft.hasServices()) {
       text.append('\n').append(DOWNGRADE);
     }
+    text.append('\n').append(IGNORED);
+    line(0, UnratedJobs.IGNORED + ": " + Line.list(draft.inventory().leftOut(), ""));
     mayBeDown(draft);
     Map<String, Line> shared = sharedParameters(draft.components());
     if (!shared.isEmpty()) {
@@ -124,16 +135,24 @@ final class DraftText {
         .anyMatch(edge -> edge.yaml().equals("maybe"))) {
       text.append(GUESSES);
     }
-    text.append("components:");
+    isCompact = draft.components().size() > MAX_SPACIOUS;
+    text.append(isCompact ? "components:\n" : "components:");
     for (DraftComponent family : draft.families().all()) {
       text.append('\n');
       line(1, FAMILY);
       component(family, draft.edgesOfMembers(), Map.of());
     }
+    for (String member : draft.families().excluded()) {
+      line(
+          1,
+          member
+              + ": "
+              + new Line("{ enabled: false }", "each of its namespaces has a component below"));
+    }
     boolean hasExample = false;
     for (DraftComponent component : draft.components()) {
-      text.append('\n');
-      if (draft.lacksRequests(component)) {
+      text.append(isCompact ? "" : "\n");
+      if (draft.lacksRequests(component) && !(isCompact && component.lacksCounter())) {
         line(1, "# No request metrics were found, so failed requests are not noticed.");
       }
       component(component, draft.edges(component), shared);
@@ -181,16 +200,30 @@ final class DraftText {
       DraftComponent component, Map<String, Line> edges, Map<String, Line> shared) {
     line(1, component.id() + ":");
     packs(component.packs().stream().map(pack -> "classpath:" + pack.about().file()).toList());
-    if (!component.packs().isEmpty() && component.packs().get(0).kind() == Kind.SERVICE) {
-      line(2, "title: " + YamlValues.name(component.id()));
-    }
+
     Map<String, Line> with = new LinkedHashMap<>(component.parameters());
     with.keySet().removeAll(shared.keySet());
-    section(2, "with", with);
+    Map<String, Line> keys = new LinkedHashMap<>(component.keys());
+    if (isCompact && component.has(Shapes.PACK)) {
+      component
+          .packs()
+          .get(0)
+          .parameters()
+          .forEach(one -> with.remove(one.name(), Line.of(one.byDefault())));
+      keys.entrySet()
+          .removeIf(
+              key ->
+                  key.getKey().equals("voters") && key.getValue().yaml().equals("{ at-least: 1 }"));
+    }
+    if (component.has(Shapes.PACK)) { // PromQL would need quotes in braces
+      section(2, "with", with);
+    } else {
+      shortSection("with", with);
+    }
     if (component.lacksCounter()) {
       COUNTER.lines().forEach(line -> line(3, line));
     }
-    component.keys().forEach((key, value) -> line(2, key + ": " + value));
+    keys.forEach((key, value) -> line(2, key + ": " + value));
     // Under `depends-on`, the name of a role means the role, so it must be bound to its namesake.
     Map<String, String> bind = new LinkedHashMap<>();
     edges.keySet().stream()
@@ -199,7 +232,7 @@ final class DraftText {
     if (!bind.isEmpty()) {
       line(2, "bind: " + YamlValues.map(bind));
     }
-    section(2, "depends-on", edges);
+    shortSection("depends-on", edges);
     if (!component.checks().isEmpty()) {
       line(2, "checks:");
       component.checks().forEach(this::check);
@@ -229,6 +262,22 @@ final class DraftText {
               line(
                   3,
                   id + ": " + new Line("{ %s: %s }".formatted(key, value.yaml()), value.remark())));
+    }
+  }
+
+  private void shortSection(String name, Map<String, Line> entries) {
+    Map<String, String> values = new LinkedHashMap<>();
+    entries.forEach((key, value) -> values.put(key, value.yaml()));
+    List<String> remarks =
+        entries.values().stream()
+            .map(Line::remark)
+            .filter(one -> !one.isEmpty())
+            .distinct()
+            .toList();
+    if (isCompact && !entries.isEmpty() && remarks.size() <= 1) {
+      line(2, name + ": " + new Line(YamlValues.map(values), String.join("", remarks)));
+    } else {
+      section(2, name, entries);
     }
   }
 

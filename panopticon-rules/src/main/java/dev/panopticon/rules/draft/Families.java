@@ -47,6 +47,9 @@ final class Families {
   /** The ids of the members of the service graph or mesh. */
   private final Set<String> called = new HashSet<>();
 
+  private final Set<String> excluded = new TreeSet<>();
+  private final List<DraftComponent> replaced = new ArrayList<>();
+
   private Families(ServerQueries server) {
     this.server = server;
   }
@@ -130,6 +133,7 @@ final class Families {
         List<DraftComponent> members = rest.stream().filter(one -> isMember(one, source)).toList();
         if (members.size() >= MANY) {
           rest.removeAll(members);
+          replaced.addAll(members);
           addJobs(source, members, rest);
         }
       }
@@ -139,6 +143,7 @@ final class Families {
 
   private boolean isMember(DraftComponent component, Pack source) {
     return source.hints().replaces().stream().anyMatch(component::has)
+        && component.checks().isEmpty()
         && !component.has(Shapes.PACK) // the family would not see its work
         && component.jobs().stream()
             .allMatch(
@@ -162,6 +167,11 @@ final class Families {
         .ifPresent(name -> parameters.put(name, Line.list(others, "other components rate these")));
     List<Pack> packs = new ArrayList<>(List.of(source));
     Map<String, Line> keys = new LinkedHashMap<>();
+    if (members.stream().allMatch(one -> one.keys().containsKey("runbook"))) { // they are pods
+      keys.put(
+          "runbook",
+          Line.of("\"First: `kubectl get pods -A | grep ${name}`, then read their logs.\""));
+    }
     for (Pack pack : members.get(0).packs()) {
       if (!source.hints().replaces().contains(pack.name())
           && members.stream().allMatch(one -> one.has(pack.name()))) {
@@ -288,6 +298,21 @@ final class Families {
           kept.put(from, own);
         });
     return kept;
+  }
+
+  /** Returns whether a chosen family of workloads has a member of this name. */
+  boolean hasWorkload(String name) {
+    return chosen.keySet().stream().anyMatch(one -> !one.findsCalls() && names(one).contains(name));
+  }
+
+  /** Returns the ids of the members that have a component for each of their namespaces instead. */
+  Set<String> excluded() {
+    return excluded;
+  }
+
+  /** Returns the components that the jobs of a family would have without it. */
+  List<DraftComponent> replaced() {
+    return replaced;
   }
 
   /** Returns the chosen families. */

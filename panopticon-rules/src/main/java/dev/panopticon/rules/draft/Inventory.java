@@ -92,6 +92,11 @@ final class Inventory {
     return others;
   }
 
+  /** Adds jobs that were found outside the selected series. */
+  void adopt(Inventory other, List<Job> jobs) {
+    add(other.targets(jobs));
+  }
+
   Applications applications() {
     return applications;
   }
@@ -139,6 +144,10 @@ final class Inventory {
           JobParts.of(
               server, pack, split, one -> systems.getOrDefault(key(one.labels()), Set.of()));
     }
+    split =
+        SharedJobs.byJob(split).stream()
+            .flatMap(one -> SharedJobs.byNamespace(one).stream())
+            .toList();
     split =
         ProbedPorts.split(packs, split, one -> systems.getOrDefault(key(one.labels()), Set.of()));
     add(JobParts.withoutSidecars(server, split));

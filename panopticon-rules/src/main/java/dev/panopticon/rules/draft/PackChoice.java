@@ -266,10 +266,7 @@ final class PackChoice {
       }
     }
     Map<String, Line> keys = new LinkedHashMap<>(TargetKeys.selecting(inventory, choice.jobs()));
-    if (!keys.isEmpty()) { // that of the packs takes the job for the name of the service
-      String runbook = "First: read the log of %s on the instance that is named.";
-      keys.put("runbook", Line.of(YamlValues.name(runbook.formatted(choice.id()))));
-    }
+
     if (choice.parameters().stream().anyMatch(choice::isVoters)) {
       keys.put("voters", atLeast(choice));
     } else if (choice.base().name().equals(Shapes.PACK)) {
@@ -334,8 +331,11 @@ final class PackChoice {
     }
     Map<String, Line> keys =
         new LinkedHashMap<>(TargetKeys.selecting(inventory, namedJobs(choice)));
-    if (!choice.base().selectsJob()
-        && choices.stream().filter(one -> one.base().equals(choice.base())).count() > 1) {
+    boolean hasPeers = choices.stream().filter(one -> one.base().equals(choice.base())).count() > 1;
+    if (hasPeers && choice.kind() != Kind.PROBE) {
+      keys.put("title", Line.of(YamlValues.name(title(choice, targets))));
+    }
+    if (hasPeers && !choice.base().selectsJob()) {
       Job job = choice.jobs().get(0);
       List<Job> own = List.of(job.part(job.name(), Map.of("job", job.label())));
       keys.put(TargetKeys.WHERE, Line.of(TargetKeys.where(own, targets)));
@@ -362,6 +362,17 @@ final class PackChoice {
         parameters,
         keys,
         changedChecks(choice));
+  }
+
+  /** Returns a title such as "PostgreSQL orders-db in shop". */
+  private static String title(Choice choice, List<Target> targets) {
+    String name = Ids.ofUnknownJob(choice.jobs().get(0).name());
+    String namespace = Target.common(targets, Target::namespace).map(Ids::of).orElse("");
+    String own =
+        name.replaceFirst("-" + namespace + "$", "")
+            .replaceFirst("^" + choice.base().id() + "(-|$)", "");
+    return (choice.base().about().title() + " " + own).strip()
+        + (namespace.isEmpty() ? "" : " in " + namespace);
   }
 
   private Map<String, Map<String, Line>> changedChecks(Choice choice) throws DraftException {

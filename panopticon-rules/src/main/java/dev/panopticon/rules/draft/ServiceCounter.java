@@ -10,6 +10,8 @@ import dev.panopticon.core.sample.Sample;
  * @param failed matchers, or a counter
  * @param route the label of the route; empty if there is none
  * @param durations a histogram; empty if there is none
+ * @param protocol {@code http} or {@code grpc}; empty if it has no status codes, and only its name
+ *     fits
  */
 record ServiceCounter(
     Metric metric,
@@ -18,7 +20,8 @@ record ServiceCounter(
     String requests,
     String failed,
     String route,
-    String durations) {
+    String durations,
+    String protocol) {
   /** How likely it is that a counter shows what users get, the most likely first. */
   enum Fit {
     REQUESTS,

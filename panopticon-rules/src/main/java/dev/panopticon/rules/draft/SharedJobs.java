@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft;
 
+import dev.panopticon.core.evidence.Coverage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -20,11 +21,9 @@ final class SharedJobs {
   private static final String HELM_JOBS = "kubernetes-(pods|service-endpoints)(-slow)?";
 
   // In each list, the first label that a target has is used.
-  private static final List<String> APPLICATION =
-      List.of(
-          "app_kubernetes_io_name", "app", "k8s_app", "application", "service", "kubernetes_name");
+  private static final List<String> APPLICATION = Coverage.APPLICATION;
   private static final List<String> RELEASE = List.of("app_kubernetes_io_instance", "release");
-  private static final List<String> NAMESPACE = List.of("namespace", "kubernetes_namespace");
+  private static final List<String> NAMESPACE = Coverage.NAMESPACE;
   private static final List<String> COMPONENT = List.of("app_kubernetes_io_component", "component");
 
   /** The selectors that find a system, rather than a service, among the series of a target. */
@@ -63,6 +62,19 @@ final class SharedJobs {
       all = finer;
     }
     return all;
+  }
+
+  /** Splits the pods of a job by namespace: a ServiceMonitor gives all namespaces the same job. */
+  static List<Target> byNamespace(List<Target> targets) {
+    Collection<List<Target>> parts = parts(targets, NAMESPACE);
+    if (!areSeveral(parts)
+        || !targets.stream().allMatch(one -> one.isPod() && !one.namespace().isEmpty())) {
+      return targets;
+    }
+    String name = targets.get(0).job().name();
+    return flatten(parts).stream()
+        .map(one -> one.in(one.job().part(name + "-" + one.namespace(), Map.of())))
+        .toList();
   }
 
   private static Collection<List<Target>> parts(List<Target> targets, List<String> labels) {

@@ -96,7 +96,7 @@ final class UnknownJobs {
 
   private DraftComponent asApplication(DraftComponent plain) {
     Map<String, Line> keys = new LinkedHashMap<>(plain.keys());
-    keys.keySet().removeAll(Set.of("jobs", "for"));
+    keys.keySet().removeAll(Set.of("jobs", "for", "runbook"));
     keys.computeIfPresent(
         "voters",
         (key, count) -> new Line("{ at-least: %d }".formatted(plain.size()), count.remark()));

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.cluster.Cluster;
@@ -25,7 +26,7 @@ import java.util.Set;
  */
 final class UnseenMetrics {
   /** The selectors of a query without samples, with those of its alternatives. */
-  private record EmptyQuery(String check, List<String> selectors) {}
+  private record EmptyQuery(String check, boolean isDecisive, List<String> selectors) {}
 
   private final Snapshot snapshot;
   private final Set<String> leftOut;
@@ -41,21 +42,22 @@ final class UnseenMetrics {
   }
 
   /**
-   * Returns the reason to disable each of these checks, by its path.
+   * Returns the value of {@code enabled} for each of these checks, by its path. If a check could be
+   * critical, each status says that it is missing.
    *
    * @throws DraftException if the server does not answer
    */
-  Map<String, String> find(ServerQueries server, Cluster cluster) throws DraftException {
-    Map<String, String> reasons = new LinkedHashMap<>();
+  Map<String, Line> find(ServerQueries server, Cluster cluster) throws DraftException {
+    Map<String, Line> reasons = new LinkedHashMap<>();
     List<EmptyQuery> empty = new ArrayList<>();
     for (ComponentStatus component : cluster.evaluate(snapshot).components()) {
       boolean isReached = isReached(component);
       for (CheckStatus check : component.troubled()) {
         String path = component.component().id() + "/" + check.check().id();
         if (isOfLeftOutJob(check)) {
-          reasons.put(path, "its job never answered");
+          reasons.put(path, new Line("false", "its job never answered"));
         } else if (isReached && isSilent(check)) {
-          empty.addAll(emptyQueries(path, check.check().question()));
+          empty.addAll(emptyQueries(path, check.check()));
         }
       }
     }
@@ -64,7 +66,11 @@ final class UnseenMetrics {
             empty.stream().flatMap(q -> q.selectors().stream()).map(UnseenMetrics::seen).toList());
     for (EmptyQuery query : empty) {
       if (query.selectors().stream().allMatch(one -> List.of().equals(seen.get(seen(one))))) {
-        reasons.putIfAbsent(query.check(), "no series for a day: " + query.selectors().get(0));
+        reasons.putIfAbsent(
+            query.check(),
+            new Line(
+                query.isDecisive() ? "unmeasured" : "false",
+                "no series for a day: " + query.selectors().get(0)));
       }
     }
     return reasons;
@@ -117,7 +123,9 @@ final class UnseenMetrics {
   }
 
   /** With {@code absent}, only the first query needs samples. */
-  private List<EmptyQuery> emptyQueries(String check, Question question) {
+  private List<EmptyQuery> emptyQueries(String path, Check check) {
+    Question question = check.question();
+    boolean isDecisive = check.bands().otherwise() == Rating.CRITICAL && check.atMost().isEmpty();
     return question.inputs().stream()
         .limit(question.absent().isPresent() ? 1 : question.inputs().size())
         .map(Question.Input::alternatives)
@@ -126,7 +134,7 @@ final class UnseenMetrics {
             queries ->
                 queries.stream().flatMap(query -> Selectors.in(query.text()).stream()).toList())
         .filter(selectors -> !selectors.isEmpty())
-        .map(selectors -> new EmptyQuery(check, selectors))
+        .map(selectors -> new EmptyQuery(path, isDecisive, selectors))
         .toList();
   }
 

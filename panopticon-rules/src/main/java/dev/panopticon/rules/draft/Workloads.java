@@ -1,7 +1,6 @@
 package dev.panopticon.rules.draft;
 
 import dev.panopticon.core.promql.LabelMatcher;
-import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.draft.RulePack.Parameter;
 import dev.panopticon.rules.internal.loader.Kind;
@@ -13,10 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -26,12 +24,14 @@ import java.util.stream.Collectors;
  */
 final class Workloads {
   private static final String NODES = "count by (node) (kube_node_info)";
-  private static final String DEPLOYMENTS =
-      "count by (namespace, deployment) (kube_deployment_spec_replicas)";
+  private static final String WORKLOADS =
+      "count by (namespace, deployment) (kube_deployment_spec_replicas)"
+          + " or count by (namespace, statefulset) (kube_statefulset_replicas)";
+  private static final String DEPLOY = "deploy/";
+  private static final String NAMESPACE = "namespace";
   private static final String UNSCRAPED =
       "sum(min_over_time(kube_daemonset_status_number_ready{%s}[5m]))"
           + " - on () group_right () count by (job) (up{%s})";
-  private static final Pattern POD = Pattern.compile("(.+)-[a-z0-9]+-[a-z0-9]{5}");
 
   /** The value of {@code adds-to} in the pack that rates the deployment of a component. */
   private static final String ADDS_TO = "deployments";
@@ -48,18 +48,21 @@ final class Workloads {
   private final Optional<Pack> pack;
   private final boolean hasNodes;
 
-  /** The namespaces of the deployments with each name. */
+  /** The namespaces of each {@link Target#workload}. */
   private final Map<String, List<String>> namespaces = new HashMap<>();
 
   Workloads(Inventory inventory, ServerQueries server, Collection<Pack> packs)
       throws DraftException {
     this.inventory = inventory;
     this.pack = packs.stream().filter(one -> one.hints().addsTo().equals(ADDS_TO)).findFirst();
-    Map<String, List<Sample>> answers = server.askAll(List.of(NODES, DEPLOYMENTS));
+    Map<String, List<Sample>> answers = server.askAll(List.of(NODES, WORKLOADS));
     this.hasNodes = !answers.getOrDefault(NODES, List.of()).isEmpty();
-    for (Sample one : answers.getOrDefault(DEPLOYMENTS, List.of())) {
+    for (Sample one : answers.getOrDefault(WORKLOADS, List.of())) {
+      String set = one.labels().value("statefulset");
       namespaces
-          .computeIfAbsent(one.labels().value(DEPLOYMENT), name -> new ArrayList<>())
+          .computeIfAbsent(
+              set.isEmpty() ? DEPLOY + one.labels().value(DEPLOYMENT) : "statefulset/" + set,
+              name -> new ArrayList<>())
           .add(one.labels().value("namespace"));
     }
   }
@@ -69,28 +72,56 @@ final class Workloads {
    *
    * @param families the families of the draft
    */
-  List<DraftComponent> apply(List<DraftComponent> components, List<DraftComponent> families) {
-    boolean areMembers =
-        families.stream().anyMatch(one -> one.packs().get(0).memberLabel().equals(DEPLOYMENT));
+  List<DraftComponent> apply(List<DraftComponent> components, Families families) {
     // The component that rates all deployments also reports it if kube-state-metrics is down.
     if (!hasNodes || components.stream().allMatch(one -> ratedApart(one).isEmpty())) {
       return new ArrayList<>(components);
     }
     Set<String> ids = components.stream().map(DraftComponent::id).collect(Collectors.toSet());
-    Set<String> rated = new TreeSet<>();
+    Map<String, Set<String>> found = new TreeMap<>();
     int length = 0;
     List<DraftComponent> changed = new ArrayList<>();
     for (DraftComponent component : components) {
-      Optional<String> name = deployment(component);
-      if (name.isPresent() && length < MAX_LIST_LENGTH && rated.add(name.get())) {
-        length += name.get().length() + 1;
-        DraftComponent joined = withDeployment(component, name.get());
-        String member = Ids.of(name.get()); // a component with the id of a member adds to it
-        changed.add(areMembers && ids.add(member) ? joined.withId(member) : joined);
-      } else {
-        changed.add(withoutNodeCount(withoutReplacedChecks(component)));
+      List<Target> targets = inventory.targets(component.jobs());
+      String workload = Target.common(targets, Target::workload).orElse("");
+      String namespace = Target.common(targets, Target::namespace).orElse("");
+      String name = workload.replaceFirst(".*/", "");
+      List<String> all = namespaces.getOrDefault(workload, List.of());
+      DraftComponent own = withoutNodeCount(withoutReplacedChecks(component));
+      if (workload.startsWith(DEPLOY)
+          && all.contains(namespace)
+          && canJoin(component)
+          && length < MAX_LIST_LENGTH
+          && found.computeIfAbsent(name, key -> new TreeSet<>()).add(namespace)) {
+        length += name.length() + 1;
+        own = withDeployment(component, name);
+        if (all.size() > 1) {
+          own =
+              own.withKey(
+                  TargetKeys.WHERE,
+                  Line.of(YamlValues.map(Map.of(NAMESPACE, YamlValues.name(namespace)))));
+        }
       }
+      // A component with the id of a member adds to it.
+      boolean isMember =
+          all.equals(List.of(namespace))
+              && families.hasWorkload(name)
+              && (own.scales() || own.kind() == Kind.STORE);
+      changed.add(isMember && ids.add(Ids.of(name)) ? own.withId(Ids.of(name)) : own);
     }
+    // Other packs skip a deployment by its name, so each one of that name must have a component.
+    found
+        .entrySet()
+        .removeIf(
+            one ->
+                !one.getValue()
+                    .containsAll(namespaces.getOrDefault(DEPLOY + one.getKey(), List.of())));
+    Set<String> rated = found.keySet();
+    rated.stream()
+        .filter(families::hasWorkload)
+        .map(Ids::of)
+        .filter(ids::add)
+        .forEach(families.excluded()::add);
     Line names = Line.list(rated, "their own components rate these deployments");
     changed.replaceAll(
         one ->
@@ -116,31 +147,18 @@ final class Workloads {
   }
 
   /**
-   * Returns the deployment that all targets of a component belong to. The labels that select a part
-   * of a job would also be required of kube-state-metrics, so such a part has none.
+   * Returns whether a component can have the checks of a deployment. The labels that select a part
+   * of a job would also be required of kube-state-metrics, which only shares the namespace.
    */
-  private Optional<String> deployment(DraftComponent component) {
-    if (pack.isEmpty()
-        || !component.scales()
-        || component.jobs().size() != 1
-        || component.jobs().get(0).pushes()
-        || component.keys().containsKey(TargetKeys.WHERE)) {
-      return Optional.empty();
-    }
-    List<String> names =
-        inventory.targets(component.jobs()).stream()
-            .map(target -> deployment(target.labels()))
-            .distinct()
-            .toList();
-    return names.stream().findFirst().filter(name -> names.size() == 1 && !name.isEmpty());
-  }
-
-  /** Returns the deployment of a pod; empty if it has none, or another has the same name. */
-  private String deployment(Labels target) {
-    Matcher pod = POD.matcher(target.value("pod"));
-    return pod.matches() && List.of(target.value("namespace")).equals(namespaces.get(pod.group(1)))
-        ? pod.group(1)
-        : "";
+  private boolean canJoin(DraftComponent component) {
+    return pack.isPresent()
+        && component.scales()
+        && component.jobs().size() == 1
+        && !component.jobs().get(0).pushes()
+        && (!component.keys().containsKey(TargetKeys.WHERE)
+            || component.jobs().get(0).where().keySet().equals(Set.of(NAMESPACE)))
+        && inventory.targets(component.jobs()).stream()
+            .noneMatch(one -> one.labels().value(NAMESPACE).isEmpty());
   }
 
   private DraftComponent withDeployment(DraftComponent component, String name) {

@@ -4,6 +4,7 @@ import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.text.Durations;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads a cluster and its components from their keys. */
@@ -68,9 +70,13 @@ final class ClusterReader {
     About about = about();
     String hostLabel = hostLabel();
     Map<String, String> labels = LabelsReader.read(fields, context);
+    fields.scalars(UnratedJobs.IGNORED); // only reports errors
+    Set<String> ignored = UnratedJobs.ignored(source.root());
     FamilyRules rules =
         components(
-            hostLabel, Optional.of(where).filter(any -> fields.flag(UnratedJobs.KEY, false)));
+            hostLabel,
+            Optional.of(new UnratedJobs.Scope(where, ignored))
+                .filter(any -> fields.flag(UnratedJobs.KEY, false)));
     List<LoadedComponent> members = changedMembers(rules);
     checkDependencies(rules);
     List<LoadedComponent> components =
@@ -91,6 +97,11 @@ final class ClusterReader {
     Cluster cluster =
         Cluster.of(id.get(), List.of())
             .withDisabled(disabled(rules, components))
+            .withCoverage(
+                new Coverage(
+                    fields.has(UnratedJobs.IGNORED) ? UnratedJobs.targets(where) : List.of(),
+                    ignored,
+                    checks(components, CommonKeysReader::isUnmeasured)))
             .withAbout(about)
             .withHostLabel(hostLabel)
             .withLabels(labels);
@@ -124,9 +135,15 @@ final class ClusterReader {
   private Set<String> disabled(FamilyRules rules, List<LoadedComponent> components) {
     Set<String> paths = new HashSet<>(rules.disabled());
     paths.addAll(changes.excluded());
+    paths.addAll(checks(components, MemberChanges::isDisabled));
+    return paths;
+  }
+
+  private static List<String> checks(List<LoadedComponent> components, Predicate<Mapping> wanted) {
+    List<String> paths = new ArrayList<>();
     for (LoadedComponent one : components) {
       for (Entry check : one.source().map().section("checks")) {
-        if (check.value() instanceof Mapping keys && MemberChanges.isDisabled(keys)) {
+        if (check.value() instanceof Mapping keys && wanted.test(keys)) {
           paths.add(one.component().id() + "/" + check.name());
         }
       }
@@ -141,7 +158,7 @@ final class ClusterReader {
   }
 
   /** Reads the components that are written in full, and the templates of families. */
-  private FamilyRules components(String hostLabel, Optional<List<LabelMatcher>> unratedWithin) {
+  private FamilyRules components(String hostLabel, Optional<UnratedJobs.Scope> unratedWithin) {
     Optional<Node> voters = voters();
     boolean hasUnknownVoters = fields.has(VOTERS) && voters.isEmpty();
     Mapping defaults = defaults(voters);

@@ -153,7 +153,17 @@ record CommonKeysReader(MappingReader fields, Context context) {
   }
 
   boolean isEnabled() {
-    return fields.flag("enabled", true);
+    return fields.node("enabled").filter(CommonKeysReader::saysUnmeasured).isEmpty()
+        && fields.flag("enabled", true);
+  }
+
+  /** Returns whether a check is disabled, and each status should say so. */
+  static boolean isUnmeasured(Node.Mapping check) {
+    return check.get("enabled").filter(CommonKeysReader::saysUnmeasured).isPresent();
+  }
+
+  private static boolean saysUnmeasured(Node value) {
+    return value instanceof Scalar word && word.text().strip().equals("unmeasured");
   }
 
   HoldTimes holdTimes() {

@@ -1,6 +1,7 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
+import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.internal.loader.source.SourceFiles;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Level;
@@ -149,6 +150,14 @@ public record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems p
         .flatMap(base -> resolve(base, file, longer));
   }
 
+  /** The title of a pack for any service, such as "HTTP service", would not tell them apart. */
+  private static boolean isUntitledService(ComponentSource component, Mapping keys) {
+    return !component.map().has("component")
+        && !keys.has(Family.EACH)
+        && keys.section("init").text("kind").equals("service")
+        && Packs.contain(keys.keyPlace("title"));
+  }
+
   private ComponentSource extend(
       ComponentSource component, List<ComponentSource> bases, MappingReader fields) {
     Optional<Entry> where =
@@ -165,6 +174,11 @@ public record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems p
     bind.putAll(Includes.bind(fields, problems));
     bind.putAll(component.bind());
     Mapping keys = ReleasedChecks.adopt(changed.map(), component.map());
+    if (isUntitledService(component, keys)) {
+      keys =
+          keys.with(
+              Scalar.of("title", component.place()), Scalar.of(component.id(), component.place()));
+    }
     return ComponentSource.of(component.id(), keys, component.place(), with, bind)
         .withBases(changed.bases());
   }

@@ -1,6 +1,5 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +15,14 @@ import java.util.stream.Collectors;
  *     families, by id and in the order of the files
  * @param disabled the ids of the disabled components
  * @param reader reads members
- * @param unratedWithin the matchers of the cluster, if it warns of unrated jobs
+ * @param unratedWithin the jobs that need rules, if the cluster warns of unrated ones
  */
 record FamilyRules(
     Map<String, Family> families,
     Map<String, LoadedComponent> written,
     Set<String> disabled,
     MemberReader reader,
-    Optional<List<LabelMatcher>> unratedWithin) {
+    Optional<UnratedJobs.Scope> unratedWithin) {
   List<Lookup> lookups() {
     return families.values().stream()
         .flatMap(family -> family.lookups().stream())

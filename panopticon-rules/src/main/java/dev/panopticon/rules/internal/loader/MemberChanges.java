@@ -79,7 +79,8 @@ final class MemberChanges {
   }
 
   static boolean isDisabled(Mapping keys) {
-    return !new MappingReader(keys, new Problems()).flag("enabled", true);
+    return CommonKeysReader.isUnmeasured(keys)
+        || !new MappingReader(keys, new Problems()).flag("enabled", true);
   }
 
   /** A template may declare the parameter {@code name}, so that it can be used without a family. */

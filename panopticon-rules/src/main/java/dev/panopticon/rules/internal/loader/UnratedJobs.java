@@ -25,6 +25,8 @@ import dev.panopticon.rules.internal.expression.CompiledTest.Chain;
 import dev.panopticon.rules.internal.expression.Expression.Numeric;
 import dev.panopticon.rules.internal.expression.Expression.Numeric.Constant;
 import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.rules.internal.yaml.Node;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -33,6 +35,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Finds the jobs that no component rates. A job counts as rated if a query of a check selects it by
@@ -40,6 +43,9 @@ import java.util.TreeSet;
  */
 public final class UnratedJobs {
   static final String KEY = "warn-unrated-jobs";
+
+  /** The key for the jobs that need no rules. With it, a status names all other unrated jobs. */
+  public static final String IGNORED = "ignored-jobs";
 
   /** The id of the component that reports them. */
   private static final String ID = "unrated-jobs";
@@ -63,6 +69,9 @@ public final class UnratedJobs {
   /** The selectors of {@code up} that name no job. */
   private final Set<String> targets = new TreeSet<>();
 
+  /** The matchers of a cluster, and the jobs that it ignores. */
+  record Scope(List<LabelMatcher> where, Set<String> ignored) {}
+
   private UnratedJobs() {}
 
   /**
@@ -77,6 +86,24 @@ public final class UnratedJobs {
       rated.add(cluster.components(), cluster.discovery().map(Discovery::members).orElse(Map.of()));
     }
     return rated.others(where);
+  }
+
+  /** Returns the jobs that a cluster file leaves out on purpose. */
+  public static Set<String> ignored(Mapping root) {
+    return root.get(IGNORED).stream()
+        .flatMap(Node::scalars)
+        .map(one -> one.text().strip())
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns checks that read all targets, except for the sidecars of the Prometheus operator. */
+  static List<Check> targets(List<LabelMatcher> where) {
+    return PRESENCE.stream()
+        .map(
+            metric ->
+                MatcherInserter.insert(where, metric + "{job!=\"\",endpoint!=\"reloader-web\"}"))
+        .map(query -> check(List.of(Query.of(query))).build())
+        .toList();
   }
 
   private void add(List<Component> components, Map<String, List<String>> members) {
@@ -191,17 +218,18 @@ public final class UnratedJobs {
 
   /** Returns the components and a further one, which is a warning while a job is unrated. */
   static List<Component> withCheck(
-      List<Component> components, Map<String, List<String>> members, List<LabelMatcher> where) {
+      List<Component> components, Map<String, List<String>> members, Scope scope) {
     About about =
         new About(
             "Unrated jobs",
             "Jobs on the server that no component rates.",
-            "First: `panopticon init` proposes a component for each new job.",
+            "First: `panopticon init --update` adds a component for each new job.",
             Map.of());
     UnratedJobs rated = new UnratedJobs();
     rated.add(components, members);
+    rated.names.addAll(scope.ignored());
     Check jobs =
-        check(rated.others(where))
+        check(rated.others(scope.where()))
             .about(about)
             .fault("need rules")
             .combine(Combination.worst())

@@ -91,6 +91,12 @@ final class ClusterKeys {
                 + "cluster a warning at most. This applies while all components that depend on it "
                 + "do so with `soft` or `maybe`, and are seen serving their requests."),
         Key.optional(
+            "ignored-jobs",
+            new Many(Notation.TEXT, 0, true),
+            "The jobs that need no rules. With this key, even if it is `[]`, each status lists any other "
+                + "job within `where` that no check reads under \"Not measured\". To ignore a part of a "
+                + "job, write it as the status names it."),
+        Key.optional(
             "warn-unrated-jobs",
             Notation.BOOLEAN,
             "`false`",

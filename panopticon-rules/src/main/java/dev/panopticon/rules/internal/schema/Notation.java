@@ -42,6 +42,12 @@ final class Notation {
   static final Single VERSION = number("`1`", line("1"), Range.only(1));
   static final Single BOOLEAN =
       new Single("`true` or `false`", line("true|false"), List.of("boolean", "string"), Range.ANY);
+  static final Single ENABLED =
+      new Single(
+          "`true`, `false` or `unmeasured`",
+          line("true|false|unmeasured"),
+          List.of("boolean", "string"),
+          Range.ANY);
   static final Single DURATION =
       number("duration like `1h30m`, or parameter", line(TIME + "|" + WORD), Range.only(0));
   static final Single OFFSET = number("duration like `1h30m`", line(TIME), Range.only(0));

@@ -125,9 +125,10 @@ final class SharedKeys {
         Key.optional("at-most", Notation.words(Choices.AT_MOST), capped),
         Key.optional(
             "enabled",
-            Notation.BOOLEAN,
+            Notation.ENABLED,
             "`true`",
-            "Set to `false` to leave it out of the cluster."),
+            "Set to `false` to leave it out of the cluster. `unmeasured` does the same, and each status "
+                + "lists such a check under \"Not measured\"."),
         Key.optional(
             "needs",
             new Keys(Level.NEEDS),

@@ -6,6 +6,7 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
@@ -18,12 +19,16 @@ import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.options.ExitCode;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -40,7 +45,7 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     customSynopsis =
         "panopticon init [--prometheus URL | --client FILE] [--deadline TIME]%n"
-            + "       [--cluster ID] [--where LABEL=VALUE]... [--dry-run] [--force]",
+            + "       [--cluster ID] [--where LABEL=VALUE]... [--dry-run] [--force | --update]",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:the files are written, or there is nothing new",
@@ -54,7 +59,8 @@ import picocli.CommandLine.Option;
     footerHeading = "%nExamples:%n",
     footer = {
       "  panopticon init --prometheus http://localhost:9090",
-      "  panopticon init --prometheus http://localhost:9090 --dry-run"
+      "  panopticon init --prometheus http://localhost:9090 --dry-run",
+      "  panopticon init --update"
     })
 final class InitCommand implements Callable<Integer> {
   private static final int MAX_OVERRIDE_HINTS = 5;
@@ -84,6 +90,12 @@ final class InitCommand implements Callable<Integer> {
       description = "Overwrites cluster.yaml. An existing client.yaml is kept.")
   private boolean isForced;
 
+  @Option(
+      names = "--update",
+      description =
+          "Adds new jobs to cluster.yaml and keeps all its lines. Prints the edits that are left to you.")
+  private boolean isUpdate;
+
   InitCommand(Shell shell) {
     this.shell = shell;
   }
@@ -103,6 +115,10 @@ final class InitCommand implements Callable<Integer> {
   private int init() throws IOException {
     FolderFiles folder = new FolderFiles(shell);
     Path file = folder.cluster();
+    if (isUpdate && isForced) {
+      throw CommandException.usage(
+          "--update keeps cluster.yaml, and --force overwrites it", "Use only one of them.");
+    }
     PrometheusSource source = open();
     ClusterDraft first =
         ProgressLine.during(shell, "querying jobs and targets", () -> draft(source));
@@ -112,8 +128,11 @@ final class InitCommand implements Callable<Integer> {
     ClusterDraft draft =
         ProgressLine.during(
             shell, "looking for missing metrics", () -> fit(first, loaded, snapshot));
+    if (isUpdate && Files.exists(file)) {
+      return update(draft, file);
+    }
     if (Files.exists(file) && !isForced && !isDryRun) {
-      return compare(draft, file);
+      return compare(draft, file, "cluster.yaml was not changed. Differences on the server:");
     }
     if (isDryRun) {
       shell.out().print(draft.text());
@@ -137,15 +156,60 @@ final class InitCommand implements Callable<Integer> {
     return ExitCode.HEALTHY.number();
   }
 
-  /** A second run changes nothing: merging would lose comments, and numbers that count the lost. */
-  private int compare(ClusterDraft draft, Path file) {
+  private int update(ClusterDraft draft, Path file) throws IOException {
+    Cluster before = RuleOptions.read(file);
+    String text;
+    try {
+      text = draft.addedTo(file);
+    } catch (DraftException noRoom) {
+      throw refusal(noRoom);
+    } catch (CharacterCodingException other) {
+      throw CommandException.usage(
+          "cluster.yaml is not in UTF-8", "Save it as UTF-8, and try again.");
+    }
+    if (isDryRun) {
+      shell.out().print(text);
+      return ExitCode.HEALTHY.number();
+    }
+    if (!text.equals(Files.readString(file))) {
+      List<String> added =
+          replace(file, text).components().stream()
+              .map(Component::id)
+              .filter(id -> before.component(id).isEmpty())
+              .toList();
+      shell.out().println("added to cluster.yaml: " + String.join(", ", added));
+    }
+    return compare(draft, file, "These edits are left to you:");
+  }
+
+  /** Replaces a file in one step, if the new text loads. Its permissions and links to it stay. */
+  private static Cluster replace(Path file, String text) throws IOException {
+    Path real = file.toRealPath();
+    Path next = real.resolveSibling(".cluster-" + UUID.randomUUID() + ".yaml");
+    try {
+      Files.copy(real, next, StandardCopyOption.COPY_ATTRIBUTES);
+      Files.writeString(next, text, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
+      Cluster cluster = RuleFiles.load(next);
+      Files.move(next, real, StandardCopyOption.ATOMIC_MOVE);
+      return cluster;
+    } catch (RuleFilesException bad) {
+      throw CommandException.usage(
+          "cluster.yaml was not changed, as it would not load: "
+              + VisibleText.of(bad.problems().get(0).message()),
+          "Run 'panopticon init', and paste what it prints.");
+    } finally {
+      Files.deleteIfExists(next);
+    }
+  }
+
+  private int compare(ClusterDraft draft, Path file, String heading) {
     Cluster unused = RuleOptions.read(file); // reports its errors
     List<String> news = draft.comparedWith(file);
     if (news.isEmpty()) {
       shell.out().println("cluster.yaml is up to date; run 'panopticon' to rate the cluster");
       return ExitCode.HEALTHY.number();
     }
-    shell.out().println("cluster.yaml was not changed. Differences on the server:");
+    shell.out().println(heading);
     news.forEach(line -> shell.out().println(VisibleText.of(line)));
     return ExitCode.WARNING.number();
   }

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The rules of {@code init} for programs that no pack knows, on a real Prometheus. */
@@ -64,7 +65,7 @@ class AnyServiceIT {
     Map<String, List<String>> series() {
       Map<String, List<String>> series = new LinkedHashMap<>();
       List<String> job = List.of();
-      for (String line : lines.stream().filter(one -> !one.startsWith("?")).toList()) {
+      for (String line : lines.stream().filter(one -> !one.matches("[?!].*")).toList()) {
         if (line.startsWith("[")) {
           job = List.of(line.substring(1, line.length() - 1).split(" ", -1));
         }
@@ -72,6 +73,9 @@ class AnyServiceIT {
         for (String instance : job.subList(1, job.size())) {
           String labels =
               "{cluster=\"%s\",job=\"%s\",instance=\"%s\",".formatted(name, job.get(0), instance);
+          if (instance.matches("\\w+/.+")) {
+            labels += instance.replaceFirst("(.+)/(.+)", "namespace=\"$1\",pod=\"$2\",");
+          }
           series.put(
               parts[0].replace("{", labels).replace(",}", "}"),
               List.of(parts[1], parts[parts.length - 1]));
@@ -150,16 +154,78 @@ class AnyServiceIT {
           .filteredOn(line -> line.startsWith("?"))
           .allSatisfy(line -> assertThat(text).contains(line.substring(2)));
       assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH)).isEmpty();
+      String unmeasured = "";
       List<String> verdicts = new ArrayList<>();
       TrackerState state = TrackerState.empty();
       for (int i = 0; i <= 4; i++) {
         Instant at = calm.plusSeconds((long) i * scene.changeSeconds() / 4);
         Round round = state.step(cluster, fetch(source, cluster.queries(), at)).orElseThrow();
         state = round.state();
+        unmeasured = round.status().unmeasured();
         verdicts.add(verdict(round.status()));
       }
       assertThat(verdicts).as(text).startsWith("healthy").endsWith(scene.verdict());
+      for (String line : scene.lines().stream().filter(one -> one.startsWith("!")).toList()) {
+        assertThat(unmeasured).contains(line.substring(2));
+      }
     }
+  }
+
+  @Test
+  void init_ofOneNamespace_keepsTheNodes() throws DraftException {
+    try (PrometheusSource source = source()) {
+      ClusterDraft draft =
+          ClusterDraft.of("test", source, Map.of("cluster", "nodes", "namespace", "shop"));
+
+      assertThat(draft.text())
+          .contains("linux-host.yaml", "where: { namespace: monitoring }", "service_job: cart")
+          .doesNotContain("ledger");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, false", "4, true", "1, true"})
+  void update_ofAnEditedFile_addsWhatIsNewAndNamesTheRest(
+      int step, boolean isCrlf, @TempDir Path folder) throws IOException, DraftException {
+    String text;
+    try (PrometheusSource source = source()) {
+      SampleSource before = queries -> fetch(source, queries, Instant.ofEpochSecond(end - 900));
+      text = ClusterDraft.of("test", before, Map.of("cluster", "weeks-later")).text();
+    }
+    String tail = "# mine\noverride:\n  web/latency: { healthy: 3 }";
+    List<String> edited =
+        (text.replace("ignored-jobs: []", "ignored-jobs: [toy]")
+                    .replace("components:\n", "components:\n  old: { jobs: old, voters: 1 }\n")
+                + tail)
+            .lines()
+            .map(
+                line ->
+                    " ".repeat((line.length() - line.stripLeading().length()) / 2 * step)
+                        + line.stripLeading())
+            .toList();
+    String lineBreak = isCrlf ? "\r\n" : "\n";
+    Path file = Files.writeString(folder.resolve("cluster.yaml"), String.join(lineBreak, edited));
+    Files.writeString(folder.resolve("client.yaml"), "servers: ['%s']".formatted(prometheus.uri()));
+    String[] update = {"init", "--update", "--where", "cluster=weeks-later", "--deadline", "1m"};
+
+    CommandRun first = CommandRun.inFolder(folder, Map.of(), update);
+    String updated = Files.readString(file);
+    CommandRun second = CommandRun.inFolder(folder, Map.of(), update);
+
+    long counter = 1 + edited.stream().takeWhile(line -> !line.contains("basket_")).count();
+    assertThat(first.out())
+        .as(first.err())
+        .startsWith("added to cluster.yaml: gifts, mailer\n")
+        .contains(
+            "cluster.yaml:%d: the counter of cart is gone".formatted(counter),
+            "service_requests: cart_responses_total",
+            "if old is retired, delete it");
+    assertThat(List.of(updated.split(lineBreak, -1)))
+        .containsSubsequence(edited)
+        .contains(" ".repeat(step) + "gifts:");
+    assertThat(second.exitCode()).isEqualTo(1);
+    assertThat(Files.readString(file)).isEqualTo(updated);
+    assertThat(folder.toFile().list()).hasSize(2);
   }
 
   @Test

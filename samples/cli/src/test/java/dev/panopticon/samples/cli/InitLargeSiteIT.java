@@ -98,8 +98,8 @@ class InitLargeSiteIT {
       ClusterDraft draft = ClusterDraft.of("site", source, Map.of("cluster", "large"));
 
       assertThat(draft.summary())
-          .filteredOn(line -> line.contains("http-service, 1"))
-          .hasSize(1002);
+          .hasSizeLessThan(10)
+          .anyMatch(line -> line.matches("http-service: .* and 997 more"));
     }
     assertThat(logged("large"))
         .allSatisfy(

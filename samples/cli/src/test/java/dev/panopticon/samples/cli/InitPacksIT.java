@@ -334,9 +334,9 @@ class InitPacksIT {
 
       assertThat(init.out()).as(init.err()).contains("shop: HEALTHY", "400 components are healthy");
       assertThat(Files.readAllLines(folder.resolve("cluster.yaml")))
-          .filteredOn(line -> line.endsWith(": maybe"))
+          .filteredOn(line -> line.endsWith(": maybe }"))
           .hasSize(200)
-          .contains("      memcached-order-service-299-sessions: maybe");
+          .contains("    depends-on: { memcached-order-service-299-sessions: maybe }");
     }
   }
 }

@@ -1,0 +1,164 @@
+package dev.panopticon.core.evidence;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.promql.PromqlException;
+import dev.panopticon.core.promql.PromqlExpression;
+import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.Selector;
+import dev.panopticon.core.sample.Snapshot;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a status needs to say which parts of a site its rules leave out.
+ *
+ * @param targets checks that are fetched but not rated, with a sample for each target of the site
+ * @param ignored the jobs and parts of jobs that need no rules
+ * @param switchedOff the paths of the checks that are disabled for lack of metrics
+ */
+public record Coverage(List<Check> targets, Set<String> ignored, List<String> switchedOff) {
+  /** For rules that do not claim to cover a site. */
+  public static final Coverage NONE = new Coverage(List.of(), Set.of(), List.of());
+
+  /** The labels that name the application of a target, the best one first. */
+  public static final List<String> APPLICATION =
+      List.of(
+          "app_kubernetes_io_name", "app", "k8s_app", "application", "service", "kubernetes_name");
+
+  /** The labels that name the namespace of a target. */
+  public static final List<String> NAMESPACE = List.of("namespace", "kubernetes_namespace");
+
+  private static final String JOB = "job";
+
+  /**
+   * A job that a check reads.
+   *
+   * @param up the selector of its targets; empty if the check reads another metric
+   */
+  public record Selection(Selector job, List<Selector> up) {}
+
+  /** Returns the jobs that some checks read. */
+  public static List<Selection> selections(Stream<Check> checks) {
+    // The later queries of a symptom repeat its job, or read the series of callers.
+    return checks
+        .flatMap(
+            one ->
+                one.isSymptom()
+                    ? one.question().inputs().get(0).alternatives().stream()
+                    : one.queries().stream())
+        .map(Query::text)
+        .distinct()
+        .flatMap(Coverage::selections)
+        .distinct()
+        .toList();
+  }
+
+  private static Stream<Selection> selections(String query) {
+    try {
+      return PromqlParser.parse(query).all().stream()
+          .filter(PromqlExpression.Selector.class::isInstance)
+          .flatMap(one -> selections((PromqlExpression.Selector) one, query));
+    } catch (PromqlException otherDialect) {
+      return Stream.of(); // its jobs count as unrated, which is the safe mistake
+    }
+  }
+
+  private static Stream<Selection> selections(PromqlExpression.Selector selector, String query) {
+    String text = query.substring(selector.start(), selector.end());
+    List<Selector> up =
+        selector.name().filter("up"::equals).isPresent() ? plain(text).toList() : List.of();
+    List<String> jobs =
+        selector.matchers().stream()
+            .filter(one -> one.label().equals(JOB) && one.operator().startsWith("="))
+            .map(PromqlExpression.Matcher::text)
+            .toList();
+    return jobs.isEmpty() && (up.isEmpty() || !text.equals(query))
+        ? Stream.of()
+        : plain("up{" + String.join(",", jobs) + "}").map(job -> new Selection(job, up));
+  }
+
+  private static Stream<Selector> plain(String selector) {
+    try {
+      return Stream.of(Selector.parse(selector));
+    } catch (IllegalArgumentException unsupported) {
+      return Stream.of();
+    }
+  }
+
+  /**
+   * Returns the names of the jobs that no check reads, and of the unread parts of the others.
+   *
+   * @param isKnown whether the rules account for a job by having a component with its id
+   */
+  public List<String> unrated(Snapshot snapshot, List<Selection> read, Predicate<String> isKnown) {
+    Set<String> names = new TreeSet<>();
+    Map<String, List<Selection>> byJob = new HashMap<>();
+    for (Labels target : targets(snapshot)) {
+      String job = target.value(JOB);
+      Labels bare = Labels.of("up", JOB, job);
+      List<Selection> own =
+          byJob.computeIfAbsent(
+              job, key -> read.stream().filter(one -> one.job().matches(bare)).toList());
+      List<Selector> parts = own.stream().flatMap(one -> one.up().stream()).toList();
+      boolean isRead =
+          parts.isEmpty() || !target.metric().equals("up")
+              ? !own.isEmpty()
+              : parts.stream().anyMatch(one -> one.matches(target));
+      if (!isRead && !ignores(target) && !isKnown.test(id(target, own.isEmpty()))) {
+        names.add(own.isEmpty() ? job : part(target));
+      }
+    }
+    return List.copyOf(names);
+  }
+
+  private List<Labels> targets(Snapshot snapshot) {
+    return targets.stream()
+        .flatMap(check -> check.queries().stream())
+        .map(snapshot::answer)
+        .flatMap(
+            answer ->
+                answer instanceof Answer.Samples found ? found.samples().stream() : Stream.of())
+        .map(Sample::labels)
+        .toList();
+  }
+
+  /** Returns whether a target needs no rules. */
+  public boolean ignores(Labels target) {
+    return ignored.contains(target.value(JOB)) || ignored.contains(part(target));
+  }
+
+  private static String part(Labels target) {
+    return Stream.of(target.value(JOB), first(NAMESPACE, target), first(APPLICATION, target))
+        .filter(word -> !word.isEmpty())
+        .distinct()
+        .collect(Collectors.joining("/"));
+  }
+
+  /** Returns the id that a component for a whole job, or for the part with a target, would have. */
+  private static String id(Labels target, boolean isWhole) {
+    // OpenTelemetry and the Prometheus operator put a namespace before the name of a job.
+    String job = target.value(JOB).replaceFirst(".*/", "");
+    String application = first(APPLICATION, target);
+    String part =
+        application.isEmpty() || application.equals(job)
+            ? job + "-" + first(NAMESPACE, target)
+            : application;
+    return (isWhole ? job : part).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+  }
+
+  /** Returns the value of the first of some labels that a target has, or an empty string. */
+  public static String first(List<String> labels, Labels target) {
+    return labels.stream().map(target::value).filter(one -> !one.isEmpty()).findFirst().orElse("");
+  }
+}
