@@ -51,6 +51,27 @@ checks:
     window: short_window
     healthy: 3%           # the critical limit of `failures`
     for: short_window     # a brief gap leaves the window before it counts
+  names:
+    title: Names of probed addresses
+    fault: no longer knows names that are probed
+    unit: probes
+    runbook: "First: `dig @INSTANCE NAME` for the name of a probe that fails. Then look at the last change of its zone."
+    # A steady share of NXDOMAIN is normal, so that share must have risen while probes get no address.
+    queries:
+      targets: *job
+      unresolved: count(probe_ip_protocol == 0)
+      denied: >-
+        sum(rate(coredns_dns_responses_total{job="${coredns_job}",rcode=~"NXDOMAIN|REFUSED"}[${short_window}]))
+        / (sum(rate(coredns_dns_responses_total{job="${coredns_job}"}[${short_window}])) > 0)
+      usual: >-
+        sum(rate(coredns_dns_responses_total{job="${coredns_job}",rcode=~"NXDOMAIN|REFUSED"}[1h]))
+        / (sum(rate(coredns_dns_responses_total{job="${coredns_job}"}[1h])) > 0)
+    by: whole-cluster
+    absent: 0
+    value: unresolved
+    idle: unresolved > 0 && denied <= usual + 0.1    # ours; a watch keeps its vote when the new share has become usual
+    healthy: unresolved == 0
+    for: 1m               # as the probes
   latency:
     title: Response time (99th percentile)
     fault: answers slowly

@@ -42,6 +42,15 @@ init: { kind: proxy, scales: true }
 needs:
   exporter: Envoy itself
   versions: 1.20 to 1.36
+backends:
+  found-by: group by (job, instance, envoy_cluster_name) (envoy_cluster_membership_total or envoy_cluster_upstream_rq_xx)
+  by: envoy_cluster_name
+  checks:                 # also of envoy-trends.yaml
+    clusters: { title: Health checks of Envoy, fault: has instances that fail the health checks of its proxy }
+    no-host: { fault: has no instance that its proxy can use }
+    upstreams: { title: Failed requests at Envoy, fault: answers requests with errors, proves-health: true }
+    latency: { title: Mean response time at Envoy }
+  unless: irate(envoy_cluster_upstream_cx_connect_fail{job="${envoy_job}"}[2m]) > 0
 checks:
   up:
     title: Scrapes

@@ -43,6 +43,18 @@ needs:
 changes:
   version: haproxy_process_build_info{job="${haproxy_job}"}
   restart: haproxy_process_start_time_seconds{job="${haproxy_job}"}
+backends:
+  found-by: group by (job, instance, proxy, server) (haproxy_server_status or haproxy_backend_status or haproxy_backend_http_responses_total)
+  by: proxy
+  checks:                 # also of haproxy-trends.yaml
+    backends: { title: Health checks of HAProxy, fault: fails the health checks of its proxy }
+    servers: { fault: has instances that fail the health checks of its proxy }
+    queues: { fault: lets requests wait at its proxy }
+    errors: { title: Failed requests at HAProxy }
+    abandoned: { title: Abandoned requests at HAProxy }
+  unless:                 # A health check or a request gets no connection.
+    - haproxy_server_check_status{job="${haproxy_job}",state=~"L4CON|L4TOUT|L6RSP|SOCKERR"} == 1
+    - irate(haproxy_server_connection_errors_total{job="${haproxy_job}"}[2m]) > 0
 checks:
   up:
     title: Scrapes

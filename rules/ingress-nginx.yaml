@@ -34,6 +34,16 @@ init: { kind: proxy, scales: true }
 needs:
   exporter: the ingress-nginx controller itself
   versions: 1.2 to 1.15; from 1.12 with --enable-metrics
+backends:
+  found-by: group by (job, instance, namespace, exported_namespace, service, exported_service, ingress) (nginx_ingress_controller_requests)
+  by: [namespace, exported_namespace, service, exported_service, ingress]
+  checks:                 # of ingress-nginx-trends.yaml
+    errors: { title: Failed requests at the ingress }
+    abandoned: { title: Abandoned requests at the ingress }
+    latency: { title: Mean response time at the ingress }
+  unless: >-              # Every answer is 502.
+    sum by (ingress) (irate(nginx_ingress_controller_requests{job="${ingress_job}",status="502"}[2m])) > 0
+    unless sum by (ingress) (irate(nginx_ingress_controller_requests{job="${ingress_job}",status!="502"}[2m])) > 0
 checks:
   up:
     title: Scrapes

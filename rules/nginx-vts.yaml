@@ -41,6 +41,22 @@ init: { kind: proxy, scales: true, id: nginx }
 needs:
   exporter: nginx-module-vts, through Prometheus
   versions: 0.2.0 to 0.2.7    # older ones add code="total", which halves every share
+backends:
+  found-by: group by (job, instance, upstream, backend) (nginx_vts_upstream_requests_total{upstream!="::nogroups"})
+  by: upstream
+  checks:
+    upstreams: { title: Failed requests at nginx, fault: answers requests with errors }
+    latency:
+      title: Mean response time at nginx
+      fault: answers slowly
+      requests: nginx_vts_upstream_requests_total{job="${nginx_vts_job}"}
+      durations: nginx_vts_upstream_request_seconds_total{job="${nginx_vts_job}"}
+      relabel: ~
+      by: upstream
+  unless: >-              # A new address has never given a good answer. The module does not tell 502 from 500.
+    nginx_vts_upstream_requests_total{job="${nginx_vts_job}",code="5xx",backend=~".+:.+"} > 0
+    unless ignoring (code) nginx_vts_upstream_requests_total{job="${nginx_vts_job}",code=~"[234]xx"} > 0
+    unless nginx_vts_upstream_requests_total{job="${nginx_vts_job}",code="5xx"} offset 10m
 checks:
   up:
     title: Scrapes

@@ -6,8 +6,8 @@ component: traefik-trends
 title: Traefik (trends)
 description: Requests to each service, router and entry point that fail.
 runbook: >-
-  First: `kubectl -n traefik logs -l app.kubernetes.io/name=traefik --tail=200`; without Kubernetes,
-  `docker logs --tail 200 traefik`. Then look at the service that is named.
+  First: `docker logs --tail 200 traefik`; on Kubernetes,
+  `kubectl -n traefik logs -l app.kubernetes.io/name=traefik --tail=200`. Then look at the service that is named.
 parameters:
   traefik_errors:
     type: number
@@ -71,7 +71,7 @@ checks:
     title: Failed requests by entry point
     fault: fails requests at an entry point
     runbook: &servers >-
-      First: `kubectl get endpointslices -A`; without Kubernetes, `docker ps -a`. Look for a service without a usable
+      First: `docker ps -a`; on Kubernetes, `kubectl get endpointslices -A`. Look for a service without a usable
       server.
     # Traefik answers 503 for a service without a usable server. The entry point counts that, the service does not.
     requests: traefik_entrypoint_requests_total{job="${traefik_job}"}
@@ -88,8 +88,8 @@ checks:
     fault: has lost the routes of an entry point
     unit: requests a second
     runbook: >-
-      First: `kubectl -n traefik logs -l app.kubernetes.io/name=traefik --tail=200`; without Kubernetes,
-      `docker logs --tail 200 traefik`. Traefik drops a router that names a missing middleware or service. Undo the last
+      First: `docker logs --tail 200 traefik`; on Kubernetes,
+      `kubectl -n traefik logs -l app.kubernetes.io/name=traefik --tail=200`. Traefik drops a router that names a missing middleware or service. Undo the last
       change of the configuration.
     queries:
       missing: sum by (entrypoint) (rate(traefik_entrypoint_requests_total{job="${traefik_job}",code="404"}[${short_window}]))
@@ -121,7 +121,7 @@ checks:
   latency:
     title: Mean response time by service
     runbook: >-
-      First: `kubectl top pods -A`; without Kubernetes, `docker stats --no-stream`. Then read the log of the service
+      First: `docker stats --no-stream`; on Kubernetes, `kubectl top pods -A`. Then read the log of the service
       that is named.
     # WebSockets and other streams last as long as their clients stay.
     durations: traefik_service_request_duration_seconds{job="${traefik_job}",protocol="http"}

@@ -7,7 +7,7 @@ panopticon: 1
 component: traefik
 title: Traefik
 description: Passes requests from outside on to services.
-runbook: "First: `kubectl -n traefik logs -l app.kubernetes.io/name=traefik --tail=50`; without Kubernetes, `docker logs --tail 50 traefik`."
+runbook: "First: `docker logs --tail 50 traefik`; on Kubernetes, `kubectl -n traefik logs -l app.kubernetes.io/name=traefik --tail=50`."
 parameters:
   traefik_servers: { type: number, min: 1, description: number of Traefik instances }
   traefik_certificate_healthy:
@@ -41,6 +41,23 @@ init: { kind: proxy, scales: true }
 needs:
   exporter: Traefik itself
   versions: 2.5 to 3.7
+backends:
+  found-by: group by (job, instance, service, exported_service, url) (traefik_service_server_up or traefik_service_requests_total)
+  by: [service, exported_service]
+  checks:                 # also of traefik-trends.yaml
+    services: { title: Health checks of Traefik, fault: fails the health checks of its proxy }
+    servers: { fault: has instances that fail the health checks of its proxy }
+    errors: { title: Failed requests at Traefik }
+    abandoned: { title: Abandoned requests at Traefik }
+    latency: { title: Mean response time at Traefik }
+  unless:
+    - >-                  # The last failures were all 502, and nothing else is answered.
+      sum by (service, exported_service) (rate(traefik_service_requests_total{job="${traefik_job}",code="502"}[2m])) > 0
+      unless sum by (service, exported_service) (irate(traefik_service_requests_total{job="${traefik_job}",code!="502"}[2m])) > 0
+      unless sum by (service, exported_service) (rate(traefik_service_requests_total{job="${traefik_job}",code=~"50[03]"}[2m])) > 0
+    - >-                  # A new address has never passed a health check.
+      traefik_service_server_up{job="${traefik_job}"} == 0 unless traefik_service_server_up{job="${traefik_job}"} offset 1h
+      unless max_over_time(traefik_service_server_up{job="${traefik_job}"}[1h]) == 1
 checks:
   up:
     title: Scrapes

@@ -10,6 +10,9 @@ samples: |
   coredns_build_info{job="kube-dns",instance="c3:9153"} 1
 traffic: { coredns-trends: 300 a second }
 answer:
+  coredns-trends/names/unresolved: ""
+  coredns-trends/names/denied: ""
+  coredns-trends/names/usual: ""
   coredns-trends/latency/answers: |
     timed{instance="c1:9153"} 100
     timed{instance="c2:9153"} 100
@@ -36,6 +39,18 @@ tests:
     traffic: { coredns-trends: none }
     set: { timed: 0, fast: 0 }
     expect: { cluster: healthy, coredns-trends/failures/c1: idle, coredns-trends/latency/c1: idle }
+  outage, a zone has lost its names:
+    parameters: *usual
+    answer: { coredns-trends/names/unresolved: probes 1, coredns-trends/names/denied: now 0.41, coredns-trends/names/usual: before 0.3 }
+    expect: { coredns-trends/names: critical }
+  a probed name is lost elsewhere:
+    parameters: *usual
+    answer: { coredns-trends/names/unresolved: probes 1, coredns-trends/names/denied: now 0.4, coredns-trends/names/usual: before 0.3 }
+    expect: { cluster: healthy, coredns-trends/names/cluster: idle }
+  everyday event, a client asks for many unknown names:
+    parameters: *usual
+    answer: { coredns-trends/names/denied: now 0.9, coredns-trends/names/usual: before 0.3 }
+    expect: { cluster: healthy }
   1 % fail:
     parameters: *usual
     traffic: { coredns-trends: 1 % fail }

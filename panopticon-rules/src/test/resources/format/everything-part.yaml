@@ -13,6 +13,12 @@ parameters:
   pause: { type: duration, default: 0 }
 voters: count
 jobs: part
+stack: [shop, billing]
+backends:
+  checks: { named: { fault: is not reached } }
+  unless: part_refused > 0
+  by: name
+  found-by: part_up
 changes: { version: part_build_info, rollout: part_generation, reload: part_reload_time, restart: part_start_time }
 init:
   kind: store

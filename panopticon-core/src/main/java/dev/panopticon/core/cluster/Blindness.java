@@ -4,6 +4,7 @@ import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.lazy.Memoized;
 import dev.panopticon.core.node.Nodes;
@@ -19,8 +20,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Lowers critical checks to unknown if only an exporter has failed, and a dependent or a peer is a
- * witness that the system works.
+ * Lowers critical checks to unknown if only an exporter has failed, and a dependent, a proxy or a
+ * peer is a witness that the system works.
  */
 final class Blindness {
   private static final int MAX_NAMED = 3;
@@ -42,6 +43,16 @@ final class Blindness {
             .filter(any -> !hasLostExporter(own, nodes.get()))
             .ifPresent(reason -> changed.put(component.id(), lowered(own, reason)));
       }
+      for (Position.Proxy proxy : component.position().proxies()) {
+        if (isOnlyUnscraped(own, proxy)) {
+          String reason =
+              "cannot see %s: it does not answer scrapes, but %s sees it serve its requests"
+                  .formatted(name(component), proxy.id());
+          changed.put(
+              component.id(),
+              own.stream().map(one -> lacksScrapes(one) ? one.asBlind(reason) : one).toList());
+        }
+      }
     }
     return changed;
   }
@@ -55,12 +66,28 @@ final class Blindness {
         && check.isAnswered()
         && (check.measured().isBlind()
             || (check.measured().rating() != Rating.UNKNOWN
-                && component.checks().stream().anyMatch(Signs::isScrape)));
+                && (component.checks().stream().anyMatch(Signs::isScrape)
+                    || !component.position().proxies().isEmpty())));
   }
 
   /** Returns whether an exporter is down together with its machine, which is a measured fault. */
   static boolean hasLostExporter(List<CheckStatus> checks, Nodes nodes) {
     return checks.stream().anyMatch(one -> Signs.isScrape(one.check()) && nodes.hasLostNode(one));
+  }
+
+  /** Returns whether a service cannot be scraped, while a proxy sees it work. */
+  private static boolean isOnlyUnscraped(List<CheckStatus> checks, Position.Proxy proxy) {
+    return checks.stream().anyMatch(one -> one.check().isUp() && one.rating() == Rating.CRITICAL)
+        && checks.stream().allMatch(one -> one.rating() != Rating.CRITICAL || lacksScrapes(one))
+        && Symptoms.isSeenWorking(
+            checks.stream().filter(one -> proxy.checks().contains(one.check().id())).toList());
+  }
+
+  /** Returns whether failed scrapes alone would make a check fail as it does. */
+  private static boolean lacksScrapes(CheckStatus check) {
+    return !check.rating().isHealthy()
+        && check.isAnswered()
+        && (check.check().isUp() || !Signs.provesFault(check) || JointFailures.ratesTraffic(check));
   }
 
   private static boolean isCandidate(List<CheckStatus> checks) {

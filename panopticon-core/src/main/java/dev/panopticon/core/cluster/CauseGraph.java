@@ -41,6 +41,9 @@ final class CauseGraph {
 
   private final BitSet explained = new BitSet();
 
+  /** The faults of sound services that their proxy cannot reach. They explain nothing. */
+  private final BitSet unreached = new BitSet();
+
   /** The components with a silent exporter on which a critical symptom may depend. */
   private final Set<String> passedOver = new HashSet<>();
 
@@ -95,6 +98,8 @@ final class CauseGraph {
       if (!own.isEmpty()) {
         troubled.set(index(component));
         byComponent.put(index(component), own);
+        UnreachedServices.effects(own, checks(component.id()), scenario.snapshot())
+            .forEach(one -> unreached.set(one.index()));
       }
     }
     search =
@@ -191,20 +196,28 @@ final class CauseGraph {
       guesses.removeIf(Trouble::isHarmless);
     }
     linkAll(measured(certain), fault, false);
-    linkAll(certain, fault, false);
+    if (!fault.isSymptom()) {
+      linkAll(certain, fault, false);
+    }
     if (!isChanged && !isExplained(fault)) {
       linkAll(failedTogether(fault), fault, true);
     }
-    if (JointFailures.isLostTraffic(fault)) {
+    if (unreached.get(fault.index())) {
+      linkAll(ofProxies(fault), fault, false);
+    } else if (JointFailures.isLostTraffic(fault)) {
       linkAll(ofCallers(fault), fault, true);
     }
     boolean mayGuess = fault.isSymptom() && !isDown(fault) && !isChanged;
     if (mayGuess) {
       linkAll(measured(guesses), fault, true);
     }
+    if (mayGuess && !isExplained(fault)) {
+      linkAll(ofCallees(fault), fault, true);
+    }
     if (!isExplained(fault)) {
       linkEndedCauses(fault, !isChanged);
     }
+    linkAll(certain, fault, false);
     if (mayGuess) {
       linkAll(guesses, fault, true);
     }
@@ -216,7 +229,11 @@ final class CauseGraph {
    */
   private List<Trouble> failedTogether(Trouble fault) {
     List<Trouble> found = new ArrayList<>();
-    for (Dependency edge : fault.component().dependencies()) {
+    List<Dependency> edges = new ArrayList<>(fault.component().dependencies());
+    callees(fault)
+        .filter(callee -> !cluster.graph().mayCall(callee, fault.component()))
+        .forEach(callee -> edges.add(new Dependency(callee.id(), Impact.maybe())));
+    for (Dependency edge : edges) {
       List<Trouble> needed = byComponent.getOrDefault(cluster.graph().index(edge.on()), List.of());
       for (Trouble cause : measured(needed)) {
         if (cause.rating() == Rating.CRITICAL
@@ -230,6 +247,34 @@ final class CauseGraph {
     return found;
   }
 
+  /** Returns the services in trouble that the component of a fault is guessed to call. */
+  private Stream<Component> callees(Trouble fault) {
+    return !fault.component().position().guessesCalls()
+        ? Stream.empty()
+        : byComponent.values().stream()
+            .map(own -> own.get(0).component())
+            .filter(other -> cluster.graph().mayCall(fault.component(), other));
+  }
+
+  /** If two services may call each other, the symptoms of one do not explain those of the other. */
+  private List<Trouble> ofCallees(Trouble symptom) {
+    return callees(symptom)
+        .flatMap(callee -> measured(byComponent.getOrDefault(index(callee), List.of())).stream())
+        .filter(
+            one ->
+                !one.isSymptom() || !cluster.graph().mayCall(one.component(), symptom.component()))
+        .filter(one -> !one.isHarmless() && !symptom.rating().isWorseThan(one.rating()))
+        .filter(one -> fits(one, symptom))
+        .toList();
+  }
+
+  private List<Trouble> ofProxies(Trouble fault) {
+    return fault.component().position().proxies().stream()
+        .flatMap(proxy -> troubles.stream().filter(one -> one.component().id().equals(proxy.id())))
+        .filter(one -> one.isOpen() && one.isSymptom() && !fault.rating().isWorseThan(one.rating()))
+        .toList();
+  }
+
   /** Returns the critical faults that may keep requests from reaching a component. */
   private List<Trouble> ofCallers(Trouble lost) {
     String id = lost.component().id();
@@ -237,12 +282,15 @@ final class CauseGraph {
         .filter(one -> one.rating() == Rating.CRITICAL && !one.isHarmless())
         .filter(
             one ->
-                one.component().dependencies().stream()
-                    .anyMatch(edge -> edge.on().equals(id) && !edge.impact().equals(Impact.none())))
+                cluster.graph().mayCall(one.component(), lost.component())
+                    || one.component().dependencies().stream()
+                        .anyMatch(
+                            edge -> edge.on().equals(id) && !edge.impact().equals(Impact.none())))
         .filter(
             one ->
                 !JointFailures.isLostTraffic(one)
-                    || !cluster.graph().areOnCycle(id, one.component().id()))
+                    || !(cluster.graph().areOnCycle(id, one.component().id())
+                        || cluster.graph().mayCall(lost.component(), one.component())))
         .filter(one -> Timing.fits(one, lost, cluster.together()))
         .toList();
   }
@@ -320,7 +368,9 @@ final class CauseGraph {
     }
     boolean isBlind =
         trouble.rating() == Rating.UNKNOWN && Blindness.isBlind(trouble.component(), cause);
-    boolean isEffect = JointFailures.isLostTraffic(trouble) && fault.rating() == Rating.CRITICAL;
+    boolean isEffect =
+        unreached.get(trouble.index())
+            || (JointFailures.isLostTraffic(trouble) && fault.rating() == Rating.CRITICAL);
     if (isBlind || isEffect || !Timing.fits(trouble, fault, cluster.together())) {
       return false;
     }

@@ -5,6 +5,7 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.ProbeSteps;
 import dev.panopticon.core.plan.CheckQueries;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
@@ -414,7 +415,15 @@ public final class Cluster {
         Stream.concat(
                 components.values().stream().flatMap(component -> component.checks().stream()),
                 settings.coverage.targets().stream())
-            .toList());
+            .toList(),
+        components.values().stream().flatMap(Cluster::clues).toList());
+  }
+
+  /** Returns the queries that help to name a cause, but change no rating. */
+  private static Stream<Query> clues(Component component) {
+    return Stream.concat(
+        component.position().queries(),
+        component.checks().stream().flatMap(check -> ProbeSteps.queries(check).stream()));
   }
 
   /**

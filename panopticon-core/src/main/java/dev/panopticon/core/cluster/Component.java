@@ -3,6 +3,7 @@ package dev.panopticon.core.cluster;
 import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Ids;
+import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
@@ -32,6 +33,7 @@ public final class Component {
   private final Optional<Group> group;
   private final Optional<Rating> atMost;
   private final boolean representsMachines;
+  private final Position position;
   private final Map<RecentChange.Kind, Query> changes;
 
   private Component(Builder builder) {
@@ -44,6 +46,7 @@ public final class Component {
     group = builder.group;
     atMost = builder.atMost;
     representsMachines = builder.representsMachines;
+    position = builder.position;
     changes = Collections.unmodifiableMap(new EnumMap<>(builder.changes));
   }
 
@@ -131,6 +134,16 @@ public final class Component {
     return changes;
   }
 
+  /**
+   * Returns its stacks and proxies.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports") // for the other modules of Panopticon
+  public Position position() {
+    return position;
+  }
+
   @Override
   public String toString() {
     return "component " + id;
@@ -148,6 +161,7 @@ public final class Component {
     private Optional<Group> group = Optional.empty();
     private Optional<Rating> atMost = Optional.empty();
     private boolean representsMachines;
+    private Position position = Position.NONE;
 
     private Builder(String id) {
       if (RESERVED.contains(id)) {
@@ -240,6 +254,17 @@ public final class Component {
     @SuppressWarnings("exports") // for the other modules of Panopticon
     public Builder changes(Map<RecentChange.Kind, Query> queries) {
       queries.forEach(changes::putIfAbsent);
+      return this;
+    }
+
+    /**
+     * Sets its stacks and proxies.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("exports") // for the other modules of Panopticon
+    public Builder position(Position where) {
+      position = where;
       return this;
     }
 

@@ -2,6 +2,7 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.evidence.CheckClauses;
+import dev.panopticon.core.evidence.ProbeSteps;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
@@ -102,6 +103,11 @@ final class ComponentFaults {
     if (first.measured().isBlind()) {
       return capitalized(first.measured().reason());
     }
+    Optional<String> probes = ProbeSteps.describe(first, status.snapshot());
+    if (probes.isPresent()) {
+      return capitalized(probes.get())
+          + (status.explainedBy().isEmpty() ? "; the reason is not known" : "");
+    }
     if (liveness.isEmpty() && isOfWholeService(first) && !CheckClauses.hasImproved(first)) {
       return capitalized(clauses.of(first)) + origin();
     }
@@ -187,7 +193,9 @@ final class ComponentFaults {
     }
     List<CheckStatus> checks = new ArrayList<>(failing.subList(0, Math.min(1, failing.size())));
     if (checks.stream().anyMatch(check -> check.measured().isBlind())) {
-      return "First: read the log of the exporter, and start it if it has stopped.";
+      return status.component().position().proxies().isEmpty()
+          ? "First: read the log of the exporter, and start it if it has stopped."
+          : "First: read the error of the scrape on the targets page of Prometheus.";
     }
     if (checks.stream().anyMatch(CheckStatus::isRejected)) {
       return "First: correct the query in the rule file.";

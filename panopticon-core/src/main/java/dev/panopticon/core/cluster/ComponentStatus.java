@@ -5,6 +5,7 @@ import dev.panopticon.core.cluster.ClusterExplanation.ComponentReasons;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Snapshot;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -31,6 +32,10 @@ public final class ComponentStatus {
     this.own = own;
     this.checks = List.copyOf(checks);
     this.evaluator = evaluator;
+  }
+
+  Snapshot snapshot() {
+    return evaluator.scenario().snapshot();
   }
 
   /** Returns the component that was evaluated. */

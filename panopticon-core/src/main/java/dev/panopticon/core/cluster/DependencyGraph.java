@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -39,6 +40,9 @@ final class DependencyGraph {
   private final Map<String, Integer> indexes = new HashMap<>();
   private final int[][] dependencies;
   private final int[][] members;
+
+  /** The results of {@link #neededBy} for single components. */
+  private final Map<String, Set<String>> neededByOne = new ConcurrentHashMap<>();
 
   /** For each component, the edges that lead to it. */
   private final List<List<Use>> uses = new ArrayList<>();
@@ -149,6 +153,20 @@ final class DependencyGraph {
   /** Returns whether each of two components can explain a symptom of the other. */
   boolean areOnCycle(String one, String other) {
     return cycles[index(one)] == cycles[index(other)];
+  }
+
+  /**
+   * Returns whether a component is guessed to call a service of its stack. These guesses are not
+   * edges, because their number grows with the square of the services. No guess replaces a
+   * dependency, or points against one.
+   */
+  boolean mayCall(Component caller, Component callee) {
+    return !caller.id().equals(callee.id())
+        && caller.position().mayCall(callee.position())
+        && caller.dependencies().stream().noneMatch(edge -> edge.on().equals(callee.id()))
+        && !neededByOne
+            .computeIfAbsent(callee.id(), id -> neededBy(callee::equals))
+            .contains(caller.id());
   }
 
   /** Returns the ids of all components that the selected ones depend on, directly or indirectly. */

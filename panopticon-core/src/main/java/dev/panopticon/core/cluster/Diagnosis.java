@@ -178,14 +178,14 @@ final class Diagnosis {
 
   /**
    * The loss of all instances counts as a symptom. A warning is in effect too while the same check
-   * waits to become critical.
+   * waits to become critical, but an earlier lack of samples is not.
    */
   private static boolean isSymptomInEffect(Trouble trouble) {
     CheckStatus check = trouble.check();
     return trouble.isOwn()
         && check != null
         && (trouble.isSymptom() || Signs.isAllDown(check))
-        && !check.rating().isHealthy();
+        && (check.rating() == Rating.WARNING || check.rating() == trouble.rating());
   }
 
   private static boolean isWaiting(Trouble trouble) {

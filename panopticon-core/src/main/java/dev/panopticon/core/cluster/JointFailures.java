@@ -40,9 +40,11 @@ final class JointFailures {
   /** Returns whether a fault is a busy service's loss of requests, which its callers may cause. */
   static boolean isLostTraffic(Trouble fault) {
     CheckStatus status = fault.check();
-    return status != null
-        && fault.rating() == Rating.CRITICAL
-        && status.check().question().names().contains(SteadyRule.QUIETEST);
+    return status != null && fault.rating() == Rating.CRITICAL && ratesTraffic(status);
+  }
+
+  static boolean ratesTraffic(CheckStatus check) {
+    return check.check().question().names().contains(SteadyRule.QUIETEST);
   }
 
   /** An application whose threads all wait for a dead store no longer answers scrapes. */

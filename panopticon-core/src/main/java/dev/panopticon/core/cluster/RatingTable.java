@@ -1,5 +1,6 @@
 package dev.panopticon.core.cluster;
 
+import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Votes;
 import java.util.HashMap;
@@ -147,6 +148,11 @@ final class RatingTable {
               dependency.on(),
               isOptional && service.apply(component) == ServiceState.WORKING,
               Boolean::logicalAnd);
+        } else if (impact.equals(Impact.none())
+            && Position.overlap(
+                component.position().stacks(),
+                cluster.component(dependency.on()).orElseThrow().position().stacks())) {
+          isUnneeded.putIfAbsent(dependency.on(), true); // it has ruled out a guess
         }
       }
     }

@@ -132,7 +132,9 @@ final class RootCauseFinder {
     // An unanswered check of the component may hide something worse.
     Rating rating = Rating.worst(blamed, worst(root, check -> !Signs.isOwn(check)));
     List<String> affected = takesDown(id);
-    if (affected.isEmpty() && diagnosis.isPassedOver(id)) {
+    // A rating that it passes on is no evidence against it. Only a fault that it explains is.
+    boolean isPassedOver = diagnosis.isPassedOver(id) && diagnosis.effects(id).isEmpty();
+    if (isPassedOver) {
       reasons.add(0, "only its exporter is known to be down, and the outage has another cause");
       rating = Rating.best(rating, Rating.UNKNOWN);
     }

@@ -211,7 +211,7 @@ public final class StatusSummary {
                     .forEach(edge -> behind.add(edge.on())));
     List<String> front =
         status.components().stream()
-            .filter(one -> one.service() == ServiceState.WORKING)
+            .filter(one -> one.service() == ServiceState.WORKING && !isInner(one.component()))
             .filter(one -> one.checks().stream().anyMatch(new Unmeasured(status)::wouldSeeFailures))
             .map(one -> one.component().id())
             .filter(id -> !behind.contains(id))
@@ -220,6 +220,14 @@ public final class StatusSummary {
         ? ""
         : Text.and(front)
             + Text.plural(front.size(), " serves its requests", " serve their requests");
+  }
+
+  private boolean isInner(Component service) {
+    return status.cluster().components().stream()
+        .map(Component::position)
+        .anyMatch(
+            outer ->
+                outer.depth() < service.position().depth() && outer.mayCall(service.position()));
   }
 
   private static boolean isProbe(Component component) {

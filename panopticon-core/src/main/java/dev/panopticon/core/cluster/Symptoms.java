@@ -23,7 +23,7 @@ final class Symptoms {
     return symptoms(checks).anyMatch(check -> !check.measured().rating().isHealthy());
   }
 
-  private static boolean seesTraffic(CheckStatus check) {
+  static boolean seesTraffic(CheckStatus check) {
     return check.voters().stream().anyMatch(VoterStatus::provesWork);
   }
 

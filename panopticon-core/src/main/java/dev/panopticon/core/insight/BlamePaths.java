@@ -144,7 +144,13 @@ public final class BlamePaths {
   private List<Step> route(String from, String cause) {
     return route(from, cause, Set.of(Impact.none(), Impact.maybe()))
         .or(() -> route(from, cause, Set.of(Impact.none())))
-        .orElseGet(() -> List.of(new Step(cause, find(cause).rating(), "")));
+        .orElseGet(
+            () ->
+                List.of(
+                    new Step(
+                        cause,
+                        find(cause).rating(),
+                        find(from).isExplainedByGuess() ? Impact.maybe().word() : "")));
   }
 
   private Optional<List<Step>> route(String from, String cause, Set<Impact> avoided) {

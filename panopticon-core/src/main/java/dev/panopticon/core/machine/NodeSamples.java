@@ -26,6 +26,9 @@ public final class NodeSamples {
   private final Set<String> answering = new HashSet<>();
   private final Map<String, Integer> downTargets = new HashMap<>();
 
+  /** The job and instance of each failed probe. Its samples show only that the prober runs. */
+  private final Set<List<String>> failedProbes = new HashSet<>();
+
   /** The evidence for one value of the host label. */
   private static final class Address {
     /** The job and instance of each target that is down. */
@@ -47,6 +50,7 @@ public final class NodeSamples {
         answers.add(SampleList.copyOf(answer.samples()));
       }
     }
+    answers.forEach(this::readFailedProbes);
     Set<String> reported = new HashSet<>();
     for (SampleList samples : answers) {
       for (int i = 0; i < samples.size(); i++) {
@@ -76,6 +80,18 @@ public final class NodeSamples {
         });
   }
 
+  private void readFailedProbes(SampleList samples) {
+    for (int i = 0; i < samples.size(); i++) {
+      if (samples.value(i) == 0 && samples.label(i, Labels.NAME).equals("probe_success")) {
+        failedProbes.add(target(samples.labels(i)));
+      }
+    }
+  }
+
+  private static List<String> target(Labels labels) {
+    return List.of(labels.value("job"), labels.value("instance"));
+  }
+
   private void readTarget(Labels labels, double up, String hostLabel) {
     String host = Addresses.withoutPort(labels.value(hostLabel));
     if (!host.isEmpty() && !labels.value(NODE).isEmpty()) {
@@ -83,8 +99,8 @@ public final class NodeSamples {
     }
     Address address = address(labels.value(hostLabel));
     if (up == 0) {
-      address.down.add(List.of(labels.value("job"), labels.value("instance")));
-    } else {
+      address.down.add(target(labels));
+    } else if (!failedProbes.contains(target(labels))) {
       address.hasScrapedSample = true;
     }
   }
@@ -96,7 +112,8 @@ public final class NodeSamples {
       if (!address.hasScrapedSample && !samples.label(i, Labels.NAME).isEmpty()) {
         String instance = samples.label(i, "instance");
         address.hasScrapedSample =
-            address.down.stream().noneMatch(target -> target.get(1).equals(instance));
+            !failedProbes.contains(target(samples.labels(i)))
+                && address.down.stream().noneMatch(target -> target.get(1).equals(instance));
       }
     }
   }

@@ -20,8 +20,14 @@ public final class CheckQueries extends AbstractSet<Query> {
 
   /** Collects the queries of the checks. */
   public CheckQueries(List<Check> checks) {
+    this(checks, List.of());
+  }
+
+  /** Collects the queries of the checks, and others that are always needed. */
+  public CheckQueries(List<Check> checks, List<Query> others) {
     this.checks = checks;
     checks.forEach(check -> queries.addAll(check.queries()));
+    queries.addAll(others);
     originalSize = queries.size();
   }
 

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Records when each fault started. */
@@ -41,20 +42,29 @@ final class FaultHistory {
   /** Returns the faults of a status, continuing those of the previous state. */
   static List<Fault> next(TrackerState before, ClusterStatus status) {
     FaultHistory history = new FaultHistory(before, status.at(), status.cluster().together());
+    Aftermath aftermath = new Aftermath(before, status.cluster(), status.at());
     Map<Subject, Fault> known = bySubject(before.faults());
     List<Fault> faults = new ArrayList<>();
     for (ComponentStatus component : status.components()) {
       for (CheckStatus check : component.checks()) {
         Subject subject = Subject.check(component.component().id(), check.check().id());
         history
-            .next(subject, check, Optional.ofNullable(known.get(subject)))
+            .next(
+                subject,
+                check,
+                Optional.ofNullable(known.get(subject)),
+                () -> aftermath.causes(component.component(), check, status))
             .ifPresent(faults::add);
       }
     }
     return faults;
   }
 
-  private Optional<Fault> next(Subject subject, CheckStatus check, Optional<Fault> previous) {
+  private Optional<Fault> next(
+      Subject subject,
+      CheckStatus check,
+      Optional<Fault> previous,
+      Supplier<List<Fault.Cause>> repaired) {
     CheckStatus measured = check.measured();
     if (!Signs.isOwn(measured)) {
       return previous; // a gap in the source neither starts nor ends a fault
@@ -108,7 +118,7 @@ final class FaultHistory {
             recent,
             failing,
             isHarmless,
-            old == null || isNew ? List.of() : old.causes()));
+            old == null || isNew ? repaired.get() : old.causes()));
   }
 
   /**

@@ -73,7 +73,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     boolean mustWait =
         inEffect.isWorseThan(measured)
             ? standIn.isPresent()
-            : measured != inEffect && !times.worse().isZero() && (isAftermath || raw.isFading());
+            : measured != inEffect && (isAftermath || (!times.worse().isZero() && raw.isFading()));
     boolean mayHover = times.flapping().isZero() && !raw.check().hover().isZero();
     Changes changes =
         mayHover

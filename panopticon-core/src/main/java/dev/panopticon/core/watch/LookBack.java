@@ -101,7 +101,7 @@ public final class LookBack {
   /** Keeps the dependencies, because a symptom can end the hold time of its cause. */
   private static Component failing(ComponentStatus status) {
     Component component = status.component();
-    Component.Builder builder = Component.builder(component.id());
+    Component.Builder builder = Component.builder(component.id()).position(component.position());
     status.checks().stream()
         .filter(LookBack::isFailing)
         .forEach(check -> builder.check(check.check()));

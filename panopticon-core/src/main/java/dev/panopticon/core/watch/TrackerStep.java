@@ -9,12 +9,10 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.RootCause;
-import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.TrackerState.CheckMemory;
 import dev.panopticon.core.watch.TrackerState.Tracked;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -234,7 +232,12 @@ final class TrackerStep {
       Rating inEffect =
           confirmed.contains(subject) ? measured.rating() : tracked.standing().rating();
       holding =
-          HoldTimeFilter.next(inEffect, memory, measured, at, isAftermath(component, raw, memory));
+          HoldTimeFilter.next(
+              inEffect,
+              memory,
+              measured,
+              at,
+              new Aftermath(before, cluster, at).holds(component, measured, memory, checks));
     } else if (isNewMember(component) && !confirmed.contains(subject)) {
       holding = HoldTimeFilter.fromHealthy(raw, at);
     } else {
@@ -252,26 +255,6 @@ final class TrackerStep {
       remarks.add(subject + (isFlapping ? " started to flap" : " no longer flaps"));
     }
     return holding.status();
-  }
-
-  /**
-   * Returns whether a check has been waiting since an outage of its component that has ended, but
-   * is still within the range of its queries. It must not raise a second alarm for that outage.
-   */
-  private boolean isAftermath(Component component, CheckStatus check, CheckMemory memory) {
-    Tracked tracked =
-        memory.standing().isEmpty()
-            ? null
-            : before.subjects().get(Subject.component(component.id()));
-    if (tracked == null
-        || tracked.before().filter(was -> was.rating() == Rating.CRITICAL).isEmpty()) {
-      return false;
-    }
-    Instant end = tracked.standing().since();
-    Duration range = Signs.shortestRange(check.check());
-    return memory.standing().values().stream().allMatch(start -> start.isBefore(end))
-        && at.isBefore(end.plus(range))
-        && at.isBefore(end.plus(cluster.together()));
   }
 
   /** Returns whether a component has joined a family whose members were all known before. */

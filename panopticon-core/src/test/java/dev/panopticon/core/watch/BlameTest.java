@@ -62,7 +62,8 @@ class BlameTest {
           a dead service before a silent exporter | store; db; app: store maybe, db maybe | store/up critical, db/up critical, app/errors critical | db critical, store unknown
           so is a service that is down         | store; app: store maybe                | store/up critical, app/up critical, app/errors critical   | app critical, store unknown
           unless it needs the store            | store; app: store hard                 | store/up critical, app/up critical, app/errors critical   | store critical
-          a guess never beats a known edge     | store; db; app: store soft, db maybe   | store/up critical, db/up critical, app/errors critical    | store critical, db critical
+          also if the store is known to be needed | store; db; app: store hard, db maybe | store/up critical, db/up critical, app/errors critical  | db critical, store unknown
+          a guess never beats a known fault    | store; db; app: store soft, db maybe   | store/login critical, db/up critical, app/errors critical | store critical, db critical
           a warning stops no instance          | app: db hard; db                       | app/up@n1 warning, db/disk warning                        | db warning, app warning
           but explains other warnings          | app: db hard; db                       | app/disk@n1 warning, db/disk warning                      | db warning
           """)
@@ -107,7 +108,14 @@ class BlameTest {
           cycle: symptoms always tie     | a: b maybe; b: a maybe | 15 > 60 b/errors critical > 15 a/errors critical | 15 b critical > 75 a critical, b critical
           aftermath                      | app: db maybe; db | 15 > 60 db/up critical, app/errors critical > 120 db/up healthy > 15 app/errors healthy | 15 db critical > 75 db critical recovering > 195 none
           it ends after the range        | app: db maybe; db | 15 > 60 db/up critical, app/errors critical > 330 db/up healthy | 15 db critical > 75 db critical recovering > 375 app critical
-          or if the fault gets worse     | app: db maybe; db | 15 > 60 db/up critical, app/errors warning > 30 db/up healthy > 15 app/errors critical | 15 db critical > 75 db critical recovering > 105 app critical
+          or if the fault gets worse     | app: db maybe; db | 15 > 60 db/up critical, app/errors warning > 60 db/up healthy > 15 app/errors critical | 15 db critical > 75 db critical recovering > 135 app critical
+          but not just after the repair  | app: db maybe; db | 15 > 60 db/up critical, app/errors warning > 30 db/up healthy > 15 app/errors critical | 15 db critical > 75 db critical recovering
+          requests that waited fail late | app for 15: db maybe; db | 15 > 60 db/up critical, app/errors idle > 45 db/up healthy, app/errors critical > 15 app/errors healthy | 15 db critical > 75 db critical recovering > 120 none
+          or a round later               | app for 15: db maybe; db | 15 > 60 db/up critical, app/errors idle > 15 db/up healthy > 45 app/errors critical > 15 app/errors healthy | 15 db critical > 75 none
+          if they go on, it is an outage | app for 15: db maybe; db | 15 > 60 db/up critical, app/errors idle > 15 db/up healthy > 60 app/errors critical | 15 db critical > 75 none > 135 app critical
+          another repair is no excuse | app for 15; db | 15 > 60 db/up critical > 45 db/up healthy, app/errors critical | 15 db critical > 75 none > 90 app critical
+          a returning member has no rate | db | 15 > 60 db/up@n1 critical > 30 db/up healthy, db/errors@n1 silent > 15 db/errors healthy | 15 db critical > 75 none
+          but must get one in its range  | db | 15 > 60 db/up@n1 critical > 330 db/up healthy, db/errors@n1 silent | 15 db critical > 75 none > 375 db critical
           or if it returns               | app: db maybe; db | 15 > 60 db/up critical, app/errors critical > 30 db/up healthy > 15 app/errors healthy > 15 app/errors critical | 15 db critical > 75 db critical recovering > 105 none > 120 app critical
           it reaches through a chain     | lb: app hard; app: db hard; db | 15 > 60 db/up critical, app/errors critical, lb/errors critical > 30 db/up healthy > 30 app/errors healthy > 15 lb/errors healthy | 15 db critical > 75 db critical recovering > 135 none
           a partial repair               | app: db maybe; db | 15 > 60 db/up critical, app/errors critical > 30 db/up warning > 15 app/errors healthy | 15 db critical > 105 db warning

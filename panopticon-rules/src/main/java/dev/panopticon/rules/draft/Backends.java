@@ -1,16 +1,94 @@
 package dev.panopticon.rules.draft;
 
+import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.loader.Kind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Recognizes a proxy that no pack knows, by the labels that name its backends. */
+/** Finds the backends of proxies, and by such labels the proxies that no pack knows. */
 final class Backends {
+  private static final String NAMESPACE = "namespace";
+
   private Backends() {}
+
+  /**
+   * One backend of a proxy.
+   *
+   * @param labels what selects its series; empty if no pack knows the proxy
+   * @param names its name, and the names and addresses of its servers
+   */
+  record Backend(Map<String, String> labels, Set<String> names) {
+    /** Returns the components that it may stand for. Its name or labels may include a namespace. */
+    List<DraftComponent> resolve(Calls calls, List<DraftComponent> candidates) {
+      String namespace =
+          labels.getOrDefault("exported_namespace", labels.getOrDefault(NAMESPACE, ""));
+      List<DraftComponent> found =
+          calls.resolve(
+              names,
+              candidates.stream()
+                  .filter(
+                      one ->
+                          namespace.isEmpty()
+                              || calls.hasTarget(
+                                  one,
+                                  target ->
+                                      List.of("", namespace)
+                                          .contains(target.labels().value(NAMESPACE))))
+                  .toList());
+      List<DraftComponent> prefixed =
+          found.stream()
+              .filter(
+                  one ->
+                      calls.hasTarget(
+                          one,
+                          target ->
+                              names.stream()
+                                  .anyMatch(
+                                      name ->
+                                          name.startsWith(target.labels().value(NAMESPACE) + "-"))))
+              .toList();
+      return prefixed.isEmpty() ? found : prefixed;
+    }
+  }
+
+  /** Returns the backends of a proxy. */
+  static List<Backend> of(DraftComponent proxy, Inventory inventory, ServerQueries server)
+      throws DraftException {
+    Pack pack =
+        proxy.packs().stream().filter(one -> !one.backends().isEmpty()).findFirst().orElse(null);
+    if (pack == null) {
+      return proxy.jobs().stream()
+          .flatMap(job -> names(inventory, job).stream())
+          .map(name -> new Backend(Map.of(), Set.of(name)))
+          .toList();
+    }
+    List<Target> targets = inventory.targets(proxy.jobs());
+    Map<Map<String, String>, Set<String>> found =
+        new TreeMap<>(Comparator.comparing(Object::toString));
+    for (Sample sample :
+        server.ask(MatcherInserter.insert(Job.among(Job.labels(proxy.jobs())), pack.backends()))) {
+      // A label that the proxy's own targets have, such as `service`, describes the proxy.
+      Map<String, String> labels = new TreeMap<>(sample.labels().asMap());
+      targets.forEach(target -> target.labels().asMap().forEach(labels::remove));
+      List<String> names =
+          labels.keySet().stream()
+              .filter(label -> !label.endsWith(NAMESPACE))
+              .map(sample.labels()::value)
+              .toList();
+      labels.keySet().retainAll(pack.backendLabels());
+      if (inventory.jobOf(sample.labels()).filter(proxy.jobs()::contains).isPresent()) {
+        found.computeIfAbsent(labels, key -> new TreeSet<>()).addAll(names);
+      }
+    }
+    return found.entrySet().stream().map(one -> new Backend(one.getKey(), one.getValue())).toList();
+  }
 
   /** Returns whether a metric says which backends of a proxy work. */
   static boolean isHealth(Inventory inventory, String metric) {

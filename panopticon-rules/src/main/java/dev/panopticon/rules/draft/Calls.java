@@ -20,15 +20,6 @@ import java.util.stream.Collectors;
 
 /** Reads from the labels of proxies and HTTP clients where they send their requests. */
 final class Calls {
-  /** The metrics of proxies that name a backend, each with the labels that hold the name. */
-  private static final Map<String, List<String>> BACKENDS =
-      Map.of(
-          "haproxy_server_status", List.of("proxy", "server"),
-          "traefik_service_requests_total", List.of("service", "exported_service"),
-          "traefik_service_server_up", List.of("service", "exported_service", "url"),
-          "nginx_vts_upstream_requests_total", List.of("upstream", "backend"),
-          "nginx_ingress_controller_requests", List.of("service", "exported_service"),
-          "envoy_cluster_membership_total", List.of("envoy_cluster_name"));
 
   /** The counters of clients. They are listed, because some servers refuse a pattern of names. */
   private static final List<String> CLIENT_METRICS =
@@ -65,33 +56,16 @@ final class Calls {
   /** The check of those packs that reads the series of a service's callers. */
   private static final String CALLERS = "callers";
 
+  private static final int KINDS_OF_MATCH = 4;
+
   private record Label(Job job, String name, String value) {}
-
-  /** The metrics of some jobs, and those of their labels that may name what is called. */
-  private record Source(List<String> metrics, List<String> names, List<Job> jobs) {
-    String calls() {
-      String by = String.join(", ", names);
-      String only = Job.among(Job.labels(jobs));
-      return metrics.stream()
-          .map(metric -> MatcherInserter.insert(only, metric))
-          .map(
-              series ->
-                  "count by (job, instance, %s) (last_over_time(%s[5m]))".formatted(by, series))
-          .collect(Collectors.joining(" or "));
-    }
-
-    Set<Label> labels(Job job, Labels series) {
-      return names.stream()
-          .filter(name -> !series.value(name).isEmpty())
-          .map(name -> new Label(job, name, series.value(name)))
-          .collect(Collectors.toSet());
-    }
-  }
 
   private final Inventory inventory;
 
   /** The names and addresses that each job calls. */
   private final Map<Job, Set<String>> names = new HashMap<>();
+
+  private final Map<String, List<Backends.Backend>> backends = new HashMap<>();
 
   /** The jobs that have the series by which a pack knows the clients of its store. */
   private final Map<String, Set<Job>> clients = new HashMap<>();
@@ -103,24 +77,20 @@ final class Calls {
   /** Asks the server about the proxies and services among the components. */
   static Calls of(Inventory inventory, ServerQueries server, List<DraftComponent> components)
       throws DraftException {
-    List<Source> sources = new ArrayList<>();
-    List<Job> proxies = jobs(components, Kind.PROXY);
+
     List<Job> services =
         components.stream()
             .filter(DraftComponent::isApplication)
             .flatMap(one -> one.jobs().stream())
             .toList();
-    BACKENDS.forEach((metric, labels) -> sources.add(new Source(List.of(metric), labels, proxies)));
-    sources.add(new Source(CLIENT_METRICS, CLIENT_LABELS, services));
-    sources.removeIf(source -> source.jobs().isEmpty());
-    Map<String, List<Sample>> answers = server.askAll(sources.stream().map(Source::calls).toList());
     Calls calls = new Calls(inventory);
-    sources.forEach(source -> calls.add(source, answers.getOrDefault(source.calls(), List.of())));
-    for (Job job : proxies) {
-      calls
-          .names
-          .computeIfAbsent(job, key -> new TreeSet<>())
-          .addAll(Backends.names(inventory, job));
+    if (!services.isEmpty()) {
+      calls.add(services, server.ask(query(services)));
+    }
+    for (DraftComponent proxy : components) {
+      if (proxy.kind() == Kind.PROXY) {
+        calls.backends.put(proxy.id(), Backends.of(proxy, inventory, server));
+      }
     }
     for (DraftComponent store : components) {
       String series = clientSeries(store);
@@ -146,27 +116,41 @@ final class Calls {
         .anyMatch(clients.getOrDefault(clientSeries(store), Set.of())::contains);
   }
 
-  private void add(Source source, List<Sample> samples) {
+  private static String query(List<Job> jobs) {
+    String by = String.join(", ", CLIENT_LABELS);
+    String only = Job.among(Job.labels(jobs));
+    return CLIENT_METRICS.stream()
+        .map(metric -> MatcherInserter.insert(only, metric))
+        .map(
+            series -> "count by (job, instance, %s) (last_over_time(%s[5m]))".formatted(by, series))
+        .collect(Collectors.joining(" or "));
+  }
+
+  private static Set<Label> labels(Job job, Labels series) {
+    return CLIENT_LABELS.stream()
+        .filter(name -> !series.value(name).isEmpty())
+        .map(name -> new Label(job, name, series.value(name)))
+        .collect(Collectors.toSet());
+  }
+
+  private void add(List<Job> jobs, List<Sample> samples) {
     Set<Label> labels = new HashSet<>();
     for (Sample sample : samples) {
       inventory
           .jobOf(sample.labels())
-          .filter(source.jobs()::contains)
-          .ifPresent(job -> labels.addAll(source.labels(job, sample.labels())));
+          .filter(jobs::contains)
+          .ifPresent(job -> labels.addAll(labels(job, sample.labels())));
     }
     // A label that the caller's own targets have, such as `service`, describes the caller.
     inventory
-        .targets(source.jobs())
-        .forEach(target -> labels.removeAll(source.labels(target.job(), target.labels())));
+        .targets(jobs)
+        .forEach(target -> labels.removeAll(labels(target.job(), target.labels())));
     labels.forEach(
         label -> names.computeIfAbsent(label.job(), job -> new TreeSet<>()).add(label.value()));
   }
 
-  private static List<Job> jobs(List<DraftComponent> components, Kind kind) {
-    return components.stream()
-        .filter(component -> component.kind() == kind)
-        .flatMap(component -> component.jobs().stream())
-        .toList();
+  List<Backends.Backend> backends(DraftComponent proxy) {
+    return backends.getOrDefault(proxy.id(), List.of());
   }
 
   /** Returns the components, where each service knows the other host names that its callers use. */
@@ -229,6 +213,30 @@ final class Calls {
    * the address of a target, the name of a job, the machine of a target, or a part of a name.
    */
   List<DraftComponent> resolve(String name, Collection<DraftComponent> candidates) {
+    return resolve(List.of(name), candidates);
+  }
+
+  /** Returns the components with the best kind of match for any of several names. */
+  List<DraftComponent> resolve(Collection<String> aliases, Collection<DraftComponent> candidates) {
+    List<List<Predicate<DraftComponent>>> tests = aliases.stream().map(this::matches).toList();
+    List<DraftComponent> found = List.of();
+    for (int kind = 0; kind < KINDS_OF_MATCH && found.size() != 1; kind++) {
+      int index = kind;
+      // A weaker kind of match decides among those that are left.
+      List<DraftComponent> matching =
+          (found.isEmpty() ? candidates : found)
+              .stream()
+                  .filter(
+                      one ->
+                          tests.stream()
+                              .anyMatch(all -> index < all.size() && all.get(index).test(one)))
+                  .toList();
+      found = matching.isEmpty() ? found : matching;
+    }
+    return found;
+  }
+
+  private List<Predicate<DraftComponent>> matches(String name) {
     String address = Target.addressOf(name);
     String machine = MachineNames.shortName(address);
     List<String> words = words(machine.replaceFirst("@.*", ""));
@@ -240,11 +248,7 @@ final class Calls {
     if (isExternal(name)) {
       matches = List.of(matches.get(0), one -> hasTarget(one, target -> target.isOn(address)));
     }
-    return matches.stream()
-        .map(match -> candidates.stream().filter(match).toList())
-        .filter(found -> !found.isEmpty())
-        .findFirst()
-        .orElse(List.of());
+    return matches;
   }
 
   /**

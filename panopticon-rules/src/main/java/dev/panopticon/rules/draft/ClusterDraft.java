@@ -28,9 +28,10 @@ import java.util.stream.Stream;
  * A generated cluster file for the jobs that a Prometheus server scrapes or receives, meant as a
  * starting point for editing. Each system or service becomes one component, which extends the
  * {@linkplain RulePack packs} that recognize its metrics. The request counters of other jobs are
- * found by their shape. The file also has the dependencies that the metrics show, and guesses at
- * others. Services in a service graph or mesh are not listed one by one. They get one template (a
- * family), which generates a component for each service that exists at the time of a poll.
+ * found by their shape. The file also has the dependencies that the metrics show, and the stacks
+ * within which others are guessed. Services in a service graph or mesh are not listed one by one.
+ * They get one template (a family), which generates a component for each service that exists at the
+ * time of a poll.
  */
 public final class ClusterDraft {
   private static final int MAX_NAMED = 50;
@@ -113,6 +114,9 @@ public final class ClusterDraft {
     }
     components.sort(Comparator.comparing(DraftComponent::kind).thenComparing(DraftComponent::id));
     Calls calls = Calls.of(inventory, server, components);
+    StackLabel stacks = new StackLabel(inventory, components, families.all());
+    Edges edges = new Edges(inventory, calls, stacks, components);
+    families.place(stacks);
     return new ClusterDraft(
         Ids.of(cluster),
         new LinkedHashMap<>(where),
@@ -120,8 +124,8 @@ public final class ClusterDraft {
         inventory,
         sizes,
         families,
-        calls.withHostNames(components),
-        families.withoutGuessedCalls(Edges.of(inventory, calls, components)),
+        calls.withHostNames(components).stream().map(edges::withPosition).toList(),
+        edges.impacts(),
         new Fitting(List.of(), List.of(), List.of()));
   }
 
@@ -294,6 +298,7 @@ public final class ClusterDraft {
   public List<String> summary() {
     List<String> lines = jobLines();
     lines.addAll(families.summary());
+    new StackLabel(inventory, components, families.all()).summary().ifPresent(lines::add);
     lines.addAll(inventory.warnings());
     omissions().forEach((job, why) -> lines.add("left out: %s; %s".formatted(job, why)));
     if (!fitting.disabled().isEmpty()) {
@@ -399,6 +404,9 @@ public final class ClusterDraft {
 
   /** Returns whether a component may serve requests, but has no metrics that a pack can rate. */
   boolean lacksRequests(DraftComponent component) {
+    if (component.keys().containsKey(Edges.BEHIND)) {
+      return false;
+    }
     if (component.has(Shapes.PACK)) {
       return component.lacksCounter() && !families.ratesRequests(component.id());
     }
@@ -412,29 +420,12 @@ public final class ClusterDraft {
   }
 
   boolean hasServices() {
-    return components.stream().anyMatch(component -> component.kind() == Kind.SERVICE);
+    return components.stream()
+        .anyMatch(one -> one.kind() == Kind.SERVICE || one.keys().containsKey(Edges.BEHIND));
   }
 
   Families families() {
     return families;
-  }
-
-  /**
-   * Returns the dependencies of each member of a family: any of them may use any of a few stores.
-   */
-  Map<String, Line> edgesOfMembers() {
-    Map<String, Line> stores = new LinkedHashMap<>();
-    components.stream()
-        .filter(component -> component.kind() == Kind.STORE)
-        .filter(store -> !families.ratesRequests(store.id())) // the calls show who uses it
-        .forEach(store -> stores.put(store.id(), Line.of("maybe")));
-    if (stores.size() > Edges.MAX_GUESSED_STORES) {
-      stores.clear();
-    }
-    components.stream()
-        .filter(one -> one.isUsedByPods() && sizes.arePods(one.jobs()))
-        .forEach(system -> stores.put(system.id(), Line.of("maybe")));
-    return stores;
   }
 
   String cluster() {

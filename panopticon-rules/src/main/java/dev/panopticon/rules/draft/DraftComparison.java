@@ -113,6 +113,10 @@ final class DraftComparison {
   private Map<String, Selector> jobMatchers(Component component) {
     Map<String, Selector> matchers = new TreeMap<>();
     for (Check check : component.checks()) {
+      if (component.position().isOfProxy(check)) {
+        continue;
+      }
+
       // The later queries of a check may read the series of other applications, such as callers.
       List<Query> first = check.question().inputs().get(0).alternatives();
       for (Query query : check.queries()) {

@@ -39,12 +39,8 @@ final class DraftText {
       """
       # Each component gets its checks from the rule packs that it `extends`. `with` has the jobs and the expected numbers
       # of instances. A missing instance counts as lost, so keep the numbers up to date.
-      """;
-
-  private static final String GUESSES =
-      """
-      # `maybe` under `depends-on` is a guess: it can explain failed requests, but passes on no rating. Change it to `hard`
-      # if the component cannot work without the other, to `soft` if it can, or delete the line if it is not used.
+      # Each service is guessed to need the stores and services of its `stack`. Correct a guess under `depends-on`: `hard` if
+      # it cannot work without the other, `soft` if it can, or `none` if it does not use it.
       """;
 
   private static final String FAMILY =
@@ -130,17 +126,13 @@ final class DraftText {
       section(0, "parameters", shared);
     }
     text.append('\n').append(COMPONENTS);
-    if (draft.components().stream()
-        .flatMap(component -> draft.edges(component).values().stream())
-        .anyMatch(edge -> edge.yaml().equals("maybe"))) {
-      text.append(GUESSES);
-    }
+
     isCompact = draft.components().size() > MAX_SPACIOUS;
     text.append(isCompact ? "components:\n" : "components:");
     for (DraftComponent family : draft.families().all()) {
       text.append('\n');
       line(1, FAMILY);
-      component(family, draft.edgesOfMembers(), Map.of());
+      component(family, Map.of(), Map.of());
     }
     for (String member : draft.families().excluded()) {
       line(
@@ -220,7 +212,7 @@ final class DraftText {
     } else {
       shortSection("with", with);
     }
-    if (component.lacksCounter()) {
+    if (component.lacksCounter() && !component.keys().containsKey(Edges.BEHIND)) {
       COUNTER.lines().forEach(line -> line(3, line));
     }
     keys.forEach((key, value) -> line(2, key + ": " + value));

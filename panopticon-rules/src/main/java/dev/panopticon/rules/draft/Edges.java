@@ -1,37 +1,37 @@
 package dev.panopticon.rules.draft;
 
 import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.rules.internal.loader.Kind;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
+import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
-/** Finds the dependencies between the components of a draft that are known or can be guessed. */
+/** Finds the dependencies between the components of a draft that the metrics show. */
 final class Edges {
-  /** With more services than this, a guess that each calls all others would explain anything. */
-  private static final int MAX_GUESSED_SERVICES = 10;
 
-  /** The same holds for stores. It also keeps the file from growing with services times stores. */
-  static final int MAX_GUESSED_STORES = 10;
-
-  private static final String ENTRANCE_NAME =
-      "(.*-)?(front|frontend|storefront|gateway|web|www|ui|bff)(-.*)?";
+  static final String BEHIND = "behind";
 
   private static final String HOST = "host";
-  private static final String NONE = "none";
+
+  /** The role of probes and proxies for what is behind them, which only their targets show. */
+  private static final String SERVICE = "service";
+
   private static final Line MAYBE = Line.of("maybe");
   private static final Map<String, Impact> PASSING =
       Map.of("hard", Impact.hard(), "warn", Impact.warn(), "soft", Impact.soft());
 
   private final Inventory inventory;
   private final Calls calls;
+  private final StackLabel stacks;
   private final List<DraftComponent> components;
 
   /** The applications, with or without a counter of requests. */
@@ -39,35 +39,87 @@ final class Edges {
 
   private final Map<String, Map<String, Line>> edges = new HashMap<>();
 
-  /** The components that users reach first: the backends of proxies, or else those named so. */
-  private final Set<String> entrances = new HashSet<>();
+  /** The values of each label by which a proxy names a service, by the ids of service and proxy. */
+  private final Map<String, Map<String, Map<String, Set<String>>>> behind = new HashMap<>();
 
-  /** The packs of the services that have the metrics of a store's clients, by the store's id. */
-  private final Map<String, List<List<Pack>>> packsOfClients = new HashMap<>();
+  /** The probes of ports that services may need. */
+  private final Set<String> innerProbes = new HashSet<>();
+
+  private boolean hasPodsElsewhere;
 
   private final Map<String, List<DraftComponent>> byPack = new HashMap<>();
 
-  private Edges(Inventory inventory, Calls calls, List<DraftComponent> components) {
+  Edges(Inventory inventory, Calls calls, StackLabel stacks, List<DraftComponent> components) {
     this.inventory = inventory;
     this.calls = calls;
+    this.stacks = stacks;
     this.components = components;
     this.services = components.stream().filter(DraftComponent::isApplication).toList();
+    all(Kind.PROXY).forEach(this::addBackends);
+    services.forEach(this::addCalls);
+    all(Kind.PROBE).forEach(this::addProbed);
+    all(Kind.STORE).forEach(this::ruleOutOthers);
+    components.forEach(this::addRoles);
+    components.forEach(this::addMachines);
+    components.forEach(this::removeRedundant);
   }
 
   /** Returns the impact of each dependency, by the ids of the dependent and the dependency. */
-  static Map<String, Map<String, Line>> of(
-      Inventory inventory, Calls calls, List<DraftComponent> components) {
-    Edges found = new Edges(inventory, calls, components);
-    found.all(Kind.PROXY).forEach(found::addBackends);
-    found.addCalledServices();
-    found.all(Kind.PROBE).forEach(found::addProbed);
-    found.addStores();
-    components.stream().filter(DraftComponent::isUsedByPods).forEach(found::addUsingPods);
-    components.forEach(found::addRoles);
-    components.forEach(found::addMachines);
-    components.forEach(found::removeRedundant);
-    components.forEach(found::connectOrphan);
-    return found.edges;
+  Map<String, Map<String, Line>> impacts() {
+    return edges;
+  }
+
+  /** Returns a component with the keys from which its other dependencies follow. */
+  DraftComponent withPosition(DraftComponent component) {
+    DraftComponent placed = stacks.addTo(component);
+    Map<String, String> proxies = new TreeMap<>();
+    behind
+        .getOrDefault(component.id(), Map.of())
+        .forEach(
+            (proxy, labels) -> {
+              Map<String, String> lists = new TreeMap<>();
+              labels.forEach((label, values) -> lists.put(label, YamlValues.names(values)));
+              proxies.put(proxy, YamlValues.map(lists));
+            });
+    if (!proxies.isEmpty()) {
+      placed = placed.withKey(BEHIND, Line.of(YamlValues.map(proxies)));
+    }
+    Optional<Line> hint = hint(component);
+    return hint.isPresent() ? placed.withKey("init", hint.get()) : placed;
+  }
+
+  /** Returns what the guesses need to know about a component, and its packs do not say. */
+  private Optional<Line> hint(DraftComponent component) {
+    if (innerProbes.contains(component.id())) {
+      return Optional.of(new Line("{ kind: store }", "services may need this port"));
+    }
+    if (component.kind() == Kind.PROXY
+        && component.packs().stream().noneMatch(pack -> pack.kind() == Kind.PROXY)) {
+      return Optional.of(Line.of("{ kind: proxy }"));
+    }
+    if (component.kind() == Kind.MACHINES && hasPodsElsewhere) {
+      return Optional.of(Line.of("{ used-by-pods: true }"));
+    }
+    if (component.kind() != Kind.UNKNOWN || component.isApplication()) {
+      return Optional.empty();
+    }
+    // The loss of a store is a warning while the services work. That is too mild for an unknown
+    // job.
+    return Optional.of(
+        component.checks().containsKey(UnknownJobs.CONNECTION)
+            ? Line.of("{ kind: store }")
+            : new Line("{ kind: platform }", "write `store` if services may need it"));
+  }
+
+  /** Returns the candidates in the stack of a component, or all if it has none of them. */
+  private List<DraftComponent> nearest(DraftComponent from, List<DraftComponent> candidates) {
+    List<DraftComponent> near =
+        candidates.stream().filter(one -> areInOneStack(from, one)).toList();
+    return near.isEmpty() ? candidates : near;
+  }
+
+  private boolean areInOneStack(DraftComponent one, DraftComponent other) {
+    return Position.overlap(stacks.of(one), stacks.of(other));
   }
 
   private List<DraftComponent> all(Kind... kinds) {
@@ -90,50 +142,22 @@ final class Edges {
     candidates.forEach(to -> add(from, to, candidates.size() == 1 ? impact : MAYBE));
   }
 
-  /**
-   * Guesses the stores of each service. Among many stores, it gets those that are named after it
-   * and, if they are few, the shared ones, or else the shared ones of its namespace.
-   */
-  private void addStores() {
-    List<DraftComponent> shared = new ArrayList<>(all(Kind.STORE));
-    if (shared.size() > MAX_GUESSED_STORES) {
-      for (DraftComponent store : all(Kind.STORE)) {
-        List<String> words = Calls.words(store.jobs().get(0).name());
-        services.stream()
-            .filter(service -> Collections.indexOfSubList(words, Calls.words(service.id())) >= 0)
-            .max(Comparator.comparingInt(service -> service.id().length()))
-            .ifPresent(
-                owner -> {
-                  add(owner, store, MAYBE);
-                  shared.remove(store);
-                });
-      }
-    }
-    for (DraftComponent service : services) {
-      List<DraftComponent> own = new ArrayList<>(shared);
-      if (own.size() > MAX_GUESSED_STORES) {
-        own.removeIf(store -> !namespace(store).equals(namespace(service)));
-      }
-      if (own.size() <= MAX_GUESSED_STORES) {
-        own.stream().filter(store -> mayUse(service, store)).forEach(to -> add(service, to, MAYBE));
-      }
-    }
-  }
-
   /** A service would have the metrics of a store's clients if a service with its packs has them. */
-  private boolean mayUse(DraftComponent service, DraftComponent store) {
-    return calls.isClient(service, store)
-        || libraries(service).isEmpty()
-        || !packsOfClients
-            .computeIfAbsent(
-                store.id(),
-                id ->
-                    services.stream()
-                        .filter(one -> calls.isClient(one, store))
-                        .map(Edges::libraries)
-                        .distinct()
-                        .toList())
-            .contains(libraries(service));
+  private void ruleOutOthers(DraftComponent store) {
+    List<DraftComponent> near = services.stream().filter(one -> areInOneStack(one, store)).toList();
+    List<List<Pack>> ofClients =
+        near.stream()
+            .filter(one -> calls.isClient(one, store))
+            .map(Edges::libraries)
+            .distinct()
+            .toList();
+    near.stream()
+        .filter(
+            one ->
+                !calls.isClient(one, store)
+                    && !libraries(one).isEmpty()
+                    && ofClients.contains(libraries(one)))
+        .forEach(one -> add(one, store, new Line("none", "it has no connection pool")));
   }
 
   /** Returns the packs that show which libraries a service uses. */
@@ -143,52 +167,44 @@ final class Edges {
         .toList();
   }
 
-  private String namespace(DraftComponent component) {
-    return inventory.targets(component.jobs()).get(0).labels().value("namespace");
-  }
-
-  private void addUsingPods(DraftComponent system) {
-    services.stream()
-        .filter(service -> inventory.targets(service.jobs()).stream().anyMatch(Target::isPod))
-        .forEach(service -> add(service, system, MAYBE));
-  }
-
   private void addProbed(DraftComponent probe) {
     List<Target> targets = inventory.targets(probe.jobs());
     if (targets.stream().allMatch(this::mayBeNeeded)) {
-      services.forEach(service -> add(service, probe, MAYBE));
+      innerProbes.add(probe.id());
       for (Target target : targets) {
         calls.resolve(target.instance(), all(Kind.STORE)).forEach(to -> add(probe, to, MAYBE));
         calls.resolve(target.instance(), all(Kind.MACHINES)).forEach(to -> add(probe, to, MAYBE));
       }
+      return;
+    }
+    List<DraftComponent> candidates = all(Kind.PROXY, Kind.SERVICE, Kind.UNKNOWN, Kind.STORE);
+    Map<Target, List<DraftComponent>> found = new LinkedHashMap<>();
+    targets.forEach(
+        target -> found.put(target, nearest(probe, calls.resolve(target.instance(), candidates))));
+    if (found.entrySet().stream()
+        .allMatch(
+            one -> one.getValue().size() == 1 && runsAt(one.getKey(), one.getValue().get(0)))) {
+      found
+          .values()
+          .forEach(one -> addOneOf(probe, one, new Line("hard", "runs at a probed address")));
     } else {
-      targets.forEach(target -> addProbed(probe, target));
+      // Without a proxy, an address that matches nothing may be that of any service of the stack.
+      boolean isOpen = found.containsValue(List.of()) && all(Kind.PROXY).isEmpty();
+      found.values().stream()
+          .flatMap(List::stream)
+          .filter(one -> !isOpen || !one.isApplication())
+          .forEach(
+              one ->
+                  add(probe, one, new Line("maybe", "has the name or host of a probed address")));
     }
   }
 
   /** Only the same host and port prove what a probe reaches. */
-  private void addProbed(DraftComponent probe, Target target) {
-    List<DraftComponent> found =
-        calls.resolve(target.instance(), all(Kind.PROXY, Kind.SERVICE, Kind.UNKNOWN, Kind.STORE));
-    String address = Target.addressOf(target.instance());
-    String usualPort = target.instance().startsWith("https:") ? ":443" : ":80";
-    List<DraftComponent> exact =
-        found.stream()
-            .filter(
-                one ->
-                    calls.hasTarget(
-                        one, own -> List.of(address, address + usualPort).contains(own.instance())))
-            .toList();
-    List<DraftComponent> proxies = found.stream().filter(all(Kind.PROXY)::contains).toList();
-    if (!exact.isEmpty()) {
-      addOneOf(probe, exact, new Line("hard", "runs at a probed address"));
-    } else if (!proxies.isEmpty()) {
-      proxies.forEach(to -> add(probe, to, MAYBE));
-    } else {
-      all(Kind.PROXY).forEach(to -> add(probe, to, MAYBE));
-      (found.isEmpty() && all(Kind.PROXY).isEmpty() ? services : found)
-          .forEach(to -> add(probe, to, MAYBE));
-    }
+  private boolean runsAt(Target probed, DraftComponent component) {
+    String address = Target.addressOf(probed.instance());
+    String usualPort = probed.instance().startsWith("https:") ? ":443" : ":80";
+    return calls.hasTarget(
+        component, own -> List.of(address, address + usualPort).contains(own.instance()));
   }
 
   /** A port is taken for that of a proxy on its machine, or of a service with its host's name. */
@@ -201,88 +217,31 @@ final class Edges {
 
   private void addBackends(DraftComponent proxy) {
     List<DraftComponent> candidates = all(Kind.SERVICE, Kind.UNKNOWN, Kind.STORE);
-    Set<String> named = new HashSet<>();
-    for (String name : calls.names(proxy)) {
-      List<DraftComponent> found = calls.resolve(name, candidates);
-      addOneOf(proxy, found, new Line("soft", "is one of its backends"));
-      found.forEach(backend -> named.add(backend.id()));
-    }
-    entrances.addAll(named);
-    if (named.isEmpty()) {
-      all(Kind.PROXY).forEach(to -> add(proxy, to, MAYBE));
-      (services.isEmpty() ? all(Kind.UNKNOWN) : services).forEach(to -> add(proxy, to, MAYBE));
-    } else {
-      // A backend may have a name of its own. Behind a service, the others are reached anyway.
-      services.stream()
-          .filter(service -> services.stream().noneMatch(one -> named.contains(one.id())))
-          .forEach(service -> add(proxy, service, MAYBE));
-    }
-  }
-
-  /**
-   * Adds the calls that client metrics show, and guesses those of services without such metrics. No
-   * guess points against a known call, or from an inner service to an entrance.
-   */
-  private void addCalledServices() {
-    List<DraftComponent> callees = all(Kind.SERVICE, Kind.UNKNOWN);
-    List<DraftComponent> unmeasured = new ArrayList<>();
-    for (DraftComponent service : services) {
-      Set<String> names = calls.names(service);
-      for (String name : names) {
-        List<DraftComponent> found = calls.resolve(name, callees);
-        (found.isEmpty() ? calls.resolve(name, all(Kind.STORE, Kind.PLATFORM)) : found)
-            .forEach(to -> add(service, to, new Line("maybe", "its client metrics show calls")));
-      }
-      if (from(service.id()).isEmpty() && names.stream().noneMatch(Calls::isExternal)) {
-        unmeasured.add(service);
-      }
-    }
-    if (all(Kind.SERVICE).size() > MAX_GUESSED_SERVICES) {
-      return;
-    }
-    if (services.size() > MAX_GUESSED_SERVICES) {
-      unmeasured.removeIf(DraftComponent::lacksCounter);
-      callees = callees.stream().filter(one -> !one.lacksCounter()).toList();
-    }
-    if (entrances.isEmpty()) {
-      callees.stream()
-          .map(DraftComponent::id)
-          .filter(id -> id.matches(ENTRANCE_NAME))
-          .forEach(entrances::add);
-    }
-    Map<String, Set<String>> known = new HashMap<>();
-    callees.forEach(callee -> known.put(callee.id(), reached(callee.id(), new HashSet<>())));
-    for (DraftComponent service : unmeasured) {
-      for (DraftComponent other : callees) {
-        boolean isUpwards =
-            known.getOrDefault(other.id(), Set.of()).contains(service.id())
-                || (entrances.contains(other.id()) && !entrances.contains(service.id()));
-        // Without a symptom of its own to explain, a guess would only close a cycle.
-        boolean isUseless = service.lacksCounter() && other.kind() == Kind.SERVICE;
-        if (!isUpwards && !isUseless && mayBeGuessed(other)) {
-          add(service, other, MAYBE);
-        }
+    for (Backends.Backend backend : calls.backends(proxy)) {
+      List<DraftComponent> found = nearest(proxy, backend.resolve(calls, candidates));
+      if (found.size() == 1 && found.get(0).isApplication() && !backend.labels().isEmpty()) {
+        Map<String, Set<String>> labels =
+            behind
+                .computeIfAbsent(found.get(0).id(), id -> new HashMap<>())
+                .computeIfAbsent(proxy.id(), id -> new HashMap<>());
+        backend
+            .labels()
+            .forEach(
+                (label, value) -> labels.computeIfAbsent(label, key -> new TreeSet<>()).add(value));
+      } else {
+        addOneOf(proxy, found, new Line("soft", "is one of its backends"));
       }
     }
   }
 
-  /**
-   * The loss of a component that only guesses lead to is a warning, unless its own requests fail.
-   * That is too mild for a job that has no check to show that its users are not served.
-   */
-  private boolean mayBeGuessed(DraftComponent callee) {
-    return callee.checks().containsKey(UnknownJobs.CONNECTION)
-        || callee.has(Shapes.PACK)
-        || callee.jobs().stream().anyMatch(inventory::hasRequests);
-  }
-
-  private Set<String> reached(String id, Set<String> seen) {
-    for (String next : from(id).keySet()) {
-      if (seen.add(next)) {
-        reached(next, seen);
-      }
+  private void addCalls(DraftComponent service) {
+    for (String name : calls.names(service)) {
+      List<DraftComponent> found = calls.resolve(name, all(Kind.SERVICE, Kind.UNKNOWN));
+      nearest(
+              service,
+              found.isEmpty() ? calls.resolve(name, all(Kind.STORE, Kind.PLATFORM)) : found)
+          .forEach(to -> add(service, to, new Line("maybe", "its client metrics show calls")));
     }
-    return seen;
   }
 
   /** Adds the dependencies that a pack declares, such as the database of a pooler. */
@@ -291,9 +250,11 @@ final class Edges {
       pack.impacts()
           .forEach(
               (role, impact) -> {
-                if (!role.equals(HOST) && !pack.isAddition()) {
+                if (!role.equals(HOST) && !role.equals(SERVICE) && !pack.isAddition()) {
                   addOneOf(
-                      component, players(pack, role), impact.isEmpty() ? MAYBE : Line.of(impact));
+                      component,
+                      nearest(component, players(pack, role)),
+                      impact.isEmpty() ? MAYBE : Line.of(impact));
                 }
               });
     }
@@ -330,7 +291,7 @@ final class Edges {
         String remark = "runs on %d of %d machines".formatted(shared, machines.size());
         add(component, hosts, new Line("maybe", remark));
       } else if (inventory.targets(component.jobs()).stream().anyMatch(Target::isPod)) {
-        add(component, hosts, MAYBE);
+        hasPodsElsewhere = true;
       }
     }
   }
@@ -366,18 +327,5 @@ final class Edges {
       }
     }
     return worst;
-  }
-
-  /** Gives a component without any edge one that has no effect, as a place to add real ones. */
-  private void connectOrphan(DraftComponent component) {
-    if (from(component.id()).isEmpty()
-        && edges.values().stream().noneMatch(others -> others.containsKey(component.id()))) {
-      // The machines and the platform come last in the list.
-      components.stream()
-          .filter(other -> !other.id().equals(component.id()))
-          .reduce((first, last) -> last)
-          .ifPresent(
-              other -> add(component, other, new Line(NONE, "no effect: no dependency was found")));
-    }
   }
 }

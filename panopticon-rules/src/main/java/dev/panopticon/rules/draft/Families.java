@@ -282,22 +282,9 @@ final class Families {
             "the recent time in which errors must still show; it should hold three samples"));
   }
 
-  /** Removes the guesses between members, whose real calls are found in the data. */
-  Map<String, Map<String, Line>> withoutGuessedCalls(Map<String, Map<String, Line>> edges) {
-    Map<String, Map<String, Line>> kept = new LinkedHashMap<>();
-    edges.forEach(
-        (from, targets) -> {
-          Map<String, Line> own = new LinkedHashMap<>(targets);
-          if (ratesRequests(from)) {
-            own.entrySet()
-                .removeIf(
-                    edge ->
-                        ratesRequests(edge.getKey())
-                            && edge.getValue().yaml().matches("maybe|none"));
-          }
-          kept.put(from, own);
-        });
-    return kept;
+  /** Gives the chosen families their stacks. */
+  void place(StackLabel stacks) {
+    chosen.replaceAll((source, family) -> stacks.addToFamily(family));
   }
 
   /** Returns whether a chosen family of workloads has a member of this name. */

@@ -22,6 +22,8 @@ import java.util.Optional;
  * @param counters the selectors of its check {@code requests}, for series without a job
  * @param memberLabel for a family, the label that names its members; otherwise empty
  * @param findsCalls whether it is a family that finds the calls between its members
+ * @param backends for a proxy, the query for its backends; otherwise empty
+ * @param backendLabels the labels that select the series of one backend
  */
 record Pack(
     RulePack about,
@@ -33,7 +35,9 @@ record Pack(
     boolean ratesFailures,
     List<String> counters,
     String memberLabel,
-    boolean findsCalls) {
+    boolean findsCalls,
+    String backends,
+    List<String> backendLabels) {
   private static final String TRENDS = "-trends";
   private static final String EXTENSION = ".yaml";
 

@@ -154,7 +154,9 @@ public record RulePack(
                     !checksWith(file, keys -> keys.get("failed").isPresent()).isEmpty(),
                     counters(file),
                     text(map(file, "each").flatMap(each -> each.get("label"))),
-                    file.get("calls").isPresent()))
+                    file.get("calls").isPresent(),
+                    file.section("backends").text("found-by"),
+                    names(file.section("backends").get("by"))))
         .filter(pack -> !problems.hasErrors());
   }
 

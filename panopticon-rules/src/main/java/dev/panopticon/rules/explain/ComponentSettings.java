@@ -54,7 +54,7 @@ final class ComponentSettings {
     KeySettings keys = new KeySettings(map, written, origins);
     keys.add("extends");
     keys.add(loaded.component().about());
-    keys.add("group", "machines", "needs", "at-most", "jobs", "suppress");
+    keys.add("group", "stack", "behind", "machines", "needs", "at-most", "jobs", "suppress");
     origins.override(id()).ifPresent(keys::addRemoved);
     List<Setting> settings = new ArrayList<>(keys.settings());
     for (String key : List.of("each", "calls", "changes")) {
@@ -149,7 +149,9 @@ final class ComponentSettings {
     }
     impacts.forEach(
         (target, impact) ->
-            edges.add(Setting.of(target, impact.word() + " (" + effect(impact) + ")", FOUND)));
+            edges.add(
+                Setting.of(
+                    target, impact.word() + " (" + effect(impact) + ")", implied(target, impact))));
     KeySettings removed = new KeySettings(needs, before, origins);
     origins
         .override(id())
@@ -157,6 +159,18 @@ final class ComponentSettings {
         .ifPresent(removed::addRemoved);
     edges.addAll(removed.settings());
     return Setting.group(DEPENDS_ON, edges);
+  }
+
+  /** Returns the origin of a dependency that the component does not list. */
+  private String implied(String target, Impact impact) {
+    if (impact.equals(Impact.soft()) && map.has("backends")) {
+      return "'behind' of " + target;
+    }
+    if (!map.has("stack")) {
+      return FOUND;
+    }
+    return (cluster.cluster().discovery().isPresent() ? FOUND + ", or " : "")
+        + "guessed from its stack";
   }
 
   private static String effect(Impact impact) {

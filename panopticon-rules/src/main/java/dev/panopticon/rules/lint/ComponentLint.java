@@ -196,7 +196,7 @@ record ComponentLint(LintedCluster cluster) {
     for (LoadedComponent component : cluster.components()) {
       Set<String> needed = Components.needs(component.component());
       connected.addAll(needed);
-      if (!needed.isEmpty()) {
+      if (!needed.isEmpty() || !component.component().position().stacks().isEmpty()) {
         connected.add(component.component().id());
       }
     }

@@ -93,6 +93,9 @@ final class ClusterReader {
     if (id.isEmpty() || problems.hasErrors()) {
       return Optional.empty();
     }
+    if (rules.families().isEmpty()) {
+      components = Stacks.withGuesses(components, any -> false);
+    }
     List<Component> rated = components.stream().map(LoadedComponent::component).toList();
     Cluster cluster =
         Cluster.of(id.get(), List.of())
@@ -183,6 +186,8 @@ final class ClusterReader {
         disabled.add(component.id());
       }
     }
+    new BackendChecks(components, defaults, dependencies, context.withHostLabel(hostLabel))
+        .addAll(disabled);
     return new FamilyRules(
         families,
         components,

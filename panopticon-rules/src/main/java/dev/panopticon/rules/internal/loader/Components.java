@@ -23,7 +23,8 @@ public final class Components {
             .about(component.about())
             .displayGroup(component.displayGroup())
             .labels(component.labels())
-            .changes(component.changes());
+            .changes(component.changes())
+            .position(component.position());
     checks.forEach(copy::check);
     dependencies.forEach(edge -> copy.dependsOn(edge.on(), edge.impact()));
     component.group().ifPresent(copy::group);

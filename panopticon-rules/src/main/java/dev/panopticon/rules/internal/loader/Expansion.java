@@ -64,6 +64,8 @@ final class Expansion {
     breakCycles();
     findings.forEach(this::addCalls);
     components.replaceAll(this::finish);
+    Stacks.withGuesses(loaded(), ids::isMember)
+        .forEach(one -> components.put(one.component().id(), one.component()));
   }
 
   private FamilyFindings found(Family family) {

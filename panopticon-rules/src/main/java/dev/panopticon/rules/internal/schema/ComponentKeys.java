@@ -41,6 +41,7 @@ final class ComponentKeys {
             "Whether the instances of this component are the machines that others run on. A "
                 + "fault on one machine then explains only the faults of instances on that machine."));
     keys.addAll(requirements());
+    keys.addAll(position());
     keys.addAll(ownRating());
     keys.addAll(
         SharedKeys.part(
@@ -58,7 +59,8 @@ final class ComponentKeys {
         Key.optional(
             "init",
             new Keys(Level.INIT),
-            "How `panopticon init` uses this file as a pack. It does not affect ratings."));
+            "How `panopticon init` uses this file as a pack. The guesses within a `stack` go by "
+                + "`kind` and `used-by-pods`."));
     return List.copyOf(keys);
   }
 
@@ -118,6 +120,51 @@ final class ComponentKeys {
                 + "redis]`."));
   }
 
+  /** The keys from which dependencies follow. */
+  private static List<Key> position() {
+    return List.of(
+        Key.optional(
+            "stack",
+            new Many(Notation.TEXT, 1, true),
+            "The stack that the component belongs to, several if they share it, or `all`. "
+                + "Dependencies within a stack are guessed, unless `depends-on` has an entry for "
+                + "them. A member of a family is only in those that are values of its `labels`, if any is."),
+        Key.optional(
+            "behind",
+            Named.of(
+                Notation.ANY_NAME, Named.of(Notation.ANY_NAME, new Many(Notation.TEXT, 1, true))),
+            "The proxies in front of this service, each with the labels of the service in its "
+                + "metrics: `{ traefik: { service: wiki@file } }`. The service gets the proxy's "
+                + "checks by backend as `PROXY-CHECK`, and the proxy depends on it with `soft`."),
+        Key.optional(
+            "backends",
+            new Keys(Level.BACKENDS),
+            "What this proxy measures of the services that are `behind` it."));
+  }
+
+  static List<Key> ofBackends() {
+    return List.of(
+        Key.optional(
+            "checks",
+            Named.of(Notation.CHECK_NAME, new Changes(Level.CHECK)),
+            "The checks that a service gets a copy of, each with the keys that differ. Those on "
+                + "errors and latency take the limits of the service."),
+        Key.optional(
+            "unless",
+            new Many(Notation.PROMQL, 1, true),
+            "Queries that have a sample for each backend that the proxy cannot connect to. The "
+                + "proxy is then the cause, provided that the service has answered its recent scrapes."),
+        Key.optional(
+            "by",
+            new Many(Notation.LABEL, 1, true),
+            "The labels that `panopticon init` writes under `behind`."),
+        Key.optional(
+            "found-by",
+            Notation.PROMQL,
+            "A query with a series for each backend, in whose labels `panopticon init` looks for "
+                + "the names and addresses of services."));
+  }
+
   /** The keys that determine the component's own rating. */
   private static List<Key> ownRating() {
     return List.of(
@@ -163,7 +210,9 @@ final class ComponentKeys {
             "kind",
             new Value.OneOf(List.of("probe", "proxy", "service", "store", "platform", "machines")),
             "`platform`",
-            "The part that the system plays in serving requests. Dependencies are guessed from it."),
+            "The part that the system plays in serving requests. Dependencies are guessed from it. "
+                + "A component that has neither this key nor `needs` is a service if it has a symptom, "
+                + "and otherwise a store."),
         Key.optional("id", Notation.TEXT, "the pack's `component`", "The id of the component."),
         Key.optional(
             "adds-to",
@@ -185,7 +234,8 @@ final class ComponentKeys {
             "used-by-pods",
             Notation.BOOLEAN,
             "`false`",
-            "Whether every service in pods may depend on the system."),
+            "Whether every service and probe of its stack may depend on the system. For machines, "
+                + "whether a component that lists no machines may run on them."),
         Key.optional(
             "requests",
             new Many(Notation.PROMQL, 1, true),

@@ -51,6 +51,8 @@ public enum Level {
 
   /** A check. */
   CHECK("a check", CheckKeys.all()),
+  /** What a proxy measures of each backend. */
+  BACKENDS("backends", ComponentKeys.ofBackends()),
 
   /** A component: a file, or a part of a cluster file. */
   COMPONENT("a component", ComponentKeys.all()),
@@ -129,7 +131,7 @@ public enum Level {
   static List<Level> all() {
     return List.of(
         CLUSTER, INCLUDE, COMPONENT, CHECK, COUNTER, EACH, CALLS, PARAMETER, ROLE, NEEDS, CHANGES,
-        INIT, LADDER, EXACT, VOTERS, TESTS, TEST, STEP);
+        BACKENDS, INIT, LADDER, EXACT, VOTERS, TESTS, TEST, STEP);
   }
 
   /** Returns its name in one word. */

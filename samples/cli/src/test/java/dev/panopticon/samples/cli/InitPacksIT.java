@@ -221,7 +221,7 @@ class InitPacksIT {
           two-jobs     | consul-east:; where: { job: west }
           managed-dns  | Left out: coredns never answered
           own-dns      | plugin: { enabled: false }
-          pods         | coredns: maybe
+          pods         | stack: main
           """)
   void init_soundSystem_isHealthyAndPassesCheck(String scene, String phrases)
       throws IOException, InterruptedException {
@@ -259,8 +259,8 @@ class InitPacksIT {
   void init_onlyOneServiceHasAPool_guessesTheDatabaseOnlyForIt()
       throws IOException, InterruptedException {
     assertThat(init("pools"))
-        .containsOnlyOnce("mysql: maybe")
-        .containsPattern("(?s)\n  orders:.*mysql: maybe.*\n  web:");
+        .containsOnlyOnce("mysql: none")
+        .containsPattern("(?s)\n  web:.*mysql: none");
   }
 
   @Test
@@ -289,7 +289,7 @@ class InitPacksIT {
       thread.setContextClassLoader(loader);
 
       assertThat(init("own-pack"))
-          .contains("shop: HEALTHY", "ledger_servers: 2", "ledger_job: books", "accounts: maybe")
+          .contains("shop: HEALTHY", "ledger_servers: 2", "ledger_job: books", "  accounts:")
           .contains(
               "left out: the pack lost.yaml; correct it or its line in packs.txt",
               "left out: the pack bare;")
@@ -333,10 +333,9 @@ class InitPacksIT {
           run("init", "--cluster=shop", "--prometheus=" + server.uri(), "--deadline=2m");
 
       assertThat(init.out()).as(init.err()).contains("shop: HEALTHY", "400 components are healthy");
+      assertThat(init.out()).contains("all is one stack");
       assertThat(Files.readAllLines(folder.resolve("cluster.yaml")))
-          .filteredOn(line -> line.endsWith(": maybe }"))
-          .hasSize(200)
-          .contains("    depends-on: { memcached-order-service-299-sessions: maybe }");
+          .noneMatch(line -> line.contains(": maybe"));
     }
   }
 }

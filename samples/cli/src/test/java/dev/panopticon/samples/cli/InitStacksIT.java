@@ -186,16 +186,15 @@ class InitStacksIT {
           """
           known   | '_names: [api1]'      | blackbox maybe traefik, traefik soft front, front maybe orders, \
           front maybe mysql, orders maybe mysql
-          tiers   | 'short_window: 45s'   | blackbox maybe traefik, traefik soft front, front maybe orders, \
-          front maybe memcached, orders maybe memcached
-          guessed | 'short_window: 3m'    | blackbox maybe nginx, nginx maybe front, nginx maybe orders, \
-          front maybe orders
-          peers   | 'http_job: search'    | search maybe orders, orders maybe search
+          tiers   | 'short_window: 45s'   | blackbox maybe traefik, traefik soft front, \
+            front maybe memcached, orders maybe memcached
+          guessed | 'short_window: 3m'    | blackbox maybe nginx, nginx maybe front, nginx maybe orders
+          peers   | 'http_job: search'    | ''
           quiet   | 'for: 1m'             | front maybe cache
-          billing | '_job: billing'       | front maybe billing
+          billing | '_job: billing'       | ''
           mixed   | 'jvm-service.yaml'    | front maybe mysql
           hosts   | 'http_instances: 1'   | front soft linux-host
-          apart   | 'mysql_servers: 1'    | memcached none mysql
+          apart   | 'mysql_servers: 1'    | ''
           """)
   void init_healthyStack_writesItsDependenciesInACleanFile(
       String stack, String line, String edges, @TempDir Path folder) throws IOException {
@@ -204,7 +203,8 @@ class InitStacksIT {
 
     assertThat(init.out()).as(init.err()).contains("shop: HEALTHY");
     Path file = folder.resolve("cluster.yaml");
-    assertThat(edges(file)).containsExactlyInAnyOrder(edges.split(", ", -1));
+    assertThat(edges(file))
+        .containsExactlyInAnyOrder(edges.isEmpty() ? new String[0] : edges.split(", ", -1));
     assertThat(Files.readString(file)).contains(line).doesNotContain("suppress", ": &", ": *");
     CommandRun check = CommandRun.inFolder(folder, Map.of(), "check", file.toString());
     assertThat(check.out() + check.err()).doesNotContain("PAN-");

@@ -30,6 +30,7 @@ final class ShortForms {
           "links",
           "labels",
           "where",
+          "behind",
           "needs",
           "suppress",
           "queries",

@@ -1,0 +1,57 @@
+package dev.panopticon.core.evidence;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.sample.Query;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Where a component stands on the way from users to stores, as far as dependencies do not say so.
+ *
+ * @param stacks the stacks that it belongs to
+ * @param depth 0 for a proxy, more for a service the further it is from users, and -1 for all else
+ * @param guessesCalls whether it may call services that it does not list
+ * @param proxies what proxies measure of it
+ */
+public record Position(List<String> stacks, int depth, boolean guessesCalls, List<Proxy> proxies) {
+  /** The stack of what all stacks share. */
+  public static final String ALL = "all";
+
+  /** The position of a component that has no stack and no proxy. */
+  public static final Position NONE = new Position(List.of(), -1, false, List.of());
+
+  /**
+   * A proxy in front of a service.
+   *
+   * @param checks the ids of the service's checks that read the metrics of the proxy
+   * @param unreached queries that have a sample while the proxy cannot connect to the service
+   * @param interrupted queries that have a sample if the service was just down or restarted
+   */
+  public record Proxy(
+      String id, Set<String> checks, List<Query> unreached, List<Query> interrupted) {}
+
+  /** Returns whether two lists of stacks have one in common. */
+  public static boolean overlap(List<String> one, List<String> other) {
+    return !one.isEmpty()
+        && !other.isEmpty()
+        && (one.contains(ALL) || other.contains(ALL) || !Collections.disjoint(one, other));
+  }
+
+  /** Returns whether the other is a service of the same stack that is no closer to users. */
+  public boolean mayCall(Position other) {
+    return guessesCalls && other.depth > 0 && other.depth >= depth && overlap(stacks, other.stacks);
+  }
+
+  /** Returns whether a check of the component reads the metrics of a proxy. */
+  public boolean isOfProxy(Check check) {
+    return proxies.stream().anyMatch(proxy -> proxy.checks().contains(check.id()));
+  }
+
+  /** Returns the queries that show whether a proxy or the service is to blame. */
+  public Stream<Query> queries() {
+    return proxies.stream()
+        .flatMap(proxy -> Stream.concat(proxy.unreached().stream(), proxy.interrupted().stream()));
+  }
+}

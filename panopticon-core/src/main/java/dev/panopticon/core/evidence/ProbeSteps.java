@@ -1,0 +1,98 @@
+package dev.panopticon.core.evidence;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.text.Text;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds the step at which the probes of the blackbox exporter fail. It changes no rating. */
+public final class ProbeSteps {
+  private static final Pattern SUCCESS = Pattern.compile("probe_success(\\{[^{}]*})?");
+  private static final String PROTOCOL = "probe_ip_protocol%s";
+  private static final String STATUS = "probe_http_status_code%s";
+
+  private ProbeSteps() {}
+
+  /** Returns the queries that show the step; none if the check is not that of a probe. */
+  public static List<Query> queries(Check check) {
+    if (!Signs.isProbe(check) || check.queries().size() != 1) {
+      return List.of();
+    }
+    Matcher selector = SUCCESS.matcher(check.queries().get(0).text());
+    if (!selector.matches() || !check.voters().by().contains("instance")) {
+      return List.of();
+    }
+    String matchers = Objects.requireNonNullElse(selector.group(1), "");
+    return List.of(Query.of(PROTOCOL.formatted(matchers)), Query.of(STATUS.formatted(matchers)));
+  }
+
+  /** Says which addresses fail at which step; empty unless the check is that of a failing probe. */
+  public static Optional<String> describe(CheckStatus check, Snapshot snapshot) {
+    List<Query> queries = queries(check.check());
+    if (queries.isEmpty() || !Signs.provesFault(check)) {
+      return Optional.empty();
+    }
+    Map<String, Double> protocols = byAddress(snapshot.answer(queries.get(0)));
+    Map<String, Double> statuses = byAddress(snapshot.answer(queries.get(1)));
+    Map<String, List<String>> addresses = new TreeMap<>();
+    for (VoterStatus voter : check.voters()) {
+      if (voter.provesFault()) {
+        String address = voter.label("instance");
+        String step =
+            step(
+                address,
+                protocols.getOrDefault(address, -1.0),
+                statuses.getOrDefault(address, -1.0));
+        addresses.computeIfAbsent(step, key -> new ArrayList<>()).add(address);
+      }
+    }
+    return addresses.entrySet().stream()
+        .map(
+            step ->
+                Text.plural(
+                            step.getValue().size(),
+                            "the probe of %s fails",
+                            "the probes of %s fail")
+                        .formatted(Text.and(step.getValue()))
+                    + step.getKey())
+        .reduce((one, next) -> one + "; " + next);
+  }
+
+  private static String step(String address, double protocol, double status) {
+    if (protocol == 0) {
+      return " to resolve the name, which points to DNS";
+    }
+    if (status > 0) {
+      return " at the answer, which has the status " + (int) status;
+    }
+    if (protocol < 0 && status < 0) {
+      return "";
+    }
+    // The exporter gives the same samples for a rejected certificate as for a refused connection.
+    return address.startsWith("https:")
+        ? " at the connection or its certificate, before any answer"
+        : " at the connection, before any answer";
+  }
+
+  private static Map<String, Double> byAddress(Answer answer) {
+    Map<String, Double> values = new HashMap<>();
+    if (answer instanceof Answer.Samples found) {
+      found
+          .samples()
+          .forEach(one -> values.merge(one.labels().value("instance"), one.value(), Math::min));
+    }
+    return values;
+  }
+}

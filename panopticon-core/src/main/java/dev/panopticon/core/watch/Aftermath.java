@@ -1,0 +1,169 @@
+package dev.panopticon.core.watch;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.cluster.Dependency;
+import dev.panopticon.core.cluster.Fault;
+import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.watch.TrackerState.CheckMemory;
+import dev.panopticon.core.watch.TrackerState.Tracked;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Keeps a repair from raising a new alarm. Requests that waited for a store end late or fail just
+ * after it is back, a returning member has no rate yet, and the range of a query still covers the
+ * outage.
+ *
+ * @param before the state of the previous round
+ */
+record Aftermath(TrackerState before, Cluster cluster, Instant at) {
+  /** Requests that waited have ended and were scraped within this time after a repair. */
+  private static final Duration LATE = Duration.ofMinutes(1);
+
+  /**
+   * Returns whether a worse rating of a check must wait, because a repair may explain it.
+   *
+   * @param rated the checks that were already rated in this round
+   */
+  boolean holds(
+      Component component, CheckStatus check, CheckMemory memory, Map<Subject, CheckMemory> rated) {
+    if (check.rating().isHealthy()) {
+      return false;
+    }
+    Duration range = Signs.shortestRange(check.check());
+    boolean hasWaitedSinceOutage =
+        !memory.standing().isEmpty()
+            && end(Subject.component(component.id()), Rating.CRITICAL, range)
+                .filter(
+                    end ->
+                        memory.standing().values().stream().allMatch(start -> start.isBefore(end)))
+                .isPresent();
+    return hasWaitedSinceOutage
+        || isLate(component, check, range)
+        || (lacksRate(check) && hasReturned(component, range, rated));
+  }
+
+  /**
+   * Failures that go on are a new outage, so a critical rating does not wait for the whole range.
+   */
+  private boolean isLate(Component component, CheckStatus check, Duration range) {
+    Duration within = check.rating() == Rating.CRITICAL ? LATE : LATE.plus(range);
+    return countsRequests(check)
+        && !check.check().holdTimes().worse().isZero()
+        && onPath(component).stream()
+            .anyMatch(id -> end(Subject.component(id), Rating.CRITICAL, within).isPresent());
+  }
+
+  private boolean hasReturned(
+      Component component, Duration range, Map<Subject, CheckMemory> rated) {
+    boolean wasAway = false;
+    for (Check check : component.checks().stream().filter(Signs::isLiveness).toList()) {
+      Subject subject = Subject.check(component.id(), check.id());
+      CheckMemory now = rated.get(subject);
+      if (now == null || !now.measured().isHealthy()) {
+        return false;
+      }
+      wasAway |= !inEffect(subject).isHealthy() || end(subject, Rating.WARNING, range).isPresent();
+    }
+    return wasAway;
+  }
+
+  /** Returns the causes that have just been repaired, and that a new fault belongs to. */
+  List<Fault.Cause> causes(Component component, CheckStatus check, ClusterStatus status) {
+    if (!countsRequests(check.measured())) {
+      return List.of();
+    }
+    Set<String> path = onPath(component);
+    Map<Subject, Fault.Cause> causes = new LinkedHashMap<>();
+    for (Fault fault : before.faults()) {
+      for (Fault.Cause cause :
+          fault.causes().isEmpty() ? List.of(asCause(fault)) : fault.causes()) {
+        if (cause.wasInEffect()
+            && cause.rating() == Rating.CRITICAL
+            && path.contains(cause.component())
+            && cause
+                .ended()
+                .map(end -> at.isBefore(end.plus(LATE)))
+                .orElseGet(() -> passes(cause, status))) {
+          causes.putIfAbsent(Subject.check(cause.component(), cause.check()), cause);
+        }
+      }
+    }
+    return List.copyOf(causes.values());
+  }
+
+  private Fault.Cause asCause(Fault fault) {
+    boolean isInEffect =
+        inEffect(Subject.check(fault.component(), fault.check())) == fault.rating();
+    return new Fault.Cause(
+        fault.component(),
+        fault.check(),
+        fault.rating(),
+        fault.since(),
+        /* isGuess= */ true,
+        isInEffect && !fault.isHarmless(),
+        Optional.empty());
+  }
+
+  private static boolean passes(Fault.Cause cause, ClusterStatus status) {
+    return status.component(cause.component()).stream()
+        .flatMap(one -> one.checks().stream())
+        .anyMatch(one -> one.check().id().equals(cause.check()) && one.rating().isHealthy());
+  }
+
+  private static boolean countsRequests(CheckStatus check) {
+    return check.check().isSymptom()
+        && !Signs.shortestRange(check.check()).isZero()
+        && Signs.provesFault(check);
+  }
+
+  private static boolean lacksRate(CheckStatus check) {
+    return check.isAnswered()
+        && !Signs.isLiveness(check.check())
+        && !Signs.shortestRange(check.check()).isZero()
+        && !Signs.provesFault(check);
+  }
+
+  /** Returns the ids of the proxies of a component, and of all that it depends on. */
+  private Set<String> onPath(Component component) {
+    Set<String> ids = new HashSet<>();
+    Deque<Component> open = new ArrayDeque<>(List.of(component));
+    while (!open.isEmpty()) {
+      for (Dependency edge : open.poll().dependencies()) {
+        if (!edge.impact().equals(Impact.none()) && ids.add(edge.on())) {
+          cluster.component(edge.on()).ifPresent(open::add);
+        }
+      }
+    }
+    component.position().proxies().forEach(proxy -> ids.add(proxy.id()));
+    ids.remove(component.id());
+    return ids;
+  }
+
+  private Rating inEffect(Subject subject) {
+    Tracked tracked = before.subjects().get(subject);
+    return tracked == null ? Rating.HEALTHY : tracked.standing().rating();
+  }
+
+  /** Returns when a rating that was at least this bad ended, if that is recent. */
+  private Optional<Instant> end(Subject subject, Rating rating, Duration within) {
+    return Optional.ofNullable(before.subjects().get(subject))
+        .filter(one -> one.before().filter(was -> !rating.isWorseThan(was.rating())).isPresent())
+        .map(one -> one.standing().since())
+        .filter(end -> at.isBefore(end.plus(within)) && at.isBefore(end.plus(cluster.together())));
+  }
+}

@@ -1,0 +1,151 @@
+package dev.panopticon.rules.draft;
+
+import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.text.Text;
+import dev.panopticon.rules.internal.loader.Kind;
+import dev.panopticon.rules.internal.yaml.YamlValues;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the target label that divides a site into stacks, and gives each component its stack. */
+final class StackLabel {
+  private static final String DEFAULT = "main";
+
+  /** The usual labels, the best first. */
+  private static final List<String> USUAL =
+      List.of(
+          "stack",
+          "namespace",
+          "kubernetes_namespace",
+          "k8s_namespace_name",
+          "team",
+          "project",
+          "product",
+          "squad",
+          "tenant",
+          "owner",
+          "app_kubernetes_io_part_of");
+
+  /** Labels that say where or what a target is, and not what it belongs to. */
+  private static final Pattern OTHER =
+      Pattern.compile(
+          "(.*_)?(job|instance|pod|container|endpoint|node|nodename|host|hostname|machine|rack|zone|az|region|dc|datacenter|os|arch|version|tier|layer|role|type|kind|lang|language|runtime|severity|priority|criticality|replica|managed_by|port|path)");
+
+  /** With more stores or services in one stack, guesses will often be wrong. */
+  private static final int LARGE = 10;
+
+  private final Inventory inventory;
+  private final List<DraftComponent> components;
+  private final List<Job> services;
+  private final String label;
+
+  /** The stacks that have a service. */
+  private final Set<String> stacks;
+
+  StackLabel(Inventory inventory, List<DraftComponent> components, List<DraftComponent> families) {
+    this.inventory = inventory;
+    this.components = components;
+    this.services =
+        Stream.concat(components.stream(), families.stream())
+            .filter(DraftComponent::isApplication)
+            .flatMap(one -> one.jobs().stream())
+            .toList();
+    Stream<String> unusual =
+        inventory.targets(services).stream()
+            .flatMap(target -> target.labels().asMap().keySet().stream())
+            .distinct()
+            .sorted()
+            .filter(name -> !OTHER.matcher(name).matches() && groupsJobs(name));
+    // A label with a single value is used too, so that the stack keeps its name when a second one
+    // comes.
+    this.label =
+        Stream.of(
+                USUAL.stream().filter(name -> values(name, services).size() > 1 && isOnMost(name)),
+                unusual,
+                USUAL.stream().filter(this::isOnMost))
+            .flatMap(names -> names)
+            .findFirst()
+            .orElse("");
+    this.stacks = values(label, services);
+  }
+
+  private boolean isOnMost(String name) {
+    return 2
+            * services.stream().filter(job -> !values(name, List.of(job)).contains(DEFAULT)).count()
+        >= Math.max(1, services.size());
+  }
+
+  /**
+   * Returns whether no service has two values of a label, and two values have a service and a store
+   * or proxy.
+   */
+  private boolean groupsJobs(String name) {
+    Set<String> groups = values(name, services);
+    groups.retainAll(
+        values(
+            name,
+            components.stream()
+                .filter(one -> one.kind() == Kind.STORE || one.kind() == Kind.PROXY)
+                .flatMap(one -> one.jobs().stream())
+                .toList()));
+    groups.remove(DEFAULT);
+    return groups.size() > 1
+        && isOnMost(name)
+        && services.stream().allMatch(job -> values(name, List.of(job)).size() <= 1);
+  }
+
+  private Set<String> values(String name, List<Job> jobs) {
+    return inventory.targets(jobs).stream()
+        .map(target -> target.labels().value(name))
+        .map(value -> value.isEmpty() ? DEFAULT : value.replaceAll("[^\\p{L}\\p{N}_.-]+", "-"))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Returns the stacks of a component. A group without a service is shared by all. */
+  List<String> of(DraftComponent component) {
+    Set<String> own = values(label, component.jobs());
+    // These serve other namespaces than the one in which they run.
+    boolean isShared =
+        label.contains("namespace")
+            && (component.kind() == Kind.PROBE
+                || component.kind() == Kind.MACHINES
+                || component.isUsedByPods());
+    boolean lacksLabel = !label.isEmpty() && !component.isApplication() && own.contains(DEFAULT);
+    if (label.isEmpty()) {
+      return List.of(DEFAULT);
+    }
+    return isShared || lacksLabel || own.isEmpty() || !stacks.containsAll(own)
+        ? List.of(Position.ALL)
+        : List.copyOf(own);
+  }
+
+  /** Returns a component with the key for its stacks. */
+  DraftComponent addTo(DraftComponent component) {
+    return component.withKey("stack", Line.of(YamlValues.names(of(component))));
+  }
+
+  /** Returns a family whose members are each in the stack that their label names. */
+  DraftComponent addToFamily(DraftComponent family) {
+    DraftComponent service = addTo(family).withKey("init", Line.of("{ kind: service }"));
+    return of(family).size() > 1
+        ? service.withKey("each", Line.of("{ labels: %s }".formatted(YamlValues.name(label))))
+        : service;
+  }
+
+  /** Says how the site was divided, or how to divide a large one. */
+  Optional<String> summary() {
+    if (stacks.size() > 1) {
+      return Optional.of(
+          "stacks, by the label %s: %s".formatted(label, Text.list(List.copyOf(stacks), LARGE)));
+    }
+    long stores = components.stream().filter(one -> one.kind() == Kind.STORE).count();
+    return Optional.of(
+            "all is one stack, so any store can be blamed for any service; to divide it, edit `stack` in the file, or give the targets a label such as team")
+        .filter(advice -> stores > 1 && Math.max(stores, services.size()) > LARGE);
+  }
+}

@@ -1,0 +1,213 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.evidence.RecentChange;
+import dev.panopticon.core.promql.ExcusedTargets;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.traffic.FailureRule;
+import dev.panopticon.core.traffic.LatencyRule;
+import dev.panopticon.core.traffic.Limits;
+import dev.panopticon.core.traffic.TrafficRule;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.mapping.MappingReader;
+import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.rules.internal.yaml.Node.Entry;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import dev.panopticon.rules.problem.Code;
+import dev.panopticon.rules.problem.Place;
+import dev.panopticon.rules.problem.Suggestion;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads the key {@code behind}: a service gets a copy of each check that its proxy makes by
+ * backend, limited to its own backends.
+ *
+ * @param components the enabled components by id, which are replaced by the changed ones
+ * @param cluster the keys that components inherit
+ */
+record BackendChecks(
+    Map<String, LoadedComponent> components,
+    Mapping cluster,
+    Dependencies dependencies,
+    Context context) {
+  static final String BEHIND = "behind";
+  static final String BACKENDS = "backends";
+
+  /** A proxy may still show failed connections this long after a restart of the service. */
+  private static final int RESTART_SECONDS = 180;
+
+  void addAll(Set<String> disabled) {
+    for (String id : List.copyOf(components.keySet())) {
+      for (Entry behind : context.reader(get(id).source().map()).section(BEHIND)) {
+        if (!disabled.contains(behind.name()) && isValid(get(id), behind)) {
+          addChecks(get(id), get(behind.name()), behind);
+          addDependency(get(behind.name()), id, behind.key().place());
+        }
+      }
+    }
+  }
+
+  private LoadedComponent get(String id) {
+    return Objects.requireNonNull(components.get(id));
+  }
+
+  private boolean isValid(LoadedComponent service, Entry behind) {
+    Place place = behind.key().place();
+    String id = behind.name();
+    int errors = context.problems().errorCount();
+    if (!components.containsKey(id)) {
+      context.report(
+          Code.UNKNOWN_NAME,
+          place,
+          "there is no component '%s'%s".formatted(id, Suggestion.of(id, components.keySet())));
+    } else if (!get(id).source().map().has(BACKENDS)) {
+      context.report(
+          Code.CONFLICT,
+          place,
+          "'%s' has no checks by backend; extend the pack of a proxy there, or list them under 'backends'"
+              .formatted(id));
+    } else if (service.source().map().has(Family.EACH) || service.component().group().isPresent()) {
+      context.report(
+          Code.CONFLICT, place, "write 'behind' in a single service, not in a family or group");
+    } else if (!(behind.value() instanceof Mapping labels) || labels.entries().isEmpty()) {
+      context.report(
+          Code.SHAPE,
+          place,
+          "write the labels of the backend in the metrics of the proxy, like `%s: { service: shop }`"
+              .formatted(id));
+    }
+    return errors == context.problems().errorCount();
+  }
+
+  private void addChecks(LoadedComponent service, LoadedComponent proxy, Entry behind) {
+    Context ofProxy = context.of(proxy.parameters());
+    MappingReader backends = context.reader(proxy.source().map().section(BACKENDS));
+    MappingReader changes = context.reader(backends.section("checks"));
+    Place place = behind.key().place();
+    Mapping limited = Mapping.empty(place).with(Scalar.of(WhereReader.KEY, place), behind.value());
+    Component own = service.component();
+    List<Check> checks = new ArrayList<>(own.checks());
+    Set<String> added = new HashSet<>();
+    for (LoadedCheck check : proxy.checks()) {
+      String id = behind.name() + "-" + check.check().id();
+      if (changes.has(check.check().id())
+          && checks.stream().noneMatch(one -> one.id().equals(id))) {
+        Mapping keys =
+            check
+                .map()
+                .without("runbook")
+                .overriddenBy(changes.section(check.check().id()))
+                .overriddenBy(limited);
+        new CheckReader(
+                Scalar.of(id, place),
+                set(withLimits(keys, service), "voters", "0"),
+                ofProxy,
+                VotersReader.Size.NOBODY)
+            .read()
+            .ifPresent(checks::add);
+        added.add(id);
+      }
+    }
+    Mapping around =
+        WhereReader.inherit(
+            proxy.source().map().overriddenBy(limited),
+            Optional.ofNullable(cluster.entries().get(WhereReader.KEY)));
+    WhereReader where = new WhereReader(context.reader(around), ofProxy);
+    List<Query> unreached =
+        backends.scalars("unless").stream().flatMap(query -> where.query(query).stream()).toList();
+    List<Query> interrupted = unreached.isEmpty() ? List.of() : interruptions(own);
+    List<Position.Proxy> proxies = new ArrayList<>(own.position().proxies());
+    proxies.add(
+        new Position.Proxy(
+            behind.name(), added, interrupted.isEmpty() ? List.of() : unreached, interrupted));
+    Position position = new Position(List.of(), -1, false, proxies);
+    components.put(
+        own.id(),
+        service.with(Components.copy(own, checks, own.dependencies()).position(position).build()));
+  }
+
+  /** Gives a check on errors or latency the limits that the service has for its own counter. */
+  private static Mapping withLimits(Mapping keys, LoadedComponent service) {
+    boolean isLatency = keys.has(RequestReader.DURATIONS);
+    if (!isLatency
+        && (!keys.has(RequestReader.REQUESTS) || keys.text("proves-health").equals("false"))) {
+      return keys;
+    }
+    TrafficRule rule =
+        service.checks().stream()
+            .map(LoadedCheck::check)
+            .sorted(Comparator.comparing(check -> !check.voters().by().isEmpty()))
+            .flatMap(
+                check ->
+                    check
+                        .question()
+                        .value()
+                        .flatMap(value -> TrafficRule.of(value.formula()))
+                        .stream())
+            .filter(one -> isLatency ? one instanceof LatencyRule : one instanceof FailureRule)
+            .findFirst()
+            .orElse(null);
+    if (rule == null) {
+      return keys;
+    }
+    Limits limits = rule.limits();
+    Mapping changed = set(keys.without("warning"), "else", limits.otherwise().word());
+    changed = set(changed, "healthy", limits.healthy());
+    if (limits.warning().isPresent()) {
+      changed = set(changed, "warning", limits.warning().getAsDouble());
+    }
+    return rule instanceof FailureRule failures && failures.criticalFrom() > 0
+        ? set(changed, "critical-from", failures.criticalFrom())
+        : changed;
+  }
+
+  private static Mapping set(Mapping keys, String key, Object value) {
+    return keys.with(Scalar.of(key, keys.place()), Scalar.of(value.toString(), keys.place()));
+  }
+
+  /**
+   * Returns the queries for a recent failed scrape or restart; none if the service is not scraped.
+   */
+  private static List<Query> interruptions(Component service) {
+    List<Query> queries = new ArrayList<>();
+    service.checks().stream()
+        .filter(Check::isUp)
+        .flatMap(check -> check.queries().stream())
+        .filter(up -> Queries.plain(up).isPresent())
+        .map(up -> ExcusedTargets.withoutFilter(up.text()))
+        .forEach(
+            up ->
+                queries.add(
+                    Query.of("min_over_time(%s[%ds]) == 0".formatted(up, RESTART_SECONDS))));
+    Query start = service.changes().get(RecentChange.Kind.RESTART);
+    if (start != null && !queries.isEmpty()) {
+      queries.add(Query.of("(%s) > time() - %d".formatted(start.text(), RESTART_SECONDS)));
+    }
+    return queries;
+  }
+
+  private void addDependency(LoadedComponent loaded, String service, Place place) {
+    Component proxy = loaded.component();
+    if (!Components.needs(proxy).contains(service)) {
+      dependencies.add(proxy.id(), service, place);
+      components.put(
+          proxy.id(),
+          loaded.with(
+              Components.copy(proxy, proxy.checks(), proxy.dependencies())
+                  .dependsOn(service, Impact.soft())
+                  .build()));
+    }
+  }
+}

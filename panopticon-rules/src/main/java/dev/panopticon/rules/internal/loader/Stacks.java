@@ -1,0 +1,201 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.cluster.Dependency;
+import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.evidence.Position;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.mapping.MappingReader;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.problem.Code;
+import dev.panopticon.rules.problem.Problems;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Guesses what the components of each stack depend on. A dependency that is written always wins.
+ * Calls between services do not become dependencies, but follow from their {@link Position}.
+ */
+final class Stacks {
+  static final String KEY = "stack";
+
+  private static final Pattern ENTRANCE =
+      Pattern.compile("(.*-)?(front|frontend|storefront|gateway|web|www|ui|bff)(-.*)?");
+
+  private record Part(
+      Component component, Kind kind, boolean isUsedByPods, List<String> stacks, boolean isMember) {
+    String id() {
+      return component.id();
+    }
+
+    boolean meets(Part other) {
+      return !id().equals(other.id()) && Position.overlap(stacks, other.stacks);
+    }
+  }
+
+  private final Map<String, Part> parts = new LinkedHashMap<>();
+  private final Map<Kind, List<Part>> byKind;
+
+  /** The services that a proxy is known to pass requests to. */
+  private final Set<Part> backends;
+
+  private Stacks(Collection<LoadedComponent> all, Predicate<String> isMember) {
+    all.forEach(one -> parts.put(one.component().id(), part(one, isMember)));
+    byKind = parts.values().stream().collect(Collectors.groupingBy(Part::kind));
+    backends =
+        all(Kind.PROXY).flatMap(proxy -> known(proxy, Kind.SERVICE)).collect(Collectors.toSet());
+  }
+
+  /**
+   * Returns the components with their guesses.
+   *
+   * @param isMember returns whether an id is that of a family's member
+   */
+  static List<LoadedComponent> withGuesses(List<LoadedComponent> all, Predicate<String> isMember) {
+    if (all.stream().noneMatch(one -> one.source().map().has(KEY))) {
+      return all;
+    }
+    Stacks stacks = new Stacks(all, isMember);
+    return all.stream()
+        .map(
+            one ->
+                one.with(
+                    stacks.complete(
+                        Objects.requireNonNull(stacks.parts.get(one.component().id())))))
+        .toList();
+  }
+
+  /** Reads the stacks of a component, and reports their errors. */
+  static List<String> read(MappingReader component) {
+    List<String> names =
+        component.someScalars(KEY).stream().map(name -> name.text().strip()).toList();
+    if (!names.stream().allMatch(name -> name.matches("[\\p{L}\\p{N}_.-]+"))) {
+      component.report(
+          Code.NAME,
+          KEY,
+          "a stack is one word, like `stack: shop`; write several as `stack: [shop, billing]`");
+    }
+    return names;
+  }
+
+  private static Part part(LoadedComponent loaded, Predicate<String> isMember) {
+    Mapping keys = loaded.source().map();
+    Component component = loaded.component();
+    MappingReader hints = new MappingReader(keys.section("init"), new Problems());
+    List<String> stacks = read(new MappingReader(keys, new Problems()));
+    List<String> labelled = stacks.stream().filter(component.labels()::containsValue).toList();
+    return new Part(
+        component,
+        hints.oneOf("kind", List.of(Kind.values())).orElseGet(() -> defaultKind(component, keys)),
+        hints.flag("used-by-pods", false),
+        isMember.test(component.id()) && !labelled.isEmpty() ? labelled : stacks,
+        isMember.test(component.id()));
+  }
+
+  private static Kind defaultKind(Component component, Mapping keys) {
+    if (component.representsMachines() || keys.has("needs")) {
+      return Kind.PLATFORM; // a pack says so if it is anything else
+    }
+    return component.checks().stream().anyMatch(Check::isSymptom) ? Kind.SERVICE : Kind.STORE;
+  }
+
+  private Component complete(Part part) {
+    Component component = part.component();
+    Map<String, Dependency> edges = new LinkedHashMap<>();
+    component.dependencies().forEach(edge -> edges.put(edge.on(), edge));
+    Stream.concat(guesses(part), platform(part))
+        .filter(part::meets)
+        .forEach(
+            other -> edges.putIfAbsent(other.id(), new Dependency(other.id(), Impact.maybe())));
+    return Components.copy(component, component.checks(), edges.values())
+        .position(
+            new Position(
+                part.stacks(), depth(part), guessesCalls(part), component.position().proxies()))
+        .build();
+  }
+
+  private Stream<Part> guesses(Part part) {
+    boolean knowsServices = known(part, Kind.SERVICE).findAny().isPresent();
+    return switch (part.kind()) {
+      // The calls of a family show who uses a store that is one of its members.
+      case SERVICE -> all(Kind.STORE).filter(store -> !store.isMember() || !part.isMember());
+      case PROXY -> knowsServices ? Stream.empty() : all(Kind.PROXY, Kind.SERVICE);
+      case PROBE -> {
+        if (part.component().dependencies().stream()
+            .anyMatch(edge -> edge.impact().equals(Impact.hard()))) {
+          yield Stream.empty();
+        }
+        yield Stream.concat(
+            all(Kind.PROXY),
+            all(Kind.SERVICE)
+                .filter(
+                    one ->
+                        !knowsServices
+                            && backends.stream()
+                                .noneMatch(
+                                    backend -> Position.overlap(backend.stacks(), one.stacks()))));
+      }
+      default -> Stream.empty();
+    };
+  }
+
+  /**
+   * Returns DNS for what resolves names, and the nodes for what runs on machines that are not
+   * known.
+   */
+  private Stream<Part> platform(Part part) {
+    boolean resolves = part.kind() == Kind.SERVICE || part.kind() == Kind.PROBE;
+    boolean runsAnywhere =
+        part.kind() != Kind.PROBE
+            && part.kind() != Kind.MACHINES
+            && !part.isMember()
+            && known(part, Kind.MACHINES).findAny().isEmpty();
+    return all(Kind.PLATFORM, Kind.MACHINES)
+        .filter(
+            one -> one.isUsedByPods() && (one.kind() == Kind.MACHINES ? runsAnywhere : resolves));
+  }
+
+  /**
+   * Users reach the backends of proxies first, and among equals those with the name of an entrance.
+   */
+  private int depth(Part part) {
+    if (part.kind() != Kind.SERVICE) {
+      return part.kind() == Kind.PROXY ? 0 : -1;
+    }
+    return (backends.contains(part) ? 1 : 3) + (ENTRANCE.matcher(part.id()).matches() ? 0 : 1);
+  }
+
+  /** A service whose calls are measured has them all, each with the impact {@code maybe}. */
+  private boolean guessesCalls(Part part) {
+    return part.kind() == Kind.PROXY
+        || (part.kind() == Kind.SERVICE
+            && !part.isMember()
+            && known(part, Kind.SERVICE)
+                .noneMatch(
+                    callee ->
+                        part.component()
+                            .dependencies()
+                            .contains(new Dependency(callee.id(), Impact.maybe()))));
+  }
+
+  private Stream<Part> all(Kind... kinds) {
+    return Stream.of(kinds).flatMap(kind -> byKind.getOrDefault(kind, List.of()).stream());
+  }
+
+  /** Returns the components of a kind that one lists as its dependencies. */
+  private Stream<Part> known(Part part, Kind kind) {
+    return part.component().dependencies().stream()
+        .filter(edge -> !edge.impact().equals(Impact.none()))
+        .flatMap(edge -> Stream.ofNullable(parts.get(edge.on())))
+        .filter(other -> other.kind() == kind);
+  }
+}
