@@ -10,9 +10,9 @@ samples: |
   coredns_build_info{job="kube-dns",instance="c3:9153"} 1
 traffic: { coredns-trends: 300 a second }
 answer:
-  coredns-trends/names/unresolved: ""
-  coredns-trends/names/denied: ""
-  coredns-trends/names/usual: ""
+  coredns-trends/names/unresolved: probes 0
+  coredns-trends/names/denied: now 0.3
+  coredns-trends/names/usual: before 0.3
   coredns-trends/latency/answers: |
     timed{instance="c1:9153"} 100
     timed{instance="c2:9153"} 100
