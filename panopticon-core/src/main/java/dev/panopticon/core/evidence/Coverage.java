@@ -36,6 +36,12 @@ public record Coverage(List<Check> targets, Set<String> ignored, List<String> sw
       List.of(
           "app_kubernetes_io_name", "app", "k8s_app", "application", "service", "kubernetes_name");
 
+  /** The labels that name the Helm release of a target. */
+  public static final List<String> RELEASE = List.of("app_kubernetes_io_instance", "release");
+
+  /** The labels that name a part of an application. */
+  public static final List<String> COMPONENT = List.of("app_kubernetes_io_component", "component");
+
   /** The labels that name the namespace of a target. */
   public static final List<String> NAMESPACE = List.of("namespace", "kubernetes_namespace");
 
@@ -131,6 +137,11 @@ public record Coverage(List<Check> targets, Set<String> ignored, List<String> sw
                 answer instanceof Answer.Samples found ? found.samples().stream() : Stream.of())
         .map(Sample::labels)
         .toList();
+  }
+
+  /** Returns whether a label tells the applications in one namespace of a shared job apart. */
+  public static boolean namesApplication(String label) {
+    return APPLICATION.contains(label) || RELEASE.contains(label) || COMPONENT.contains(label);
   }
 
   /** Returns whether a target needs no rules. */

@@ -309,7 +309,9 @@ public final class ClusterDraft {
     if (!fitting.blind().isEmpty()) {
       lines.add(
           "nothing to measure, as the server lacks their metrics: "
-              + Text.list(fitting.blind(), MAX_NAMED));
+              + Text.list(
+                  fitting.blind(),
+                  inventory.jobs().size() > MAX_JOB_LINES ? MAX_UNFINISHED : MAX_NAMED));
     }
     List<String> unrated =
         components.stream()

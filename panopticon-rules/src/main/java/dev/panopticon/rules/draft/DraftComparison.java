@@ -320,7 +320,7 @@ final class DraftComparison {
                 ? all.source().map().section("with").keyPlace(RATED_APART)
                 : all.source().place();
         file.components().stream()
-            .filter(one -> !one.source().map().has(TargetKeys.WHERE))
+            .filter(one -> !one.source().map().section(TargetKeys.WHERE).has("namespace"))
             .flatMap(one -> Stream.ofNullable(one.parameters().declared().get("deployment")))
             .filter(name -> !skipped.contains(name))
             .forEach(

@@ -1,5 +1,10 @@
 package dev.panopticon.rules.draft;
 
+import static dev.panopticon.core.evidence.Coverage.APPLICATION;
+import static dev.panopticon.core.evidence.Coverage.COMPONENT;
+import static dev.panopticon.core.evidence.Coverage.NAMESPACE;
+import static dev.panopticon.core.evidence.Coverage.RELEASE;
+
 import dev.panopticon.core.evidence.Coverage;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,7 +16,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Splits a job that several applications share, such as {@code kubernetes-pods} of the Prometheus
@@ -19,12 +23,6 @@ import java.util.stream.Stream;
  */
 final class SharedJobs {
   private static final String HELM_JOBS = "kubernetes-(pods|service-endpoints)(-slow)?";
-
-  // In each list, the first label that a target has is used.
-  private static final List<String> APPLICATION = Coverage.APPLICATION;
-  private static final List<String> RELEASE = List.of("app_kubernetes_io_instance", "release");
-  private static final List<String> NAMESPACE = Coverage.NAMESPACE;
-  private static final List<String> COMPONENT = List.of("app_kubernetes_io_component", "component");
 
   /** The selectors that find a system, rather than a service, among the series of a target. */
   private final Function<Target, Set<String>> systems;
@@ -41,8 +39,8 @@ final class SharedJobs {
   /** Returns whether a label may select a part of a job. */
   static boolean selectsParts(String label) {
     return label.equals(PushedJobs.EXPORTED_JOB)
-        || Stream.of(APPLICATION, RELEASE, NAMESPACE, COMPONENT)
-            .anyMatch(labels -> labels.contains(label));
+        || NAMESPACE.contains(label)
+        || Coverage.namesApplication(label);
   }
 
   /** Returns the targets of one job, each in the part of the job to which it belongs. */

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft;
 
+import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.draft.RulePack.Parameter;
@@ -96,10 +97,8 @@ final class Workloads {
         length += name.length() + 1;
         own = withDeployment(component, name);
         if (all.size() > 1) {
-          own =
-              own.withKey(
-                  TargetKeys.WHERE,
-                  Line.of(YamlValues.map(Map.of(NAMESPACE, YamlValues.name(namespace)))));
+          Job part = component.jobs().get(0).part(name, Map.of(NAMESPACE, namespace));
+          own = own.withKey(TargetKeys.WHERE, Line.of(TargetKeys.where(List.of(part), targets)));
         }
       }
       // A component with the id of a member adds to it.
@@ -147,16 +146,19 @@ final class Workloads {
   }
 
   /**
-   * Returns whether a component can have the checks of a deployment. The labels that select a part
-   * of a job would also be required of kube-state-metrics, which only shares the namespace.
+   * Returns whether a component can have the checks of a deployment. Its {@code where} must not
+   * have labels that would be required of kube-state-metrics in vain.
    */
   private boolean canJoin(DraftComponent component) {
+    Set<String> labels = component.jobs().get(0).where().keySet();
     return pack.isPresent()
         && component.scales()
         && component.jobs().size() == 1
         && !component.jobs().get(0).pushes()
         && (!component.keys().containsKey(TargetKeys.WHERE)
-            || component.jobs().get(0).where().keySet().equals(Set.of(NAMESPACE)))
+            || (!labels.isEmpty()
+                && labels.stream()
+                    .allMatch(one -> one.equals(NAMESPACE) || Coverage.namesApplication(one))))
         && inventory.targets(component.jobs()).stream()
             .noneMatch(one -> one.labels().value(NAMESPACE).isEmpty());
   }

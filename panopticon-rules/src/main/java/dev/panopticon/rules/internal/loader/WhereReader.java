@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.promql.PromqlException;
@@ -7,6 +8,7 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
 import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
+import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
@@ -141,7 +143,13 @@ record WhereReader(MappingReader fields, Context context) {
   }
 
   /** Returns a query that is limited to these labels, or nothing if it cannot be read. */
-  Optional<Query> limit(Query query, List<LabelMatcher> matchers, Scalar text) {
+  Optional<Query> limit(Query query, List<LabelMatcher> where, Scalar text) {
+    // kube-state-metrics describes a deployment without the labels of its pods.
+    boolean isOfDeployment = text.text().contains("${deployment}") && Packs.contain(text.place());
+    List<LabelMatcher> matchers =
+        where.stream()
+            .filter(one -> !(isOfDeployment && Coverage.namesApplication(one.label())))
+            .toList();
     if (matchers.isEmpty()) {
       return Optional.of(query);
     }
