@@ -295,6 +295,12 @@ final class DraftComparison {
 
   private List<String> removal(LoadedComponent old) {
     String id = old.component().id();
+    if (jobs.getOrDefault(id, Map.of()).values().stream()
+        .anyMatch(one -> matchesAny(one, draft.inventory().jobs()))) {
+      return List.of(
+          "  %s: name the new job in %s, or disable the checks that read it"
+              .formatted(at(old.source().place()), id));
+    }
     List<String> lines = new ArrayList<>();
     lines.add(
         "  %s: if %s is retired, delete it; if its job was renamed, change that"

@@ -207,7 +207,9 @@ final class DraftText {
               key ->
                   key.getKey().equals("voters") && key.getValue().yaml().equals("{ at-least: 1 }"));
     }
-    if (component.has(Shapes.PACK)) { // PromQL would need quotes in braces
+    // Counters are easier to edit on lines of their own, but the entry of a deployment is long.
+    if (component.lacksCounter()
+        || (component.has(Shapes.PACK) && !with.containsKey("deployment"))) {
       section(2, "with", with);
     } else {
       shortSection("with", with);
@@ -260,6 +262,8 @@ final class DraftText {
   private void shortSection(String name, Map<String, Line> entries) {
     Map<String, String> values = new LinkedHashMap<>();
     entries.forEach((key, value) -> values.put(key, value.yaml()));
+    values.replaceAll(
+        (key, yaml) -> yaml.matches("\\w.*[\\[\\]{},?].*") ? YamlValues.quoted(yaml) : yaml);
     List<String> remarks =
         entries.values().stream()
             .map(Line::remark)
