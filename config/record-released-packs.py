@@ -33,7 +33,7 @@ def read(text: str, commit: str) -> dict:
     """Returns the keys of a pack, with the checks that it inherits."""
     pack = yaml.load(text, yaml.BaseLoader)
     if "component" in pack and "extends" in pack:
-        base = read(git("show", f"{commit}:rules/{pack['extends'].removeprefix('classpath:')}"), commit)
+        base = read(git("show", f"{commit}:rules/{pack['extends']}"), commit)
         checks = (base["checks"] | pack["checks"]).items()
         merged = {name: base["checks"].get(name, {}) | keys for name, keys in checks if keys != "~"}
         return base | pack | {"checks": merged}

@@ -18,7 +18,8 @@ parameters:
     type: text
     default: envoy
     description: the job label of the instances
-    found-by: envoy_cluster_membership_total{envoy_cluster_name!=""}    # the sidecars of Istio rename this label
+    found-by: >-          # the sidecars of Istio rename this label
+      envoy_cluster_membership_total{envoy_cluster_name!=""} or envoy_cluster_upstream_rq_xx{envoy_cluster_name!=""}
   short_window:
     type: duration
     default: 1m

@@ -3,7 +3,7 @@
 # For heap and file descriptors, or a fixed number of instances, use jvm-service.yaml.
 panopticon: 1
 component: spring-services
-extends: classpath:service.yaml
+extends: service.yaml
 title: Spring services
 description: Every Spring Boot service that Prometheus scrapes. New services and calls are found automatically.
 parameters:
@@ -128,7 +128,8 @@ checks:
         and on (job) (
           (max_over_time(sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[5m]))[4h:30m]) >= ${calls_steady}
           or sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[5m] offset 1d)) >= ${calls_steady})
-          unless sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[3m])) > 0))
+          unless sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[3m])
+            or rate(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[${short_window}])) > 0))
   hanging:
     runbook: "First: `jstack PID` on an instance shows what its request threads wait for. Then look at the last release of the service."
     steady: *requests

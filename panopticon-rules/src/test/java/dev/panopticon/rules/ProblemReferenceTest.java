@@ -126,8 +126,9 @@ class ProblemReferenceTest {
     }
     if (example.startsWith("panopticon: 1")) {
       // This module does not have the packs on its class path.
-      Files.copy(
-          REFERENCE.resolveSibling("http-service.yaml"), folder.resolve("http-service.yaml"));
+      for (String pack : List.of("service.yaml", "http-service.yaml")) {
+        Files.copy(REFERENCE.resolveSibling(pack), folder.resolve(pack));
+      }
       Path file =
           Files.writeString(folder.resolve("linted.yaml"), example.replace("classpath:", ""));
       return RuleFiles.lint(file, Map.of(), LocalDate.of(2027, 1, 1));

@@ -106,7 +106,10 @@ final class Unmeasured {
   }
 
   private static String names(List<String> ids) {
-    return Text.list(ids, MAX_NAMED, " and ", " and ");
+    int last = ids.size() - 1;
+    return last < 1 || last >= MAX_NAMED
+        ? Text.list(ids, MAX_NAMED)
+        : String.join(", ", ids.subList(0, last)) + " and " + ids.get(last);
   }
 
   /** Groups, families and components that only have dependencies are rated through others. */

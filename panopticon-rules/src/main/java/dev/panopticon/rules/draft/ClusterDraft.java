@@ -46,7 +46,7 @@ public final class ClusterDraft {
   private final Sizes sizes;
   private final Families families;
   private final List<DraftComponent> components;
-  private final Map<String, Map<String, Line>> edges;
+  private final Edges edges;
 
   private final Fitting fitting;
 
@@ -67,7 +67,7 @@ public final class ClusterDraft {
       Sizes sizes,
       Families families,
       List<DraftComponent> components,
-      Map<String, Map<String, Line>> edges,
+      Edges edges,
       Fitting fitting) {
     this.cluster = cluster;
     this.where = where;
@@ -125,7 +125,7 @@ public final class ClusterDraft {
         sizes,
         families,
         calls.withHostNames(components).stream().map(edges::withPosition).toList(),
-        edges.impacts(),
+        edges,
         new Fitting(List.of(), List.of(), List.of()));
   }
 
@@ -452,6 +452,10 @@ public final class ClusterDraft {
 
   /** Returns the impact of each dependency of a component, by the id of the dependency. */
   Map<String, Line> edges(DraftComponent component) {
-    return edges.getOrDefault(component.id(), Map.of());
+    return edges.impacts().getOrDefault(component.id(), Map.of());
+  }
+
+  Edges edges() {
+    return edges;
   }
 }

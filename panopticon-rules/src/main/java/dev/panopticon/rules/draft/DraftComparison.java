@@ -17,8 +17,10 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
 import dev.panopticon.rules.internal.loader.UnratedJobs;
 import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.internal.yaml.YamlValues;
 import dev.panopticon.rules.problem.Place;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,6 +30,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,6 +39,7 @@ import java.util.stream.Stream;
 
 /** Compares a draft with an existing cluster file, and proposes what to add to the file. */
 final class DraftComparison {
+  private static final String STACK = "stack";
   private static final String RATED_APART = "kubernetes_rated_apart";
 
   private final ClusterDraft draft;
@@ -72,7 +76,7 @@ final class DraftComparison {
     file.sources().forEach(source -> taken.add(source.id()));
     wanted.addAll(draft.components());
     if (file.cluster().discovery().isEmpty()) {
-      wanted.addAll(draft.families().replaced());
+      draft.families().replaced().forEach(one -> wanted.add(draft.edges().withPosition(one)));
     }
     wanted.removeIf(this::isLeftOut);
     for (DraftComponent component : wanted) {
@@ -235,6 +239,16 @@ final class DraftComparison {
       } else if (isOlder) {
         connected.addAll(missingEdges(component, old.component()));
       }
+      if (old.source().map().has(STACK)
+          && !old.source().map().has(Edges.BEHIND)
+          && !old.source().map().has("each")) {
+        behind(component)
+            .ifPresent(
+                proxies ->
+                    edits.add(
+                        "%s: a proxy measures %s; add `behind: %s`"
+                            .formatted(at(old.source().place()), old.component().id(), proxies)));
+      }
       if (!ratesMore(old, component)) {
         differentCount(component, old.component())
             .ifPresent(
@@ -306,11 +320,9 @@ final class DraftComparison {
         "  %s: if %s is retired, delete it; if its job was renamed, change that"
             .formatted(at(old.source().place()), id));
     file.sources().stream()
-        .map(one -> one.map().section("depends-on"))
+        .flatMap(one -> Stream.of("depends-on", Edges.BEHIND, "bind").map(one.map()::section))
         .filter(edges -> edges.has(id))
-        .map(
-            edges ->
-                "  %s: delete the dependency on %s with it".formatted(at(edges.keyPlace(id)), id))
+        .map(edges -> "  %s: then delete %s here too".formatted(at(edges.keyPlace(id)), id))
         .distinct()
         .forEach(lines::add);
     return lines;
@@ -416,7 +428,51 @@ final class DraftComparison {
                     .section("parameters")
                     .text(one.getKey())
                     .equals(one.getValue().yaml()));
-    return DraftText.print(component.withId(id), edges(component), shared).lines().toList();
+    DraftComponent placed =
+        stack(component).map(own -> component.withKey(STACK, own)).orElse(component);
+    DraftComponent linked =
+        behind(component)
+            .map(own -> placed.withKey(Edges.BEHIND, own))
+            .orElse(placed.withoutKey(Edges.BEHIND));
+    return DraftText.print(linked.withId(id), edges(component), shared).lines().toList();
+  }
+
+  /** The user may have renamed or divided a stack, so a component joins those of its neighbours. */
+  private Optional<Line> stack(DraftComponent component) {
+    List<String> names =
+        wanted.stream()
+            .filter(
+                one ->
+                    one.isApplication()
+                        && Objects.equals(one.keys().get(STACK), component.keys().get(STACK)))
+            .flatMap(one -> Stream.ofNullable(counterparts.get(one.id())))
+            .flatMap(old -> old.source().map().get(STACK).stream())
+            .flatMap(Node::scalars)
+            .map(Node.Scalar::text)
+            .distinct()
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Line(
+                YamlValues.names(names), names.size() > 1 ? "keep those that it belongs to" : ""));
+  }
+
+  /** Returns the proxies of a service with the ids of the file, if they have checks by backend. */
+  private Optional<Line> behind(DraftComponent component) {
+    Map<String, String> proxies = new TreeMap<>();
+    draft
+        .edges()
+        .behind(component)
+        .forEach(
+            (proxy, labels) -> {
+              String id = ids.get(proxy);
+              LoadedComponent old = counterparts.get(proxy);
+              if (id != null && (old == null || old.source().map().has("backends"))) {
+                proxies.put(id, labels);
+              }
+            });
+    return proxies.isEmpty() ? Optional.empty() : Optional.of(Line.of(YamlValues.map(proxies)));
   }
 
   /** Returns the dependencies of a component, with the ids of the file. */
@@ -431,6 +487,17 @@ final class DraftComparison {
                 edges.put(id, impact);
               }
             });
+    // No guess follows for a store that has no stack.
+    for (DraftComponent store : wanted) {
+      LoadedComponent old = counterparts.get(store.id());
+      if (component.isApplication()
+          && store.kind() == Kind.STORE
+          && old != null
+          && !old.source().map().has(STACK)
+          && draft.edges().areInOneStack(component, store)) {
+        edges.putIfAbsent(old.component().id(), Line.of("maybe"));
+      }
+    }
     return edges;
   }
 

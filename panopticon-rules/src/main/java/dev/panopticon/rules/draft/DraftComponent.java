@@ -91,6 +91,12 @@ record DraftComponent(
     return new DraftComponent(id, kind, packs, jobs, size, parameters, more, checks);
   }
 
+  DraftComponent withoutKey(String key) {
+    Map<String, Line> rest = new LinkedHashMap<>(keys);
+    rest.remove(key);
+    return new DraftComponent(id, kind, packs, jobs, size, parameters, rest, checks);
+  }
+
   DraftComponent withKind(Kind other) {
     return new DraftComponent(id, other, packs, jobs, size, parameters, keys, checks);
   }

@@ -72,6 +72,16 @@ final class Edges {
   /** Returns a component with the keys from which its other dependencies follow. */
   DraftComponent withPosition(DraftComponent component) {
     DraftComponent placed = stacks.addTo(component);
+    Map<String, String> proxies = behind(component);
+    if (!proxies.isEmpty()) {
+      placed = placed.withKey(BEHIND, Line.of(YamlValues.map(proxies)));
+    }
+    Optional<Line> hint = hint(component);
+    return hint.isPresent() ? placed.withKey("init", hint.get()) : placed;
+  }
+
+  /** Returns the labels of a service as YAML, by the id of each proxy that it is behind. */
+  Map<String, String> behind(DraftComponent component) {
     Map<String, String> proxies = new TreeMap<>();
     behind
         .getOrDefault(component.id(), Map.of())
@@ -81,11 +91,7 @@ final class Edges {
               labels.forEach((label, values) -> lists.put(label, YamlValues.names(values)));
               proxies.put(proxy, YamlValues.map(lists));
             });
-    if (!proxies.isEmpty()) {
-      placed = placed.withKey(BEHIND, Line.of(YamlValues.map(proxies)));
-    }
-    Optional<Line> hint = hint(component);
-    return hint.isPresent() ? placed.withKey("init", hint.get()) : placed;
+    return proxies;
   }
 
   /** Returns what the guesses need to know about a component, and its packs do not say. */
@@ -118,7 +124,7 @@ final class Edges {
     return near.isEmpty() ? candidates : near;
   }
 
-  private boolean areInOneStack(DraftComponent one, DraftComponent other) {
+  boolean areInOneStack(DraftComponent one, DraftComponent other) {
     return Position.overlap(stacks.of(one), stacks.of(other));
   }
 

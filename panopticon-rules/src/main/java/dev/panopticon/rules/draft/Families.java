@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 final class Families {
   private static final int MANY = 20;
   private static final long MIN_WINDOW_SECONDS = 60;
-  private static final long MAX_WINDOW_SECONDS = 180;
+  private static final long MAX_WINDOW_SECONDS = 360;
 
   private static final String JOB = "job";
 

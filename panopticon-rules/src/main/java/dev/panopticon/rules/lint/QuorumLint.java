@@ -86,7 +86,7 @@ final class QuorumLint implements CheckLint {
         .get(name)
         .flatMap(ParameterValues::declaredValue)
         .filter(value -> value.place().equals(places.get(name)))
-        .map(value -> value instanceof Scalar other ? places.get(other.text()) : null)
+        .flatMap(value -> value instanceof Scalar other ? origin(check, other) : Optional.empty())
         .or(() -> Optional.ofNullable(places.get(name)));
   }
 }

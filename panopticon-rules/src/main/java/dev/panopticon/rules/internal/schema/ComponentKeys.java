@@ -79,7 +79,8 @@ final class ComponentKeys {
         Key.optional(
             "with",
             Named.of(Notation.PARAMETER_NAME, ClusterKeys.given()),
-            "Values for the parameters of the extended files, which apply only to this component."),
+            "Values for the parameters of the extended files, which apply only to this component. "
+                + "`${other}` passes on the value of another string, list or duration."),
         Key.optional(
             "bind",
             Named.of(Notation.ANY_NAME, Notation.ID),

@@ -184,9 +184,10 @@ class AnyServiceIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, false", "4, true", "1, true"})
+  @CsvSource({"2, false, 'stack: main'", "4, true, 'stack: mine'", "1, true, '# no stack'"})
   void update_ofAnEditedFile_addsWhatIsNewAndNamesTheRest(
-      int step, boolean isCrlf, @TempDir Path folder) throws IOException, DraftException {
+      int step, boolean isCrlf, String stack, @TempDir Path folder)
+      throws IOException, DraftException {
     String text;
     try (PrometheusSource source = source()) {
       SampleSource before = queries -> fetch(source, queries, Instant.ofEpochSecond(end - 900));
@@ -195,6 +196,7 @@ class AnyServiceIT {
     String tail = "# mine\noverride:\n  web/latency: { healthy: 3 }";
     List<String> edited =
         (text.replace("ignored-jobs: []", "ignored-jobs: [toy]")
+                    .replace("stack: main", stack)
                     .replace("components:\n", "components:\n  old: { jobs: old, voters: 1 }\n")
                 + tail)
             .lines()
@@ -223,6 +225,8 @@ class AnyServiceIT {
     assertThat(List.of(updated.split(lineBreak, -1)))
         .containsSubsequence(edited)
         .contains(" ".repeat(step) + "gifts:");
+    assertThat(RuleFiles.load(file).component("gifts").orElseThrow().dependencies())
+        .anyMatch(edge -> edge.on().equals("redis"));
     assertThat(second.exitCode()).isEqualTo(1);
     assertThat(Files.readString(file)).isEqualTo(updated);
     assertThat(folder.toFile().list()).hasSize(2);

@@ -59,11 +59,21 @@ public record CheckSetting(
             .map(MatchResult::group)
             .distinct()
             .flatMap(name -> Stream.ofNullable(parameters.get(name)))
+            .map(parameter -> passedOn(parameter, parameters))
             .toList();
     if (used.isEmpty() && LIMITS.contains(key.key())) {
       return Stream.of(setting(key, "", key, component));
     }
     return used.stream().map(parameter -> setting(key, parameter.key(), parameter, component));
+  }
+
+  /** If a pack gives a parameter the value of another, users must set that other one. */
+  private static Setting passedOn(Setting parameter, Map<String, Setting> all) {
+    boolean isSetByPack =
+        parameter.origin().startsWith("classpath:") && !parameter.origin().contains(", default");
+    return isSetByPack
+        ? all.getOrDefault(parameter.value().replaceFirst(".* \\((\\w+)\\)$", "$1"), parameter)
+        : parameter;
   }
 
   private static CheckSetting setting(
