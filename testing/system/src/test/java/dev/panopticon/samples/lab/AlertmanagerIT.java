@@ -114,8 +114,8 @@ class AlertmanagerIT {
                   "service", "docker-swarm/consul",
                   "severity", "critical"));
       assertThat(lost.notes())
-          .containsKey("checks")
-          .hasSize(5)
+          .containsKeys("checks", "last_seen")
+          .hasSize(6)
           .containsAllEntriesOf(
               Map.of(
                   "summary",
