@@ -72,7 +72,7 @@ public final class StatusJson {
     return JsonText.print(json -> new StatusJson(json).cluster(status));
   }
 
-  /** Returns one entry of the list {@code causes}, as a document of its own. */
+  /** Returns a cause as the status lists it, in a document of its own. */
   public static String printCause(Cause cause) {
     return JsonText.print(json -> new StatusJson(json).cause(cause));
   }
