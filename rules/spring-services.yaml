@@ -114,7 +114,7 @@ checks:
     title: Incoming requests
     runbook: "First: find out whether ${name} still runs. If it does, check that its callers and its metrics still work."
     steady: *requests
-    window: 3m
+    window: 3m            # or short_window, if that is longer
     healthy: calls_steady
     symptom: false        # a silent callee does not explain it
     # Its deployment wants no pods, or it is not the first silent service of a chain: all of its callers of the last hours

@@ -491,7 +491,8 @@ final class DraftComparison {
     for (DraftComponent store : wanted) {
       LoadedComponent old = counterparts.get(store.id());
       if (component.isApplication()
-          && store.kind() == Kind.STORE
+          && (store.kind() == Kind.STORE
+              || (!store.isApplication() && store.checks().containsKey(UnknownJobs.CONNECTION)))
           && old != null
           && !old.source().map().has(STACK)
           && draft.edges().areInOneStack(component, store)) {
