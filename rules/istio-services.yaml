@@ -69,7 +69,7 @@ checks:
       istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"}
       or istio_requests_total{reporter="destination",source_workload="unknown",destination_workload="${name}"}
     # gRPC fails with HTTP status 200. Its codes here are unknown, deadline exceeded, internal, unavailable and data loss.
-    failed: [{ response_code: 5.. }, { grpc_response_status: 2|4|13|14|15 }]
+    failed: [{ response_code: 5.. }, { grpc_response_status: 2|4|12|13|14|15 }]
     by: &callers [source_workload, destination_workload_namespace]
     voters: 0             # no call yet
     window: short_window
@@ -135,7 +135,7 @@ checks:
     steady: *calls
     by: whole-cluster
     targets: vector(1)    # the series of a dead service may disappear
-    window: 3m
+    window: 3m            # or short_window, if that is longer
     healthy: calls_steady
     symptom: false        # a silent callee does not explain it
     # Its deployment wants no pods, or it is not the first silent service of a chain: all of its callers of the last hours
@@ -149,5 +149,5 @@ checks:
         and on (source_workload) label_replace(
           (max_over_time(max by (destination_workload) (sum by (destination_workload, reporter) (rate(istio_requests_total[5m])))[4h:30m]) >= ${calls_steady}
           or max by (destination_workload) (sum by (destination_workload, reporter) (rate(istio_requests_total[5m] offset 1d))) >= ${calls_steady})
-          unless max by (destination_workload) (sum by (destination_workload, reporter) (rate(istio_requests_total[3m]))) > 0,
+          unless max by (destination_workload) (sum by (destination_workload, reporter) (rate(istio_requests_total[3m]) or rate(istio_requests_total[${short_window}]))) > 0,
           "source_workload", "$1", "destination_workload", "(.+)"))

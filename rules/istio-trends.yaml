@@ -53,7 +53,7 @@ checks:
       istio_requests_total{reporter="source",destination_service!="unknown"}
       or istio_requests_total{reporter="destination",source_workload="unknown",destination_service!="unknown"}
     # gRPC fails with HTTP status 200. Its codes here are unknown, deadline exceeded, internal, unavailable and data loss.
-    failed: [{ response_code: 5.. }, { grpc_response_status: 2|4|13|14|15 }]
+    failed: [{ response_code: 5.. }, { grpc_response_status: 2|4|12|13|14|15 }]
     by: destination_service
     window: short_window
     healthy: istio_errors

@@ -134,7 +134,7 @@ checks:
       unless on () response_total{direction="outbound",dst_deployment="${name}"})
     by: whole-cluster
     targets: vector(1)    # the series of a dead service may disappear
-    window: 3m
+    window: 3m            # or short_window, if that is longer
     healthy: calls_steady
     symptom: false        # a silent callee does not explain it
     # Its deployment wants no pods, or it is not the first silent service of a chain: all of its callers of the last hours
@@ -150,5 +150,5 @@ checks:
             or on (deployment) rate(response_total{direction="inbound",tls="no_identity",route_name!="probe",target_port!="4191"}[5m]))[4h:30m]) >= ${calls_steady}
           or sum by (deployment) (label_replace(sum by (dst_deployment) (rate(response_total{direction="outbound"}[5m] offset 1d)), "deployment", "$1", "dst_deployment", "(.*)")
             or on (deployment) rate(response_total{direction="inbound",tls="no_identity",route_name!="probe",target_port!="4191"}[5m] offset 1d)) >= ${calls_steady})
-          unless sum by (deployment) (label_replace(sum by (dst_deployment) (rate(response_total{direction="outbound"}[3m])), "deployment", "$1", "dst_deployment", "(.*)")
-            or on (deployment) rate(response_total{direction="inbound",tls="no_identity",route_name!="probe",target_port!="4191"}[3m])) > 0))
+          unless sum by (deployment) (label_replace(sum by (dst_deployment) (rate(response_total{direction="outbound"}[3m]) or rate(response_total{direction="outbound"}[${short_window}])), "deployment", "$1", "dst_deployment", "(.*)")
+            or on (deployment) (rate(response_total{direction="inbound",tls="no_identity",route_name!="probe",target_port!="4191"}[3m]) or rate(response_total{direction="inbound",tls="no_identity",route_name!="probe",target_port!="4191"}[${short_window}]))) > 0))

@@ -84,8 +84,8 @@ checks:
       remounted: >-
         node_filesystem_readonly{job="${host_job}",pod!="",mountpoint!~"${read_only}",fstype!~"tmpfs|ramfs|squashfs|iso9660|erofs|overlay|nsfs|fuse.*"}
         > min_over_time(node_filesystem_readonly{job="${host_job}"}[1d])
-        unless max_over_time(node_filesystem_avail_bytes{job="${host_job}"}[2m])
-        > min_over_time(node_filesystem_avail_bytes{job="${host_job}"}[2m])
+        unless max_over_time(node_filesystem_avail_bytes{job="${host_job}"}[5m])
+        > min_over_time(node_filesystem_avail_bytes{job="${host_job}"}[5m])
     voters: any           # `load` rates machines without samples
     join-on: [instance]
     absent: 0

@@ -98,8 +98,8 @@ checks:
       until they time out.
     queries:
       running: up{job="${mimir_job}"}
-      frontend: sum by (instance) (min_over_time(cortex_query_frontend_queue_length{job="${mimir_job}"}[1m]))
-      scheduler: sum by (instance) (min_over_time(cortex_query_scheduler_queue_length{job="${mimir_job}"}[1m]))
+      frontend: sum by (instance) (min_over_time(cortex_query_frontend_queue_length{job="${mimir_job}"}[${short_window}]))
+      scheduler: sum by (instance) (min_over_time(cortex_query_scheduler_queue_length{job="${mimir_job}"}[${short_window}]))
     absent: 0             # only query frontends and schedulers have a queue
     value: frontend + scheduler
     valid: running == 1

@@ -90,7 +90,7 @@ checks:
     steady: *calls
     by: whole-cluster
     targets: vector(1)    # the series of a dead service may disappear
-    window: 3m
+    window: graph_window
     healthy: calls_steady
     symptom: false        # a silent callee does not explain it
     # Its deployment wants no pods, or it is not the first silent service of a chain: all of its callers of the last hours
@@ -104,5 +104,5 @@ checks:
         and on (client) label_replace(
           (max_over_time(sum by (server) (rate(traces_service_graph_request_total[5m]))[4h:30m]) >= ${calls_steady}
           or sum by (server) (rate(traces_service_graph_request_total[5m] offset 1d)) >= ${calls_steady})
-          unless sum by (server) (rate(traces_service_graph_request_total[3m])) > 0,
+          unless sum by (server) (rate(traces_service_graph_request_total[${graph_window}])) > 0,
           "client", "$1", "server", "(.+)"))

@@ -24,6 +24,9 @@ module dev.panopticon.core {
   exports dev.panopticon.core.promql to
       dev.panopticon.prometheus,
       dev.panopticon.rules;
+  exports dev.panopticon.core.purpose to
+      dev.panopticon.prometheus,
+      dev.panopticon.rules;
   exports dev.panopticon.core.rating;
   exports dev.panopticon.core.sample;
   exports dev.panopticon.core.series to

@@ -27,22 +27,23 @@ class CoreArchitectureTest {
   private static final List<List<String>> MAP =
       """
       lazy
+      purpose
       text
       promql lazy text
-      sample text promql
+      sample text promql purpose
       rating text promql
       machine text sample
       pairing text promql sample
-      traffic lazy text promql sample rating
+      traffic lazy text promql purpose sample rating
       check lazy text promql sample rating machine pairing traffic
-      plan promql sample rating traffic check
+      plan promql purpose sample rating traffic check
       evidence text promql sample rating traffic check
       node text sample rating machine check evidence
       cluster lazy text promql sample rating machine traffic check plan evidence node
       series sample rating check cluster
       insight text promql sample rating machine check evidence node cluster
       incident rating cluster
-      watch text promql sample rating machine traffic check evidence node cluster insight incident
+      watch text promql purpose sample rating machine traffic check evidence node cluster insight incident
       """
           .lines()
           .map(line -> List.of(line.split(" ", -1)))

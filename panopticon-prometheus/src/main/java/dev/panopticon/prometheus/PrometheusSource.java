@@ -1,7 +1,6 @@
 package dev.panopticon.prometheus;
 
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.plan.QueryPlan;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -10,19 +9,14 @@ import dev.panopticon.core.watch.LookBack;
 import dev.panopticon.prometheus.access.Access;
 import dev.panopticon.prometheus.access.AccessException;
 import dev.panopticon.prometheus.access.ClientFile;
-import dev.panopticon.prometheus.adapt.FetchMemory;
-import dev.panopticon.prometheus.adapt.HistogramQueries;
-import dev.panopticon.prometheus.adapt.PushedJobs;
-import dev.panopticon.prometheus.adapt.StagedQueries;
+import dev.panopticon.prometheus.adapt.FetchSteps;
+import dev.panopticon.prometheus.adapt.KeptAnswers;
 import dev.panopticon.prometheus.exchange.FailureMessages;
 import dev.panopticon.prometheus.query.DataHistory;
 import dev.panopticon.prometheus.query.FailoverFetch;
 import dev.panopticon.prometheus.query.FailoverFetch.Upstream;
 import dev.panopticon.prometheus.query.FetchOptions;
-import dev.panopticon.prometheus.query.LateSamples;
-import dev.panopticon.prometheus.query.MeasuredTimes;
 import dev.panopticon.prometheus.query.QueryRequests;
-import dev.panopticon.prometheus.query.ReplicaQueries;
 import dev.panopticon.prometheus.query.RetryPolicy;
 import dev.panopticon.prometheus.query.Steps;
 import dev.panopticon.prometheus.query.Tenant;
@@ -44,7 +38,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -62,14 +55,13 @@ import java.util.stream.Stream;
  * <p><b>Merged queries.</b> Queries that differ only in the values of equality matchers are sent as
  * one, and the result is split again. See {@link #withQueryMerging}.
  *
- * <p><b>Skipped queries.</b> Given the set from {@code Cluster.queries()}, the source reads the
+ * <p><b>Skipped queries.</b> Given the queries from {@code Cluster.queries()}, the source reads the
  * short windows of request checks first, and the rest only where it can change a rating. A skipped
- * query gets an empty answer, or one from the last 5 minutes. Pass a copy of the set to have all
- * queries sent.
+ * query gets an empty answer, or one from the last 5 minutes.
  *
- * <p><b>The past.</b> Queries that read hours or days run in the background, for up to three
- * deadlines. A fetch that repeats one of the last 90 seconds waits only briefly for them, and
- * otherwise uses their last answers.
+ * <p><b>The past.</b> The queries with which request checks, discovery and the shipped packs read
+ * hours or days run in the background, for up to three deadlines. A fetch that has an earlier
+ * answer waits only briefly for them. A query that you wrote is never answered from a cache.
  *
  * <p><b>Tenants.</b> {@link #withHeader} and {@link #withAccess} make a copy for another tenant.
  * All copies share one HTTP client, and one {@linkplain #withMaxInFlight limit of requests in
@@ -99,7 +91,8 @@ import java.util.stream.Stream;
  *
  * <p><b>Late samples.</b> If the samples of a job reach the server late, its queries are evaluated
  * at the time of its newest {@code up} sample instead. They fail if that is older than one scrape
- * interval plus 2 minutes.
+ * interval plus 2 minutes. After such a gap, a query with a range fails until that has filled
+ * again.
  *
  * <p><b>No data.</b> If all answers are empty, the source checks whether the server had any
  * matching series in the past 24 hours. If it had none, the server probably does not monitor this
@@ -124,12 +117,12 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
 
   private final List<Upstream> servers;
   private final FetchOptions options;
-  private final FetchMemory memory;
+  private final KeptAnswers cache;
 
   private PrometheusSource(List<Upstream> servers, FetchOptions options) {
     this.servers = servers;
     this.options = options;
-    this.memory = new FetchMemory(options.clock());
+    this.cache = new KeptAnswers(options.clock());
   }
 
   /**
@@ -345,22 +338,11 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
     Set<Query> distinct = new LinkedHashSet<>();
     queriesOfEachCluster.forEach(queries -> distinct.addAll(List.copyOf(queries)));
     long endNanos = options.retries().nanos() + options.deadline().toNanos();
-    QueryPlan stages = new QueryPlan(queriesOfEachCluster);
-    Instant now = options.clock().instant();
-    StagedQueries staged = memory.staged(stages, now);
-    boolean isRound = memory.noteRound(queriesOfEachCluster, now);
-    UnaryOperator<Snapshot> read = sent -> merge(sent, staged.sent(sent, distinct));
-    FailoverFetch.Plan needed =
-        (server, asked) ->
-            new LateSamples(server, queriesOfEachCluster)
-                .ask(
-                    send -> adapted(memory.sparing(send, stages, isRound)),
-                    send -> staged.ask(send, read));
+    FetchSteps steps = new FetchSteps(queriesOfEachCluster, options.replicaLabels(), cache);
     Snapshot all =
-        staged.complete(read.apply(ask(QueryRequests::at, needed, distinct, endNanos)), distinct);
-    FailoverFetch.Plan plan =
-        (send, asked) -> adapted(memory.sparing(send, stages, isRound)).apply(asked);
-    Function<Set<Query>, Snapshot> ask = asked -> ask(QueryRequests::at, plan, asked, endNanos);
+        steps.complete(ask(QueryRequests::at, steps::live, distinct, endNanos), distinct);
+    Function<Set<Query>, Snapshot> ask =
+        asked -> ask(QueryRequests::at, steps::further, asked, endNanos);
     List<Snapshot> each = queriesOfEachCluster.stream().map(own -> only(own, all)).toList();
     return new DataHistory(ask.andThen(old -> Collections.nCopies(each.size(), old))).explain(each);
   }
@@ -397,15 +379,16 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
   }
 
   private Replay replay(Steps steps, LongSupplier endNanos) {
+    FetchSteps fetch = new FetchSteps(List.of(), options.replicaLabels(), cache);
     return new Replay(
         steps,
         (part, queries) ->
             ask(
                 (server, at, limit) -> QueryRequests.range(server, part, limit),
-                (send, asked) -> adapted(send).apply(asked),
+                fetch::replayed,
                 queries,
                 endNanos.getAsLong()),
-        this::merge);
+        fetch::merge);
   }
 
   /**
@@ -496,18 +479,6 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
    */
   public ClusterStatus lookBackAndHold(ClusterStatus status) {
     return lookBack(status, /* appliesHoldTimes= */ true);
-  }
-
-  private Snapshot merge(Snapshot answered, Set<Query> queries) {
-    Snapshot ofReplicas = new ReplicaQueries(options.replicaLabels()).merge(answered, queries);
-    return MeasuredTimes.merge(ofReplicas, queries);
-  }
-
-  private Function<Set<Query>, Map<Query, Answer>> adapted(
-      Function<Set<Query>, Map<Query, Answer>> send) {
-    ReplicaQueries replicas = new ReplicaQueries(options.replicaLabels());
-    PushedJobs jobs = new PushedJobs(new HistogramQueries(send));
-    return queries -> replicas.ask(jobs, queries);
   }
 
   private Snapshot ask(

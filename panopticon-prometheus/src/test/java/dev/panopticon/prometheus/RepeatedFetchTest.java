@@ -2,9 +2,11 @@ package dev.panopticon.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.testing.Polling;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -23,7 +25,9 @@ class RepeatedFetchTest {
   void past_thatHangs_blocksNoRound_andIsSentOnce(int maxInFlight, int count) throws IOException {
     CountDownLatch read = new CountDownLatch(1);
     List<Query> past =
-        IntStream.range(0, count).mapToObj(i -> Query.of("b" + i + " offset 1d")).toList();
+        IntStream.range(0, count)
+            .mapToObj(i -> Query.of("b" + i + " offset 1d").withAge(Age.LATEST_IF_QUICK))
+            .toList();
     List<Query> all = Stream.concat(Stream.of(PRESENT), past.stream()).toList();
     try (FakeServer server =
             FakeServer.replying(
@@ -44,7 +48,11 @@ class RepeatedFetchTest {
       }
       read.countDown();
 
-      assertThat(source.fetch(past).answers().values()).allMatch(Answer.Samples.class::isInstance);
+      Polling.await()
+          .until(
+              () ->
+                  source.fetch(all).answers().values().stream()
+                      .allMatch(Answer.Samples.class::isInstance));
       assertThat(server.requests())
           .filteredOn(one -> one.query().contains("offset"))
           .hasSize(count);

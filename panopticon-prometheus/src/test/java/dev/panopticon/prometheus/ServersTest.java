@@ -262,6 +262,19 @@ class ServersTest {
   }
 
   @Test
+  void fetch_beyondALimitOfMimir_isNoWrongQuery() throws Exception {
+    String error =
+        "the total query time range exceeds the limit (query length: 360h0m0s, limit: 24h0m0s)";
+    String refusal =
+        "{\"status\":\"error\",\"errorType\":\"bad_data\",\"error\":\"%s\"}".formatted(error);
+    try (FakeServer one =
+        FakeServer.replying(request -> reply("400 Bad", "application/json", refusal))) {
+      assertThat(FakeServer.source(one.base()).fetch(QUERIES).answers().values())
+          .containsOnly(Answer.rejected(one.address() + " answers HTTP 400 bad_data: " + error));
+    }
+  }
+
+  @Test
   void fetch_refusedQuery_isAnAnswer() throws Exception {
     String refusal = "{\"status\":\"error\",\"errorType\":\"bad_data\",\"error\":\"no\"}";
     try (FakeServer one =
@@ -444,7 +457,7 @@ class ServersTest {
       PrometheusSource source = source(one, two).withClock(clock.withZone(ZoneOffset.UTC));
       source.fetch(QUERIES);
       pass(Duration.ofSeconds(15));
-      readsUntilFailure.set(2); // the first read is before a server is chosen
+      readsUntilFailure.set(1);
       assertThat(source.fetch(QUERIES).answers().values())
           .containsOnly(
               Answer.failed(

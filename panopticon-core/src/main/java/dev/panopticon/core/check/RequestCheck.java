@@ -19,6 +19,7 @@ import dev.panopticon.core.traffic.FailureGuard;
 import dev.panopticon.core.traffic.FailureRule;
 import dev.panopticon.core.traffic.LatencyRule;
 import dev.panopticon.core.traffic.Limits;
+import dev.panopticon.core.traffic.RequestDefinition;
 import dev.panopticon.core.traffic.SteadyRule;
 import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.core.traffic.Window;
@@ -369,6 +370,7 @@ public final class RequestCheck {
     TrafficFormula formula =
         new TrafficFormula(
             rule,
+            definition(rule),
             inputs.stream().map(Input::name).toList(),
             rule instanceof FailureRule ? Optional.of(guard()) : Optional.empty());
     Question question =
@@ -392,6 +394,15 @@ public final class RequestCheck {
                     "no requests",
                     numbers -> rule.hasNoRequests(numbers) && rule.rate(numbers).isHealthy()));
     return isSymptom ? check.symptom() : check;
+  }
+
+  private RequestDefinition definition(TrafficRule rule) {
+    CounterQueries requests = queries(REQUESTS);
+    if (rule instanceof SteadyRule) {
+      return new RequestDefinition(requests, Optional.empty(), Optional.of(requests.upperBound()));
+    }
+    CounterQueries measured = queries(rule instanceof FailureRule ? FAILED : SECONDS);
+    return new RequestDefinition(requests, Optional.of(measured), Optional.empty());
   }
 
   private FailureGuard guard() {

@@ -5,12 +5,16 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.traffic.FailureGuard;
+import dev.panopticon.core.traffic.FailureRule;
+import dev.panopticon.core.traffic.RequestDefinition;
+import dev.panopticon.core.traffic.SteadyRule;
 import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.core.traffic.Window;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -20,8 +24,27 @@ import java.util.stream.Stream;
  *
  * @param names the names of the queries, in the order of a row
  */
-record TrafficFormula(TrafficRule rule, List<String> names, Optional<FailureGuard> guard)
+record TrafficFormula(
+    TrafficRule rule,
+    RequestDefinition definition,
+    List<String> names,
+    Optional<FailureGuard> guard)
     implements ToDoubleFunction<Row>, TrafficRule.Formula {
+
+  /** The queries that a source leaves unread if no result could change the rating. */
+  private static final Set<String> SKIPPABLE =
+      Set.of(
+          FailureRule.RETRIED,
+          SteadyRule.USUAL,
+          SteadyRule.EARLIER,
+          SteadyRule.QUIET_LAST_WEEK,
+          SteadyRule.QUIETEST,
+          SteadyRule.UNLESS);
+
+  /** Returns whether a query without a result may not have been read, so that 0 would be wrong. */
+  static boolean mayBeUnread(Check check, String name) {
+    return SKIPPABLE.contains(name) && of(check).isPresent();
+  }
 
   /** Returns the formula of a check, if it is a request check. */
   static Optional<TrafficFormula> of(Check check) {

@@ -235,14 +235,16 @@ public final class VoterStatus {
   /**
    * Returns the sample values that decided the rating of this instance, keyed by the names used in
    * conditions and in the order of {@link Question#names()}. The map is empty if the instance has
-   * no usable sample.
+   * no usable sample. A request check has no entry for a value that was not read.
    */
   public Map<String, Double> values() {
     Map<String, Double> values = new LinkedHashMap<>();
     if (row != null) {
       List<String> names = check.question().names();
       for (int place = 0; place < names.size(); place++) {
-        values.put(names.get(place), row.number(place));
+        if (!row.isAbsent(place) || !TrafficFormula.mayBeUnread(check, names.get(place))) {
+          values.put(names.get(place), row.number(place));
+        }
       }
     }
     return Collections.unmodifiableMap(values);

@@ -1,7 +1,10 @@
 package dev.panopticon.core.plan;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.promql.ExcusedTargets;
 import dev.panopticon.core.promql.RangeDurations;
+import dev.panopticon.core.purpose.Age;
+import dev.panopticon.core.purpose.Purpose;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
@@ -9,32 +12,67 @@ import dev.panopticon.core.traffic.Need;
 import dev.panopticon.core.traffic.SteadyRule;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.BinaryOperator;
 
 /** Decides, one {@link Stage} after the other, which queries of a fetch must be sent. */
 public final class QueryPlan {
   private static final Answer UNREAD = new Answer.Samples(List.of(), List.of(SteadyRule.UNREAD));
 
-  private final Map<Stage, Set<Query>> unconditional = new EnumMap<>(Stage.class);
+  private final Map<Stage, List<Query>> unconditional = new EnumMap<>(Stage.class);
   private final List<RequestPlan> requests = new ArrayList<>();
   private final Map<Query, Query> substitutes = new HashMap<>();
 
-  /** Plans a fetch. Queries that are not {@link CheckQueries} are all sent at once. */
+  /**
+   * Returns the distinct queries of some checks, each with the plans of the checks that read it.
+   *
+   * @param others further queries, which are always needed
+   */
+  public static Set<Query> queries(List<Check> checks, List<Query> others) {
+    Map<Query, Purpose> purposes = new LinkedHashMap<>();
+    for (Check check : checks) {
+      List<Purpose.Reader> readers =
+          RequestPlan.of(check).map(List::<Purpose.Reader>of).orElse(List.of());
+      for (Query query : check.queries()) {
+        purposes.merge(query, new Purpose(query.purpose().age(), readers), Purpose::and);
+      }
+    }
+    others.forEach(query -> purposes.merge(query, query.purpose(), Purpose::and));
+    Set<Query> queries = new LinkedHashSet<>();
+    purposes.forEach(
+        (query, purpose) ->
+            queries.add(
+                purpose.equals(query.purpose())
+                    ? query
+                    : new Query(query.text(), query.isTimed(), purpose)));
+    return queries;
+  }
+
+  /** Plans a fetch. The plan of a check only counts if all queries of that check are asked for. */
   public QueryPlan(List<? extends Collection<Query>> queriesOfEachCluster) {
-    for (Collection<Query> queries : queriesOfEachCluster) {
-      if (queries instanceof CheckQueries known && !known.checks().isEmpty()) {
-        known.checks().forEach(this::add);
-      } else {
-        unconditional(Stage.PRESENT).addAll(queries);
+    List<Query> all = queriesOfEachCluster.stream().<Query>flatMap(Collection::stream).toList();
+    Set<Query> asked = new HashSet<>(all);
+    Set<Purpose.Reader> followed = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (Query query : all) {
+      List<Purpose.Reader> readers = query.purpose().readers();
+      for (Purpose.Reader reader : readers) {
+        if (reader instanceof RequestPlan plan
+            && asked.containsAll(plan.check().queries())
+            && followed.add(plan)) {
+          requests.add(plan);
+          unconditional(Stage.PRESENT).addAll(plan.queries(Stage.PRESENT));
+        }
+      }
+      if (readers.isEmpty() || !followed.containsAll(readers)) {
+        unconditional(stage(query)).add(query);
       }
     }
     steady().forEach(plan -> substitutes.put(plan.yesterday(), plan.bound()));
@@ -49,7 +87,9 @@ public final class QueryPlan {
 
   /** Returns whether further queries may follow those of the first stage. */
   public boolean hasStages() {
-    return !requests.isEmpty() || !unconditional(Stage.PAST).isEmpty();
+    return !requests.isEmpty()
+        || !unconditional(Stage.PAST).isEmpty()
+        || !unconditional(Stage.EXPENSIVE).isEmpty();
   }
 
   /** Returns the cheaper queries whose answers stand in for those of queries that are not sent. */
@@ -57,34 +97,40 @@ public final class QueryPlan {
     return substitutes;
   }
 
-  private void add(Check check) {
-    Optional<RequestPlan> plan = RequestPlan.of(check);
-    plan.ifPresent(requests::add);
-    for (Query query : plan.map(own -> own.queries(Stage.PRESENT)).orElseGet(check::queries)) {
-      boolean canWait = plan.isEmpty() && RangeDurations.hasLongRange(query.text());
-      unconditional(canWait ? Stage.PAST : Stage.PRESENT).add(query);
+  private static Stage stage(Query query) {
+    if (query.purpose().age() != Age.NOW) {
+      return Stage.PAST;
     }
+    return RangeDurations.hasLongRange(ExcusedTargets.withoutFilter(query.text()))
+        ? Stage.EXPENSIVE
+        : Stage.PRESENT;
   }
 
-  private Set<Query> unconditional(Stage stage) {
-    return unconditional.computeIfAbsent(stage, first -> new LinkedHashSet<>());
+  private List<Query> unconditional(Stage stage) {
+    return unconditional.computeIfAbsent(stage, first -> new ArrayList<>());
   }
 
   /**
-   * Returns the most that any check needs from each query of a stage.
+   * Returns the queries that are needed in a stage, and the age that all their readers accept.
    *
    * @param current the answers of this fetch so far
-   * @param earlier answers from a few minutes ago
    */
-  public Map<Query, Need> needs(Stage stage, Snapshot current, Map<Query, Answer> earlier) {
-    Map<Query, Need> needs = new LinkedHashMap<>();
-    unconditional(stage).forEach(query -> needs.put(query, Need.CURRENT_RESULT));
+  public Map<Query, Age> needs(Stage stage, Snapshot current) {
+    Map<Query, Age> ages = new LinkedHashMap<>();
+    unconditional(stage).forEach(query -> ages.merge(query, query.purpose().age(), Age::stricter));
     for (RequestPlan plan : requests) {
-      plan.needs(stage, current, earlier)
+      plan.needs(stage, current)
           .forEach(
-              (query, need) -> needs.merge(query, need, BinaryOperator.maxBy(Need::compareTo)));
+              (query, need) -> {
+                if (need != Need.NOTHING) {
+                  ages.merge(
+                      query,
+                      need == Need.EARLIER_RESULT ? Age.MINUTES : query.purpose().age(),
+                      Age::stricter);
+                }
+              });
     }
-    return needs;
+    return ages;
   }
 
   /**
@@ -93,7 +139,8 @@ public final class QueryPlan {
    */
   public Map<Query, Answer> withoutUnreadPast(Snapshot complete) {
     Map<Query, Answer> standIns = new HashMap<>();
-    Set<Query> needed = new HashSet<>(unconditional(Stage.PAST));
+    Set<Query> needed = new HashSet<>();
+    unconditional.values().forEach(needed::addAll);
     for (SteadyPlan plan : steady()) {
       List<Query> past = plan.aboutThePast();
       if (!plan.excludesLoss(complete)) {

@@ -2,22 +2,20 @@ package dev.panopticon.core.plan;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question.Input;
+import dev.panopticon.core.purpose.Purpose;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.traffic.FailureGuard;
 import dev.panopticon.core.traffic.Need;
 import dev.panopticon.core.traffic.SteadyRule;
 import dev.panopticon.core.traffic.TrafficRule;
-import dev.panopticon.core.traffic.Window;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The stages of the queries of one request check, and what its voters need from them. */
-sealed interface RequestPlan permits WindowPlan, RoutePlan, SteadyPlan {
+sealed interface RequestPlan extends Purpose.Reader permits WindowPlan, SteadyPlan {
   /** Returns the plan of a check, or nothing if all of its queries are always needed. */
   static Optional<RequestPlan> of(Check check) {
     Optional<TrafficRule> rule =
@@ -26,17 +24,7 @@ sealed interface RequestPlan permits WindowPlan, RoutePlan, SteadyPlan {
       // The traffic of a host is the sum over its instances, which only the evaluation knows.
       return check.voters().by().contains("host") ? Optional.empty() : SteadyPlan.of(check, steady);
     }
-    return rule.map(
-        other ->
-            RoutePlan.suits(check, other)
-                ? new RoutePlan(check, other)
-                : new WindowPlan(check, other));
-  }
-
-  static Map<Query, Need> all(List<Query> queries, Need need) {
-    Map<Query, Need> needs = new LinkedHashMap<>();
-    queries.forEach(query -> needs.put(query, need));
-    return needs;
+    return rule.map(other -> new WindowPlan(check, other));
   }
 
   Check check();
@@ -44,35 +32,10 @@ sealed interface RequestPlan permits WindowPlan, RoutePlan, SteadyPlan {
   Stage stage(Input input);
 
   /** Returns the need for each query that is sent in a stage, besides the unconditional ones. */
-  Map<Query, Need> needs(Stage stage, Snapshot current, Map<Query, Answer> earlier);
+  Map<Query, Need> needs(Stage stage, Snapshot current);
 
   default Stream<Input> inputs(Stage stage) {
     return check().question().inputs().stream().filter(input -> stage(input) == stage);
-  }
-
-  /**
-   * Returns the need for the probe of the check's guard. A series of failures in the given window
-   * shows that the labels fit, except that a word may have two spellings.
-   */
-  default Map<Query, Need> probeNeed(VoterNumbers voters, Window window) {
-    FailureGuard guard =
-        check().question().value().flatMap(value -> FailureGuard.of(value.formula())).orElse(null);
-    if (guard == null) {
-      return Map.of();
-    }
-    List<Query> probe = guard.probe().stream().toList();
-    if (voters.anyHas(window.name(Window.FAILED))) {
-      boolean hasWords = guard.series().conditions().anyMatch(one -> !one.words().isEmpty());
-      return all(probe, hasWords ? Need.EARLIER_RESULT : Need.NOTHING);
-    }
-    return all(probe, voters.isEmpty() ? Need.EARLIER_RESULT : Need.CURRENT_RESULT);
-  }
-
-  default List<Query> queries(String name) {
-    return check().question().inputs().stream()
-        .filter(input -> input.name().equals(name))
-        .flatMap(input -> input.alternatives().stream())
-        .toList();
   }
 
   default List<Query> queries(Stage stage) {

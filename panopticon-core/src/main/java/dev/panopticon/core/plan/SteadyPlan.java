@@ -3,11 +3,12 @@ package dev.panopticon.core.plan;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.promql.RangeDurations;
+import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.traffic.CounterQueries;
 import dev.panopticon.core.traffic.Need;
+import dev.panopticon.core.traffic.RequestDefinition;
 import dev.panopticon.core.traffic.SteadyRule;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,11 +27,18 @@ import java.util.stream.Stream;
 record SteadyPlan(Check check, SteadyRule rule, Query yesterday, Query bound)
     implements RequestPlan {
   static Optional<RequestPlan> of(Check check, SteadyRule rule) {
+    Optional<Query> bound =
+        check
+            .question()
+            .value()
+            .flatMap(value -> RequestDefinition.of(value.formula()))
+            .flatMap(RequestDefinition::upperBound);
     return check.question().inputs().stream()
         .filter(input -> input.name().equals(SteadyRule.USUAL))
         .map(input -> input.alternatives().get(0))
         .findFirst()
-        .map(usual -> new SteadyPlan(check, rule, usual, CounterQueries.upperBound(usual)));
+        .filter(usual -> usual.purpose().age() == Age.STEP) // not replaced by an application
+        .map(usual -> new SteadyPlan(check, rule, usual, bound.orElse(usual)));
   }
 
   @Override
@@ -52,8 +60,10 @@ record SteadyPlan(Check check, SteadyRule rule, Query yesterday, Query bound)
   }
 
   @Override
-  public Map<Query, Need> needs(Stage stage, Snapshot current, Map<Query, Answer> earlier) {
-    if (stage.compareTo(Stage.PAST) < 0 || hasFailedBefore(stage, current)) {
+  public Map<Query, Need> needs(Stage stage, Snapshot current) {
+    if (stage.compareTo(Stage.PAST) < 0
+        || stage == Stage.EXPENSIVE
+        || hasFailedBefore(stage, current)) {
       return Map.of();
     }
     VoterNumbers voters = voters(current, input -> stage(input).compareTo(stage) < 0);
@@ -69,6 +79,12 @@ record SteadyPlan(Check check, SteadyRule rule, Query yesterday, Query bound)
       // Traffic that has stopped need not wait for another stage.
       queries(Stage.EXCUSES).forEach(query -> needs.put(query, Need.CURRENT_RESULT));
     }
+    // An excuse that a user wrote may be skipped, but is never old.
+    needs.replaceAll(
+        (query, need) ->
+            need == Need.EARLIER_RESULT && query.purpose().age() == Age.NOW
+                ? Need.CURRENT_RESULT
+                : need);
     return needs;
   }
 

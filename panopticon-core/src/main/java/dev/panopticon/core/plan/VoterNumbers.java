@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The results that are known so far for the voters of one request check. For failures and latency,
@@ -47,21 +46,19 @@ final class VoterNumbers {
         Stream.concat(check.voters().by().stream(), replicas.labels().stream()).toList();
   }
 
-  /** Collects the current answers to the queries of a check, and earlier ones for the rest. */
-  static VoterNumbers of(
-      Check check, TrafficRule rule, Snapshot current, Map<Query, Answer> earlier) {
+  /** Collects the answers to the queries of a check. */
+  static VoterNumbers of(Check check, TrafficRule rule, Snapshot current) {
     VoterNumbers voters = new VoterNumbers(check, rule, current.replicas());
     for (Input input : check.question().inputs()) {
       for (Query query : input.alternatives()) {
-        Answer answer = current.answer(query);
-        voters.add(input.name(), answer instanceof Answer.Samples ? answer : earlier.get(query));
+        voters.add(input.name(), current.answer(query));
       }
     }
     return voters;
   }
 
   /** Adds the answer to a query. A later alternative only counts for voters without a result. */
-  void add(String name, @Nullable Answer answer) {
+  void add(String name, Answer answer) {
     boolean isSteady = rule instanceof SteadyRule;
     boolean isCount = !name.equals(TrafficRule.TARGETS) && !name.equals(FailureRule.RETRIED);
     if (answer instanceof Answer.Samples all && (isSteady || isCount)) {

@@ -2,11 +2,10 @@ package dev.panopticon.core.plan;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question.Input;
-import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.traffic.FailureGuard;
 import dev.panopticon.core.traffic.FailureRule;
-import dev.panopticon.core.traffic.LatencyRule;
 import dev.panopticon.core.traffic.Need;
 import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.core.traffic.Window;
@@ -14,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /**
  * The plan of a check on failures or latency, which counts requests in windows of several lengths.
@@ -38,58 +37,44 @@ record WindowPlan(Check check, TrafficRule rule) implements RequestPlan {
   }
 
   @Override
-  public Map<Query, Need> needs(Stage stage, Snapshot current, Map<Query, Answer> earlier) {
+  public Map<Query, Need> needs(Stage stage, Snapshot current) {
     if (stage == Stage.PRESENT) {
-      return isLatencyOfService() ? Map.of() : countsAtOnce(earlier);
+      return needs(name -> name.equals(FailureRule.RETRIED) ? Need.NOTHING : Need.EARLIER_RESULT);
     }
-    if (stage != Stage.LONGER_WINDOWS || failure(current).isPresent()) {
+    if (stage.compareTo(Stage.LONGER_WINDOWS) > 0 || failure(current).isPresent()) {
       return Map.of();
     }
-    VoterNumbers voters = VoterNumbers.of(check, rule, current, earlier);
-    if (isLatencyOfService()) {
-      boolean isBusy = voters.all(Window.recent(rule.window())::hasEnough);
-      return RequestPlan.all(queries(stage), isBusy ? Need.NOTHING : Need.CURRENT_RESULT);
+    VoterNumbers voters = VoterNumbers.of(check, rule, current);
+    if (stage == Stage.FAILURES) {
+      return needs(name -> name.equals(ALL_FAILURES) ? voters.need(name) : Need.NOTHING);
     }
-    boolean isUndecided =
-        inputs(stage)
-            .filter(input -> input.name().equals(ALL_FAILURES))
-            .filter(input -> !current.answers().keySet().containsAll(input.alternatives()))
-            .anyMatch(input -> voters.need(input.name()) == Need.CURRENT_RESULT);
+    Map<Query, Need> needs = needs(voters::need);
+    check
+        .question()
+        .value()
+        .flatMap(value -> FailureGuard.of(value.formula()))
+        .ifPresent(
+            guard -> guard.probe().ifPresent(probe -> needs.put(probe, probeNeed(guard, voters))));
+    return needs;
+  }
+
+  private Map<Query, Need> needs(Function<String, Need> byName) {
     Map<Query, Need> needs = new LinkedHashMap<>();
-    for (Input input : inputs(stage).toList()) {
-      Need need = isUndecided ? Need.CURRENT_RESULT : voters.need(input.name());
+    for (Input input : inputs(Stage.LONGER_WINDOWS).toList()) {
+      Need need = byName.apply(input.name());
       input
           .alternatives()
           .forEach(query -> needs.merge(query, need, BinaryOperator.maxBy(Need::compareTo)));
     }
-    needs.putAll(probeNeed(voters, Window.recent(rule.window())));
     return needs;
   }
 
-  /** Such a check has its only voter from the targets, so it needs no longer window to list it. */
-  private boolean isLatencyOfService() {
-    return rule instanceof LatencyRule
-        && check.voters().by().isEmpty()
-        && check.question().names().contains(TrafficRule.TARGETS);
-  }
-
-  /**
-   * Without earlier counts, a check is new or had a fault in the last round. All of its counts then
-   * go into the first stage, because on a slow server there may be no time for a second.
-   */
-  private Map<Query, Need> countsAtOnce(Map<Query, Answer> earlier) {
-    Predicate<Input> lacksEarlier = input -> !earlier.keySet().containsAll(input.alternatives());
-    boolean isNew =
-        inputs(Stage.LONGER_WINDOWS)
-            .filter(input -> input.name().startsWith(Window.REQUESTS))
-            .limit(1) // the longest window
-            .anyMatch(lacksEarlier);
-    Map<Query, Need> needs = new LinkedHashMap<>();
-    inputs(Stage.LONGER_WINDOWS)
-        .filter(input -> !input.name().equals(FailureRule.RETRIED))
-        .filter(input -> isNew || (input.name().equals(ALL_FAILURES) && lacksEarlier.test(input)))
-        .flatMap(input -> input.alternatives().stream())
-        .forEach(query -> needs.put(query, Need.EARLIER_RESULT));
-    return needs;
+  /** A series of failures shows that the labels fit, except that a word may have two spellings. */
+  private Need probeNeed(FailureGuard guard, VoterNumbers voters) {
+    if (voters.anyHas(Window.recent(rule.window()).name(Window.FAILED))) {
+      boolean hasWords = guard.series().conditions().anyMatch(one -> !one.words().isEmpty());
+      return hasWords ? Need.EARLIER_RESULT : Need.NOTHING;
+    }
+    return voters.isEmpty() ? Need.EARLIER_RESULT : Need.CURRENT_RESULT;
   }
 }

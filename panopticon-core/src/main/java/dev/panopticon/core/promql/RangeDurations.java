@@ -1,11 +1,11 @@
 package dev.panopticon.core.promql;
 
 import dev.panopticon.core.lazy.WeakCache;
+import dev.panopticon.core.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the time ranges that a query looks back over. */
@@ -13,33 +13,27 @@ public final class RangeDurations {
   /** Prometheus counts durations in nanoseconds, in 64 bits. */
   private static final double MAX_SECONDS = Long.MAX_VALUE / 1e9;
 
-  private static final Pattern HOURS_OR_DAYS = Pattern.compile("[2-9]h|\\d\\d+h|\\d+[dwy]");
-
-  private static final WeakCache<String, Boolean> HAS_LONG_RANGE = new WeakCache<>();
+  private static final Pattern RANGE_OR_OFFSET = Pattern.compile("(?:\\[|offset\\s)\\s*(\\d\\w+)");
+  private static final WeakCache<String, Duration> LONGEST = new WeakCache<>();
 
   private RangeDurations() {}
 
-  /**
-   * Returns whether a query counts over half an hour, the most expensive window of a request check.
-   */
-  public static boolean hasLongCount(String query) {
-    return query.contains("[30m]") && query.contains("increase(");
+  /** Returns the longest range or offset of a query, which is a measure of its cost. */
+  public static Duration longest(String query) {
+    return LONGEST.get(
+        query,
+        text ->
+            RANGE_OR_OFFSET
+                .matcher(text)
+                .results()
+                .flatMap(found -> Durations.parse(found.group(1)).stream())
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO));
   }
 
-  /** Returns whether a query has a range or an offset of several hours or days. */
+  /** Returns whether a query has a range or an offset of two hours or more. */
   public static boolean hasLongRange(String query) {
-    return HAS_LONG_RANGE.get(
-        query, text -> hasHoursAfter("[", text) || hasHoursAfter("offset ", text));
-  }
-
-  private static boolean hasHoursAfter(String start, String query) {
-    Matcher range = HOURS_OR_DAYS.matcher(query);
-    for (int at = query.indexOf(start); at >= 0; at = query.indexOf(start, at + 1)) {
-      if (range.region(at + start.length(), query.length()).lookingAt()) {
-        return true;
-      }
-    }
-    return false;
+    return longest(query).toHours() >= 2;
   }
 
   /**

@@ -1,5 +1,8 @@
 package dev.panopticon.core.sample;
 
+import dev.panopticon.core.purpose.Age;
+import dev.panopticon.core.purpose.Purpose;
+
 /**
  * A PromQL query. The source of samples receives the text unchanged.
  *
@@ -7,8 +10,11 @@ package dev.panopticon.core.sample;
  * @param isTimed whether each returned sample must carry the time at which it was scraped. If true,
  *     the text must be a plain {@link Selector}, such as {@code up{job="db"}}. If false, the
  *     timestamp of a sample says nothing about its age
+ * @param purpose tells the sources of this library when the query is needed, and how old its answer
+ *     may be. It is not API, and does not count for equality
  */
-public record Query(String text, boolean isTimed) {
+@SuppressWarnings("exports") // applications only pass the purpose on
+public record Query(String text, boolean isTimed, Purpose purpose) {
   /**
    * Creates a query from PromQL text. If {@code isTimed} is true, the query also asks when each
    * sample was scraped. That works only for a plain selector, because a computed result such as a
@@ -16,6 +22,15 @@ public record Query(String text, boolean isTimed) {
    *
    * @throws IllegalArgumentException if the text is blank, or is not a plain selector when one is
    *     needed
+   */
+  public Query(String text, boolean isTimed) {
+    this(text, isTimed, Purpose.ALWAYS);
+  }
+
+  /**
+   * Creates a query with a purpose.
+   *
+   * @hidden
    */
   public Query {
     if (text.isBlank()) {
@@ -50,6 +65,17 @@ public record Query(String text, boolean isTimed) {
    */
   public Query timed() {
     return new Query(text, true);
+  }
+
+  /**
+   * Returns a copy whose answer may have this age.
+   *
+   * @hidden
+   */
+  public Query withAge(Age age) {
+    return age == purpose.age()
+        ? this
+        : new Query(text, isTimed, new Purpose(age, purpose.readers()));
   }
 
   // Written by hand, because linking the generated method adds 5 ms to the start of a process.

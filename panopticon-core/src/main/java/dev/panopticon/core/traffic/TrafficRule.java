@@ -14,6 +14,9 @@ public sealed interface TrafficRule permits FailureRule, LatencyRule, SteadyRule
     /** Returns the rule. */
     TrafficRule rule();
 
+    /** Returns the counters of the check. */
+    RequestDefinition definition();
+
     /** Returns the guard of a check on failed requests. */
     Optional<FailureGuard> guard();
   }

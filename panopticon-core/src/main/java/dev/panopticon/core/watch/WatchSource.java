@@ -4,7 +4,7 @@ import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Discovery;
-import dev.panopticon.core.promql.RangeDurations;
+import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
@@ -72,7 +72,7 @@ sealed interface WatchSource {
     /** Discovery asks for the past itself, in the few rounds in which it needs that. */
     private static Set<Query> aboutThePresent(Discovery discovery) {
       Set<Query> queries = new LinkedHashSet<>(discovery.queries());
-      queries.removeIf(query -> RangeDurations.hasLongRange(query.text()));
+      queries.removeIf(query -> query.purpose().age() != Age.NOW);
       return queries;
     }
 

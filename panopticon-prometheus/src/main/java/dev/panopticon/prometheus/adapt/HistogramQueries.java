@@ -1,6 +1,7 @@
 package dev.panopticon.prometheus.adapt;
 
 import dev.panopticon.core.lazy.WeakCache;
+import dev.panopticon.core.promql.StoreLimits;
 import dev.panopticon.core.promql.StoredForms;
 import dev.panopticon.core.promql.StoredForms.Form;
 import dev.panopticon.core.sample.Answer;
@@ -24,15 +25,13 @@ import java.util.stream.Collectors;
  * instance for one fetch.
  */
 public final class HistogramQueries implements Function<Set<Query>, Map<Query, Answer>> {
-  /** Keeps a probe below the 16 kB that VictoriaMetrics accepts. */
-  private static final int MAX_FORMS_PER_PROBE = 50;
 
   /** The label by which a sample of a probe gives the index of its form. */
   private static final String FORM = "stored_form";
 
   private static final Pattern JOB = Pattern.compile("\\{job=\"[\\w./-]+\"");
 
-  private static final WeakCache<Query, List<Form>> FORMS = new WeakCache<>();
+  private static final WeakCache<String, List<Form>> FORMS = new WeakCache<>();
 
   private final Function<Set<Query>, Map<Query, Answer>> send;
 
@@ -52,7 +51,7 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
       forms.put(
           query,
           FORMS.get(
-              query, key -> byShape.computeIfAbsent(withoutJob(key.text()), StoredForms::of)));
+              query.text(), key -> byShape.computeIfAbsent(withoutJob(key), StoredForms::of)));
     }
     forms.values().removeIf(List::isEmpty);
     if (forms.isEmpty()) {
@@ -86,7 +85,10 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
     for (Query query : forms.keySet()) {
       List<Form> readable = readable(forms.getOrDefault(query, List.of()), stored);
       if (!readable.isEmpty()) {
-        extended.put(query, Query.of(StoredForms.extend(query.text(), readable::contains)));
+        extended.put(
+            query,
+            Query.of(StoredForms.extend(query.text(), readable::contains))
+                .withAge(query.purpose().age()));
       }
     }
     Replacements.ask(send, extended)
@@ -126,8 +128,8 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
 
   private static Map<Query, List<Form>> probes(List<Form> forms) {
     Map<Query, List<Form>> probes = new LinkedHashMap<>();
-    for (int from = 0; from < forms.size(); from += MAX_FORMS_PER_PROBE) {
-      List<Form> some = forms.subList(from, Math.min(forms.size(), from + MAX_FORMS_PER_PROBE));
+    for (int from = 0; from < forms.size(); from += StoreLimits.MAX_LISTED) {
+      List<Form> some = forms.subList(from, Math.min(forms.size(), from + StoreLimits.MAX_LISTED));
       List<String> parts = new ArrayList<>();
       for (Form form : some) {
         parts.add(

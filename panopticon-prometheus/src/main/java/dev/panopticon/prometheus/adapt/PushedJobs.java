@@ -72,7 +72,7 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
       String asked = ExcusedTargets.withoutFilter(query.text());
       String text = withPresence(asked);
       if (!query.isTimed() && !text.equals(asked)) {
-        replaced.put(query, Query.of(text));
+        replaced.put(query, Query.of(text).withAge(query.purpose().age()));
       }
     }
     answers.putAll(Replacements.ask(send, replaced));

@@ -1,12 +1,7 @@
 /**
- * Adapts queries to how a server received and stored its series. Not exported: for this module.
+ * The steps of a fetch, which skip, adapt and keep queries. Not exported: for this module.
  *
- * <p>{@link dev.panopticon.prometheus.adapt.HistogramQueries} and {@link
- * dev.panopticon.prometheus.adapt.PushedJobs} each wrap the function that sends queries to one
- * server. Both send a query as it is written first, and a changed one only if the server needs it.
- *
- * <p>{@link dev.panopticon.prometheus.adapt.FetchMemory} combines the wrappers that spare a server
- * work.
+ * <p>Start with {@link dev.panopticon.prometheus.adapt.FetchSteps}.
  */
 @NullMarked
 package dev.panopticon.prometheus.adapt;

@@ -3,6 +3,7 @@ package dev.panopticon.prometheus.merge;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.panopticon.core.promql.PromqlExpression;
+import dev.panopticon.core.promql.StoreLimits;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -28,9 +29,6 @@ import java.util.stream.Collectors;
 public final class MergedQuery {
   /** The most queries in one merge. It limits the size of a response, and the cost of a failure. */
   public static final int MAX_MEMBERS = 500;
-
-  /** VictoriaMetrics accepts 16 KiB by default. */
-  public static final int MAX_BYTES = 16_000;
 
   private final Query query;
   private final List<List<Integer>> variables;
@@ -136,7 +134,7 @@ public final class MergedQuery {
                         .filter(matcher -> indexes.contains(matcher.index()))
                         .toList(),
                     values))
-        .filter(widened -> widened.text().getBytes(UTF_8).length <= MAX_BYTES);
+        .filter(widened -> widened.text().getBytes(UTF_8).length <= StoreLimits.MAX_QUERY_BYTES);
   }
 
   /** Returns the query to send. */

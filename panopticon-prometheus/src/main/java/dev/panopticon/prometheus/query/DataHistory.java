@@ -3,6 +3,7 @@ package dev.panopticon.prometheus.query;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
@@ -52,8 +53,10 @@ public final class DataHistory {
     Map<Set<Query>, List<Query>> pastByQueries = new HashMap<>();
     Map<Integer, List<Query>> open = new TreeMap<>();
     for (int i = 0; i < snapshots.size(); i++) {
-      if (snapshots.get(i).isEmpty()) {
-        Set<Query> queries = snapshots.get(i).answers().keySet();
+      Set<Query> queries = snapshots.get(i).answers().keySet();
+      // A search of the past often finds nothing, which needs no explanation.
+      if (snapshots.get(i).isEmpty()
+          && queries.stream().anyMatch(one -> one.purpose().age() == Age.NOW)) {
         open.put(i, pastByQueries.computeIfAbsent(queries, DataHistory::past));
       }
     }
@@ -136,7 +139,8 @@ public final class DataHistory {
     }
     return selectors.stream()
         .sorted((one, other) -> Boolean.compare(isUp(other), isUp(one)))
-        .map(selector -> Query.of("count(last_over_time(" + selector + "[1d]))"))
+        .map(
+            selector -> Query.of("count(last_over_time(" + selector + "[1d]))").withAge(Age.LATEST))
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.query;
 
+import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Durations;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -22,20 +24,31 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
 /**
- * Keeps samples that reach a server late from looking like a fault of the cluster, or like health.
- * Use one instance for one fetch from one server.
+ * Keeps late or missing samples from looking like a fault of the cluster, or like health. Use one
+ * instance for one fetch from one server.
  *
  * <p>The short ranges of a late job are empty, while its gauges keep their values for five minutes.
  * Its queries are therefore evaluated at the time of its newest sample. They fail once its next
- * sample is overdue by more than {@link #LIMIT}.
+ * sample is overdue by more than {@link #LIMIT}. When samples return after such a gap, each query
+ * goes on failing until its window has filled again.
  */
-public final class LateSamples {
+public final class LateSamples implements Function<Set<Query>, Map<Query, Answer>> {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   /** The samples of a punctual job can be this old, so a lower age gets no remark. */
   private static final Duration USUAL_AGE = Duration.ofSeconds(75);
 
+  /** A window of up to this many scrape intervals needs only two samples. */
+  private static final double FEW_SCRAPES = 4.5;
+
+  /** The time that a scrape and its storing may take. */
+  private static final Duration SCRAPE_TIME = Duration.ofSeconds(15);
+
+  private static final String REFILLING =
+      "samples are late: they have resumed after a gap, and are still too few to be rated";
+
   private final Sender server;
+  private final Function<Sender, Function<Set<Query>, Map<Query, Answer>>> next;
   private final List<ScrapedJobs> clusters;
   private final LastScrapes scrapes;
 
@@ -46,33 +59,46 @@ public final class LateSamples {
   private final Map<String, Instant> earlier = new HashMap<>();
 
   private final Set<String> overdue = new HashSet<>();
+  private final Map<String, LastScrapes.Gap> gaps = new HashMap<>();
+  private boolean isFirstStage = true;
 
   /** The job whose age counts for each query. */
   private final Map<Query, String> deciding = new HashMap<>();
 
   private final Map<Instant, Function<Set<Query>, Map<Query, Answer>>> senders = new HashMap<>();
 
-  /** Prepares a fetch of the queries of some clusters. */
-  public LateSamples(Sender server, List<? extends Collection<Query>> queriesOfEachCluster) {
+  /**
+   * Prepares a fetch of the queries of some clusters.
+   *
+   * @param present sends queries for the time of the server
+   * @param next returns the same for an earlier time
+   */
+  public LateSamples(
+      Sender server,
+      List<? extends Collection<Query>> queriesOfEachCluster,
+      Function<Set<Query>, Map<Query, Answer>> present,
+      Function<Sender, Function<Set<Query>, Map<Query, Answer>>> next) {
     this.server = server;
+    this.next = next;
     this.clusters = queriesOfEachCluster.stream().map(ScrapedJobs::new).toList();
     this.scrapes = new LastScrapes(server);
+    senders.put(server.time(), present);
   }
 
-  /**
-   * Runs a fetch, and returns all answers.
-   *
-   * @param adapt is called once for each evaluation time, and returns how queries are sent for it
-   * @param fetch sends its queries through the function that it gets
-   */
-  public Map<Query, Answer> ask(
-      Function<Sender, Function<Set<Query>, Map<Query, Answer>>> adapt,
-      Function<Function<Set<Query>, Map<Query, Answer>>, Map<Query, Answer>> fetch) {
+  /** The first call must have the queries of {@code up}, and can fail those of later calls too. */
+  @Override
+  public Map<Query, Answer> apply(Set<Query> queries) {
+    if (!isFirstStage) {
+      return send(queries);
+    }
+    isFirstStage = false;
     newest.putAll(scrapes.visible(clusters.stream().flatMap(one -> one.all().stream()).toList()));
     findLate();
+    gaps.putAll(scrapes.gaps(newest.keySet(), LIMIT));
+    overdue.removeIf(this::isLeftBehind);
     findDecidingJobs();
-    Map<Query, Answer> answers = new LinkedHashMap<>(fetch.apply(queries -> send(adapt, queries)));
-    boolean isStalled = !overdue.isEmpty();
+    Map<Query, Answer> answers = send(queries);
+    boolean isStalled = !overdue.isEmpty() || !gaps.isEmpty();
     for (ScrapedJobs cluster : clusters) {
       isStalled |= failIfBrokenOff(cluster, answers);
     }
@@ -82,8 +108,7 @@ public final class LateSamples {
     return answers;
   }
 
-  private Map<Query, Answer> send(
-      Function<Sender, Function<Set<Query>, Map<Query, Answer>>> adapt, Set<Query> queries) {
+  private Map<Query, Answer> send(Set<Query> queries) {
     Map<Query, Answer> answers = new LinkedHashMap<>();
     Map<Instant, Set<Query>> byTime = new TreeMap<>();
     for (Query query : queries) {
@@ -91,6 +116,8 @@ public final class LateSamples {
       Instant time = earlier.getOrDefault(job, server.time());
       if (overdue.contains(job)) {
         answers.put(query, failure(time));
+      } else if (!isFilled(query, job)) {
+        answers.put(query, Answer.failed(REFILLING));
       } else {
         byTime.computeIfAbsent(time, first -> new LinkedHashSet<>()).add(query);
       }
@@ -98,10 +125,49 @@ public final class LateSamples {
     byTime.forEach(
         (time, own) ->
             senders
-                .computeIfAbsent(time, first -> adapt.apply(server.at(time)))
+                .computeIfAbsent(time, first -> next.apply(server.at(time)))
                 .apply(own)
                 .forEach((query, answer) -> answers.put(query, remarked(query, answer, time))));
     return answers;
+  }
+
+  /**
+   * Returns whether the scraper has gone on with other jobs of a cluster, and so is not late.
+   * Prometheus writes no staleness marker for a job that is removed from its configuration.
+   */
+  private boolean isLeftBehind(String job) {
+    return clusters.stream()
+        .filter(cluster -> cluster.all().contains(job))
+        .flatMap(cluster -> cluster.all().stream())
+        .anyMatch(
+            other ->
+                newest.containsKey(other)
+                    && !gaps.containsKey(other)
+                    && newest(other).isAfter(newest(job).plus(LIMIT)));
+  }
+
+  /** Returns whether the window of a query has enough samples since the last gap of its job. */
+  private boolean isFilled(Query query, String job) {
+    LastScrapes.Gap gap = gaps.get(job);
+    if (gap == null || query.purpose().age() == Age.STEP) {
+      return true;
+    }
+    return ScrapedJobs.window(query)
+        .map(
+            window ->
+                window.compareTo(ScrapedJobs.MAX_WINDOW) < 0
+                        && window.toMillis() <= FEW_SCRAPES * (double) gap.interval().toMillis()
+                    ? !isInFirstInterval(job)
+                    : !newest(job).isBefore(gap.end().plus(window)))
+        .orElse(true);
+  }
+
+  /**
+   * A scraper spreads its targets over the interval, so some have no sample until it has passed.
+   */
+  private boolean isInFirstInterval(String job) {
+    LastScrapes.Gap gap = gaps.get(job);
+    return gap != null && newest(job).plusMillis(500).isBefore(gap.end().plus(gap.interval()));
   }
 
   /**
@@ -135,7 +201,7 @@ public final class LateSamples {
           cluster.all().stream().map(this::age).max(Duration::compareTo).orElse(Duration.ZERO);
       Optional<String> freshest = freshest(cluster.all());
       for (Query query : cluster.queries()) {
-        Duration window = ScrapedJobs.window(query);
+        Duration window = ScrapedJobs.window(query).orElse(ScrapedJobs.MAX_WINDOW);
         if (isLate(oldest, window)) {
           Set<String> jobs = cluster.of(query);
           (jobs.isEmpty() ? freshest.stream() : jobs.stream())
@@ -152,9 +218,10 @@ public final class LateSamples {
   }
 
   private List<String> overdue(Collection<String> jobs, Instant time) {
-    Map<String, Double> intervals = scrapes.intervals(jobs, time);
+    Map<String, Duration> intervals = scrapes.intervals(jobs, job -> time);
     return jobs.stream()
-        .filter(job -> age(job).minus(LIMIT).toMillis() / 1e3 > intervals.getOrDefault(job, 0.0))
+        .filter(
+            job -> age(job).minus(LIMIT).compareTo(intervals.getOrDefault(job, Duration.ZERO)) > 0)
         .toList();
   }
 
@@ -163,7 +230,7 @@ public final class LateSamples {
    * visible job, that is the freshest of the cluster, unless its job has no scrapes to go by.
    */
   private void findDecidingJobs() {
-    if (earlier.isEmpty()) {
+    if (earlier.isEmpty() && gaps.isEmpty()) {
       return;
     }
     for (ScrapedJobs cluster : clusters) {
@@ -173,22 +240,30 @@ public final class LateSamples {
         deciding.merge(
             query,
             jobs.isEmpty() ? ofCluster : freshest(jobs).orElse(""),
-            BinaryOperator.minBy(Comparator.comparing(this::age)));
+            BinaryOperator.minBy(byFreshness()));
       }
     }
   }
 
   /**
-   * Fails the queries of absent jobs if all scraped jobs of a cluster have stopped, and returns
-   * whether they have. A job that vanishes while others go on is a fault of the cluster.
+   * Fails the queries of the jobs without samples if all scraped jobs of a cluster have stopped, or
+   * have only just resumed, and returns whether that is so. A job that vanishes while others go on
+   * is a fault of the cluster.
    */
   private boolean failIfBrokenOff(ScrapedJobs cluster, Map<Query, Answer> answers) {
-    if (!cluster.hasUpQueries()
-        || !cluster.all().stream()
-            .allMatch(job -> overdue.contains(job) || scrapes.isAbsent(job))) {
+    Set<String> stopped = new LinkedHashSet<>(cluster.all());
+    stopped.removeIf(job -> !overdue.contains(job) && !scrapes.isAbsent(job));
+    if (!cluster.all().stream().allMatch(job -> stopped.contains(job) || gaps.containsKey(job))) {
       return false;
     }
-    Set<String> stopped = new LinkedHashSet<>(cluster.all());
+    Optional<Instant> resumed =
+        cluster.all().stream()
+            .filter(job -> !stopped.contains(job))
+            .map(job -> Objects.requireNonNull(gaps.get(job)).end())
+            .min(Instant::compareTo);
+    if (!cluster.hasUpQueries()) {
+      stopped.retainAll(overdue);
+    }
     for (Query query : cluster.queries()) {
       if (isUp(query)
           && answers.get(query) instanceof Answer.Samples pushed
@@ -196,11 +271,12 @@ public final class LateSamples {
         stopped.removeAll(cluster.of(query));
       }
     }
-    Optional<Instant> last = freshest(stopped).map(this::newest).or(() -> endOfAbsent(stopped));
-    if (last.isEmpty()) {
+    Optional<Instant> last =
+        freshest(stopped).map(this::newest).or(() -> scrapes.brokenOff(stopped));
+    if (last.isEmpty() || resumed.filter(at -> hadTheirTurn(stopped, last.get(), at)).isPresent()) {
       return false;
     }
-    Answer failure = failure(last.get());
+    Answer failure = resumed.isPresent() ? Answer.failed(REFILLING) : failure(last.get());
     for (Query query : cluster.queries()) {
       if (stopped.containsAll(cluster.of(query)) && !isSharedWithPunctual(query, cluster)) {
         answers.put(query, failure);
@@ -209,8 +285,10 @@ public final class LateSamples {
     return true;
   }
 
-  private Optional<Instant> endOfAbsent(Set<String> jobs) {
-    return scrapes.brokenOff(jobs).values().stream().max(Comparator.naturalOrder());
+  /** Returns whether a scraper that has resumed would have reached these jobs by now. */
+  private boolean hadTheirTurn(Set<String> jobs, Instant last, Instant resumed) {
+    return scrapes.intervals(jobs, job -> last.plusMillis(1)).values().stream()
+        .allMatch(interval -> resumed.plus(interval).plus(SCRAPE_TIME).isBefore(server.time()));
   }
 
   private boolean isSharedWithPunctual(Query query, ScrapedJobs cluster) {
@@ -220,6 +298,10 @@ public final class LateSamples {
   }
 
   private Answer remarked(Query query, Answer answer, Instant time) {
+    if (isInFirstInterval(deciding.getOrDefault(query, ""))
+        && answer instanceof Answer.Samples some) {
+      return new Answer.Samples(some.samples(), List.of(REFILLING), /* isPartial= */ true);
+    }
     if (!isUp(query)
         || time.isAfter(server.time().minus(USUAL_AGE))
         || !(answer instanceof Answer.Samples found)) {
@@ -246,7 +328,14 @@ public final class LateSamples {
   }
 
   private Optional<String> freshest(Set<String> jobs) {
-    return jobs.stream().filter(newest::containsKey).min(Comparator.comparing(this::age));
+    return jobs.stream().filter(newest::containsKey).min(byFreshness());
+  }
+
+  /** A job that is scraped without a gap shows best that the scraper works. */
+  private Comparator<String> byFreshness() {
+    return Comparator.<String, Boolean>comparing(overdue::contains)
+        .thenComparing(gaps::containsKey)
+        .thenComparing(this::age);
   }
 
   private Instant newest(String job) {

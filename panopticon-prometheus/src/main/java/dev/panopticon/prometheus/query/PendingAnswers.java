@@ -237,7 +237,7 @@ final class PendingAnswers {
   }
 
   private static boolean isExpensive(Query query) {
-    return RangeDurations.hasLongRange(query.text()) || RangeDurations.hasLongCount(query.text());
+    return RangeDurations.longest(query.text()).toMinutes() >= 30;
   }
 
   /** More requests are useless if the server answers nothing, or is overloaded. */

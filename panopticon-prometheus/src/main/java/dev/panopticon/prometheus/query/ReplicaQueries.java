@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.query;
 
+import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.promql.PromqlException;
@@ -44,6 +45,8 @@ public final class ReplicaQueries {
    * more than all merged queries together. A smaller fetch saves the second round trip instead.
    */
   private static final int MIN_QUERIES_FOR_PRECHECK = 100;
+
+  private static final WeakCache<String, Boolean> IS_COMPUTED = new WeakCache<>();
 
   private final ReplicaLabels labels;
   private final Query servers;
@@ -134,8 +137,12 @@ public final class ReplicaQueries {
 
   /** Returns whether a query computes something from series: they may lose their labels. */
   private static boolean isComputed(Query query) {
+    return IS_COMPUTED.get(query.text(), ReplicaQueries::computes);
+  }
+
+  private static boolean computes(String query) {
     try {
-      PromqlExpression whole = PromqlParser.parse(query.text());
+      PromqlExpression whole = PromqlParser.parse(query);
       return !(whole instanceof Selector)
           && whole.all().stream().anyMatch(Selector.class::isInstance);
     } catch (PromqlException unreadable) {
@@ -165,7 +172,8 @@ public final class ReplicaQueries {
       matchers.add(new LabelMatcher(name, value.isEmpty() ? List.of("") : List.of("", value)));
     }
     try {
-      return Optional.of(Query.of(MatcherInserter.insert(matchers, query.text())));
+      return Optional.of(
+          Query.of(MatcherInserter.insert(matchers, query.text())).withAge(query.purpose().age()));
     } catch (PromqlException unreadable) {
       return Optional.empty();
     }

@@ -224,6 +224,8 @@ final class ResponseReader {
   private static boolean isWrongQuery(ResponseDocument document) {
     String error = document.error();
     return document.errorType().equals("bad_data")
+        // The frontends of Mimir and Cortex report their limits with this type too.
+        && !unquoted(error).contains("exceeds the limit")
         && (!error.startsWith("invalid parameter")
             || error.startsWith("invalid parameter \"query\""));
   }

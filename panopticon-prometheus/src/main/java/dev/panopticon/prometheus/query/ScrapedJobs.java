@@ -5,8 +5,8 @@ import dev.panopticon.core.promql.ExcusedTargets;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression.Selector;
 import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.text.Durations;
 import dev.panopticon.core.text.Names;
 import java.time.Duration;
 import java.util.Collection;
@@ -15,8 +15,8 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -24,11 +24,9 @@ import java.util.regex.Pattern;
  * up} series.
  */
 final class ScrapedJobs {
-  private static final Duration MAX_WINDOW = Duration.ofMinutes(5);
+  static final Duration MAX_WINDOW = Duration.ofMinutes(5);
   private static final Pattern RATE = Pattern.compile("\\b(rate|increase)\\(");
-  private static final Pattern RANGE = Pattern.compile("\\[(\\d\\w+)]");
-
-  private static final WeakCache<Query, Duration> WINDOWS = new WeakCache<>();
+  private static final WeakCache<String, Optional<Duration>> WINDOWS = new WeakCache<>();
 
   private final Collection<Query> queries;
   private final Set<String> all = new LinkedHashSet<>();
@@ -99,21 +97,13 @@ final class ScrapedJobs {
   }
 
   /** Returns the shortest range in a query, but at most five minutes. */
-  static Duration window(Query query) {
-    return WINDOWS.get(query, ScrapedJobs::findWindow);
-  }
-
-  private static Duration findWindow(Query query) {
-    String text = query.text();
-    Matcher range = RANGE.matcher(text);
-    Duration shortest = MAX_WINDOW;
-    for (int at = text.indexOf('['); at >= 0; at = text.indexOf('[', at + 1)) {
-      if (range.region(at, text.length()).lookingAt()) {
-        Duration length = Durations.parse(range.group(1)).orElse(MAX_WINDOW);
-        shortest = length.compareTo(shortest) < 0 ? length : shortest;
-      }
-    }
-    return shortest;
+  static Optional<Duration> window(Query query) {
+    return WINDOWS.get(
+        query.text(),
+        text ->
+            RangeDurations.of(text).stream()
+                .map(range -> range.compareTo(MAX_WINDOW) < 0 ? range : MAX_WINDOW)
+                .min(Duration::compareTo));
   }
 
   private static boolean isWhole(Selector selector, Query query) {

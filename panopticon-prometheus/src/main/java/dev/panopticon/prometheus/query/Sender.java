@@ -27,7 +27,8 @@ public final class Sender implements Function<Set<Query>, Map<Query, Answer>> {
     return fetch.server();
   }
 
-  Instant time() {
+  /** Returns the time for which the queries are evaluated. */
+  public Instant time() {
     return time;
   }
 

@@ -19,11 +19,12 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,8 @@ import org.junit.jupiter.api.Test;
  * Rounds on a server that cannot answer everything. Each counter has 100 requests and no failure.
  */
 class StagedQueriesTest {
-  private final Map<Query, StagedQueries.Kept> kept = new HashMap<>();
+  private Instant now = Instant.EPOCH;
+  private final KeptAnswers cache = new KeptAnswers(() -> now);
   private final List<String> sent = new ArrayList<>();
   private final Check errors = counter("errors").failedCounter("failures").failures(0.01).build();
 
@@ -50,19 +52,28 @@ class StagedQueriesTest {
     Component.Builder web = Component.builder("web");
     Stream.of(checks).forEach(web::check);
     Cluster cluster = Cluster.of("site", List.of(web.build()));
-    Instant now = Instant.ofEpochSecond(60L * minute);
-    StagedQueries staged = new StagedQueries(new QueryPlan(List.of(cluster.queries())), kept, now);
+    now = Instant.ofEpochSecond(60L * minute);
+    sent.clear();
+    StagedQueries staged =
+        new StagedQueries(new QueryPlan(List.of(List.copyOf(cluster.queries()))));
+    Function<Set<Query>, Map<Query, Answer>> send =
+        all -> {
+          all.forEach(query -> sent.add(query.text()));
+          return all.stream()
+              .collect(
+                  Collectors.toMap(
+                      one -> one,
+                      one -> fails.test(one, all) ? Answer.failed("slow") : answer(one)));
+        };
     Map<Query, Answer> answers =
         staged.ask(
-            all ->
-                all.stream()
-                    .collect(
-                        Collectors.toMap(
-                            one -> one,
-                            one -> fails.test(one, all) ? Answer.failed("slow") : answer(one))),
-            snapshot -> snapshot);
-    sent.clear();
-    answers.keySet().forEach(query -> sent.add(query.text()));
+            cache.before(
+                new KeptAnswers.Connection(
+                    "server",
+                    send,
+                    all -> CompletableFuture.completedFuture(send.apply(all)),
+                    (done, isBrief) -> Answer.failed("unfinished"))),
+            all -> new Snapshot(now, all));
     Snapshot snapshot = staged.complete(new Snapshot(now, answers), cluster.queries());
     return cluster.evaluate(snapshot).components().get(0).checks().stream()
         .map(CheckStatus::rating)
@@ -80,7 +91,7 @@ class StagedQueriesTest {
     assertThat(sent).anyMatch(query -> query.contains("requests[30m]"));
     assertThat(round(5, failing("requests[30m]"), errors)).containsOnly(Rating.HEALTHY);
     assertThat(sent).noneMatch(query -> query.contains("requests[30m]"));
-    assertThat(round(15, failing("requests[30m]"), errors)).containsOnly(Rating.UNKNOWN);
+    assertThat(round(16, failing("requests[30m]"), errors)).containsOnly(Rating.UNKNOWN);
   }
 
   @Test
@@ -93,12 +104,10 @@ class StagedQueriesTest {
   }
 
   @Test
-  void server_thatCannotAnswerAllAtOnce_getsSmallerStages() {
-    BiPredicate<Query, Set<Query>> overloaded = (query, all) -> all.size() > 4;
-
-    assertThat(round(0, overloaded, errors)).containsOnly(Rating.UNKNOWN);
-    assertThat(round(1, overloaded, errors)).containsOnly(Rating.HEALTHY);
-    assertThat(round(2, overloaded, errors)).containsOnly(Rating.HEALTHY);
+  void longerWindows_thatFailedOnce_areReadInTheNextRound_andThenKept() {
+    assertThat(round(0, failing("[30m]"), errors)).containsOnly(Rating.UNKNOWN);
+    assertThat(round(0, failing("nothing"), errors)).containsOnly(Rating.HEALTHY);
+    assertThat(round(2, failing("nothing"), errors)).containsOnly(Rating.HEALTHY);
     assertThat(sent).hasSize(2);
   }
 

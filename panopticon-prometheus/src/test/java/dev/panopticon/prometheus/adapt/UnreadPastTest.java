@@ -18,7 +18,6 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.TrackerState;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -66,8 +65,7 @@ class UnreadPastTest {
 
   private Snapshot fetch(Store store) {
     now = now.plusSeconds(60);
-    StagedQueries staged =
-        new StagedQueries(new QueryPlan(List.of(cluster.queries())), new HashMap<>(), now);
+    StagedQueries staged = new StagedQueries(new QueryPlan(List.of(cluster.queries())));
     Answer up = Answer.of(new Sample(Labels.none(), 1, 0));
     Map<Query, Answer> answers =
         staged.ask(
@@ -76,7 +74,7 @@ class UnreadPastTest {
                     .collect(
                         Collectors.toMap(
                             one -> one, one -> one.text().equals("up") ? up : store.answer(one))),
-            snapshot -> snapshot);
+            all -> new Snapshot(now, all));
     return staged.complete(new Snapshot(now, answers), cluster.queries());
   }
 
@@ -107,6 +105,14 @@ class UnreadPastTest {
     ClusterStatus status = cluster.evaluate(fetch(new Store(failing, usual, recent, failed)));
 
     assertThat(status.rating()).isEqualTo(rating);
+  }
+
+  @Test
+  void value_thatWasNotRead_isAbsent() {
+    ClusterStatus status = cluster.evaluate(fetch(new Store("nothing", 10, 10, 0)));
+    assertThat(status.components().get(0).checks().get(1).voters().get(0).values())
+        .containsEntry("usual", 10.0)
+        .doesNotContainKeys("earlier", "quiet_last_week");
   }
 
   @Test

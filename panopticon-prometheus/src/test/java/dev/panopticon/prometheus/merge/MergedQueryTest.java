@@ -3,6 +3,7 @@ package dev.panopticon.prometheus.merge;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.promql.StoreLimits;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -135,7 +136,8 @@ class MergedQueryTest {
         .allMatch(one -> one.members().size() <= MergedQuery.MAX_MEMBERS)
         .allMatch(
             one ->
-                !one.isMerged() || one.toString().getBytes(UTF_8).length <= MergedQuery.MAX_BYTES);
+                !one.isMerged()
+                    || one.toString().getBytes(UTF_8).length <= StoreLimits.MAX_QUERY_BYTES);
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.panopticon.rules.draft;
 
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.promql.StoreLimits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -32,8 +33,9 @@ record Job(String label, String name, Map<String, List<String>> where, String pr
 
   static final String ANY = "job!=\"\"";
 
-  // A query may repeat its matchers in many selectors, and VictoriaMetrics takes 16,384 bytes.
-  private static final int MAX_INCLUDED_LENGTH = 300;
+  // A query may repeat its matchers in many selectors.
+  private static final int MAX_INCLUDED_LENGTH =
+      StoreLimits.MAX_QUERY_BYTES / StoreLimits.MAX_LISTED;
   private static final int MAX_EXCLUDED_LENGTH = 1200;
 
   private static final Comparator<Job> ORDER =

@@ -1,6 +1,7 @@
 package dev.panopticon.rules.draft;
 
 import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.promql.StoreLimits;
 import dev.panopticon.core.text.Names;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,8 +16,8 @@ import java.util.regex.Pattern;
  * possible names into ranges, and each range excludes only the names that fall into it.
  */
 final class OtherJobs {
-  /** The source may repeat a selector several times, and VictoriaMetrics takes 16,384 bytes. */
-  private static final int MAX_BYTES = 1500;
+  /** The source may repeat a selector several times. */
+  private static final int MAX_BYTES = StoreLimits.MAX_QUERY_BYTES / 10 - 100;
 
   /** The names that fit into a selector alone. */
   private static final Pattern PLAIN = Pattern.compile("\\P{Cntrl}{1,250}");

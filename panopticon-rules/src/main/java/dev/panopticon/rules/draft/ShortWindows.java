@@ -16,7 +16,7 @@ final class ShortWindows {
 
   private static final int SCRAPES_PER_WINDOW = 3;
   private static final long MIN_SECONDS = 30;
-  private static final long MAX_SECONDS = 180;
+  private static final long MAX_SECONDS = 360;
   private static final long DEFAULT_HOLD_SECONDS = 15;
 
   /** An outage must be reported quickly, even if the first alert then misses its cause. */

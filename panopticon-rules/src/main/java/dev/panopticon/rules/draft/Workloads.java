@@ -2,6 +2,7 @@ package dev.panopticon.rules.draft;
 
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.promql.StoreLimits;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.draft.RulePack.Parameter;
 import dev.panopticon.rules.internal.loader.Kind;
@@ -42,8 +43,8 @@ final class Workloads {
   private static final String SCRAPED = "scraped";
   private static final String VOTERS = "voters";
 
-  /** The names are part of queries, and VictoriaMetrics takes 16,384 bytes. */
-  private static final int MAX_LIST_LENGTH = 8000;
+  /** The names are part of queries. */
+  private static final int MAX_LIST_LENGTH = StoreLimits.MAX_QUERY_BYTES / 2;
 
   private final Inventory inventory;
   private final Optional<Pack> pack;

@@ -11,10 +11,11 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.traffic.CounterQueries;
 import dev.panopticon.core.traffic.FailedSeries;
 import dev.panopticon.core.traffic.FailureGuard;
+import dev.panopticon.core.traffic.RequestDefinition;
 import dev.panopticon.core.traffic.TrafficRule;
-import dev.panopticon.core.traffic.Window;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
@@ -75,23 +76,19 @@ record RequestQueries(
   }
 
   private static RequestQueries read(Check check, TrafficRule rule) {
-    Window recent = Window.recent(rule.window());
-    Query requests = query(check, recent.name(Window.REQUESTS)).orElseThrow();
+    RequestDefinition definition =
+        check
+            .question()
+            .value()
+            .flatMap(value -> RequestDefinition.of(value.formula()))
+            .orElseThrow();
     Optional<FailureGuard> guard =
         check.question().value().flatMap(value -> FailureGuard.of(value.formula()));
     return new RequestQueries(
         rule,
-        selectors(requests),
-        query(check, recent.name(Window.FAILED))
-            .or(() -> query(check, recent.name(Window.SECONDS)))
-            .map(RequestQueries::selectors)
-            .orElse(""),
-        parts(requests).stream()
-            .filter(part -> part instanceof Call call && call.name().equals("sum"))
-            .findFirst()
-            .flatMap(sum -> ((Call) sum).grouping())
-            .map(Grouping::labels)
-            .orElse(List.of()),
+        definition.requests().selectors(),
+        definition.measured().map(CounterQueries::selectors).orElse(""),
+        definition.requests().shared(),
         check.voters().by().isEmpty(),
         query(check, TrafficRule.TARGETS).map(Targets::of),
         guard,
@@ -104,13 +101,6 @@ record RequestQueries(
         .map(Input::alternatives)
         .map(alternatives -> alternatives.get(0))
         .findFirst();
-  }
-
-  private static String selectors(Query query) {
-    return Queries.selectors(query.text()).stream()
-        .map(part -> query.text().substring(part.start(), part.end()))
-        .distinct()
-        .collect(Collectors.joining(" or "));
   }
 
   private static List<PromqlExpression> parts(Query query) {

@@ -2,6 +2,8 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.promql.PromqlLexer;
 import dev.panopticon.core.promql.PromqlLexer.Token;
+import dev.panopticon.core.promql.RangeDurations;
+import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.loader.source.Packs;
@@ -18,9 +20,16 @@ final class HostGroupings {
 
   private HostGroupings() {}
 
-  /** Returns a query as a cluster needs it. Those that users have written stay as they are. */
+  /**
+   * Returns a query as a cluster needs it. A query of a pack that reads hours shows a trend, so a
+   * slow store may answer it late. Those that users have written stay as they are.
+   */
   static Query adapt(Query query, Place place, String hostLabel) {
-    return hostLabel.equals(INSTANCE) || !Packs.contain(place) ? query : keep(hostLabel, query);
+    if (!Packs.contain(place)) {
+      return query;
+    }
+    Query adapted = hostLabel.equals(INSTANCE) ? query : keep(hostLabel, query);
+    return RangeDurations.hasLongRange(query.text()) ? adapted.withAge(Age.LATEST) : adapted;
   }
 
   /**

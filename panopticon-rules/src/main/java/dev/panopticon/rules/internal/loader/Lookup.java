@@ -1,15 +1,22 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.promql.StoreLimits;
+import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Durations;
 import dev.panopticon.core.text.Names;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A query whose result is a set of rows of label values, such as the names of services, or pairs of
@@ -21,6 +28,10 @@ import java.util.Optional;
  * @param step the distance between the past instants at which a computed query is evaluated
  */
 record Lookup(Query written, List<String> labels, Duration remember, Duration step) {
+  /** The last arguments of a {@code label_replace} that copies one label to another. */
+  private static final Pattern COPY =
+      Pattern.compile(",\\s*\"(\\w+)\",\\s*\"\\$1\",\\s*\"(\\w+)\",\\s*\"\\(\\.\\+\\)\"\\)");
+
   Lookup {
     labels = List.copyOf(labels);
   }
@@ -32,11 +43,37 @@ record Lookup(Query written, List<String> labels, Duration remember, Duration st
 
   /** Returns the query for the rows of the remembered period, if there is one. */
   Optional<Query> past() {
-    if (remember.isZero()) {
-      return Optional.empty();
+    return remember.isZero() ? Optional.empty() : Optional.of(pastWithout(List.of()));
+  }
+
+  /**
+   * Returns a query for the remembered period that need not find these current rows again, and so
+   * reads few series. The label values API would be cheaper still, but it can return names that are
+   * days older than the period.
+   */
+  Query pastWithout(List<List<String>> rows) {
+    List<String> names =
+        rows.stream()
+            .filter(row -> row.size() == 1 && !row.contains(""))
+            .map(row -> row.get(0))
+            .toList();
+    if (String.join("|", names).length() > StoreLimits.MAX_QUERY_BYTES) {
+      return pastWithout(rows.subList(0, rows.size() * 3 / 4));
     }
-    String period = Durations.printSetting(remember);
-    return Optional.of(Query.of(selectorsOver(period).map(this::grouped).orElse(subquery())));
+    String text;
+    try {
+      text =
+          lookingBack(PromqlParser.parse(written.text()), labels.get(0), names)
+              .map(this::grouped)
+              .orElseGet(this::subquery);
+    } catch (PromqlException otherDialect) {
+      text = subquery();
+    }
+    // Names that do not fit into the query only cost time.
+    return names.isEmpty()
+            || text.getBytes(StandardCharsets.UTF_8).length <= StoreLimits.MAX_QUERY_BYTES
+        ? Query.of(text).withAge(Age.LATEST)
+        : pastWithout(rows.subList(0, rows.size() * 3 / 4));
   }
 
   /** Returns the query that evaluates the current one at each step of the remembered period. */
@@ -57,32 +94,41 @@ record Lookup(Query written, List<String> labels, Duration remember, Duration st
   /**
    * Returns the query with a look-back on each selector, if it only selects and renames series. A
    * subquery would instead hold all of its steps in the memory of the server.
+   *
+   * @param label the label that has the names in this part of the query
+   * @param known the names to leave out
    */
-  private Optional<String> selectorsOver(String period) {
-    StringBuilder query = new StringBuilder(written.text());
-    try {
-      List<PromqlExpression> parts = PromqlParser.parse(written.text()).all();
-      for (int i = parts.size() - 1; i >= 0; i--) {
-        PromqlExpression part = parts.get(i);
-        // Without the name of a metric, two series could have the same labels after the function.
-        if (part instanceof PromqlExpression.Selector selector && selector.name().isPresent()) {
-          query.insert(part.end(), "[" + period + "])").insert(part.start(), "last_over_time(");
-        } else if (!keepsAllSeries(part)) {
-          return Optional.empty();
-        }
-      }
-      return Optional.of(query.toString());
-    } catch (PromqlException otherDialect) {
-      return Optional.empty();
+  private Optional<String> lookingBack(PromqlExpression part, String label, List<String> known) {
+    String text = written.text();
+    // Without the name of a metric, two series could have the same labels after the function.
+    if (part instanceof PromqlExpression.Selector selector && selector.name().isPresent()) {
+      String all =
+          "last_over_time(%s[%s])"
+              .formatted(
+                  text.substring(part.start(), part.end()), Durations.printSetting(remember));
+      return Optional.of(
+          known.isEmpty()
+              ? all
+              : MatcherInserter.insert(new LabelMatcher(label, known).negated(), all));
     }
-  }
-
-  private static boolean keepsAllSeries(PromqlExpression part) {
-    return part instanceof PromqlExpression.Text
-        || (part instanceof PromqlExpression.Call call && call.name().equals("label_replace"))
-        || (part instanceof PromqlExpression.Binary or
-            && or.operator().equals("or")
-            && or.matching().isEmpty());
+    if (part instanceof PromqlExpression.Binary or
+        && or.operator().equals("or")
+        && or.matching().isEmpty()) {
+      Optional<String> right = lookingBack(or.right(), label, known);
+      return lookingBack(or.left(), label, known)
+          .flatMap(left -> right.map(other -> left + " or " + other));
+    }
+    if (part instanceof PromqlExpression.Call call
+        && call.name().equals("label_replace")
+        && !call.operands().isEmpty()) {
+      PromqlExpression inner = call.operands().get(0);
+      String arguments = text.substring(inner.end(), call.end());
+      Matcher copy = COPY.matcher(arguments);
+      boolean isCopy = copy.matches() && copy.group(1).equals(label);
+      return lookingBack(inner, isCopy ? copy.group(2) : label, isCopy ? known : List.of())
+          .map(series -> "label_replace(" + series + arguments);
+    }
+    return Optional.empty();
   }
 
   /** Returns the rows of an answer, sorted. A missing label has the empty string as its value. */

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -78,19 +79,14 @@ final class Lookups {
         further.put(lookup, lookup.saved().selector());
       } else if (!is(answer, Answer.Trouble.NO_ANSWER)
           && (known == null || !known.isUsable(lookup, now.at()))) {
-        lookup.past().ifPresent(query -> further.put(lookup, query));
+        lookup.past().ifPresent(query -> further.put(lookup, pastQuery(lookup, query, now)));
       }
     }
     Set<Query> queries = new LinkedHashSet<>(further.values());
     if (now.answers().values().stream().anyMatch(answer -> is(answer, Answer.Trouble.REJECTED))) {
       queries.add(COMPUTED);
     }
-    if (!further.isEmpty()
-        && further.keySet().stream().allMatch(one -> isFollowed(one, now.at()))) {
-      // A source recognizes a round by its repeated queries, and then does not wait long for the
-      // past.
-      queries.addAll(now.answers().keySet());
-    }
+
     Snapshot more = queries.isEmpty() ? now : source.fetch(queries);
     boolean isSaved = is(more.answer(COMPUTED), Answer.Trouble.REJECTED);
     Map<Lookup, Result> results = new HashMap<>();
@@ -135,6 +131,15 @@ final class Lookups {
     }
     settled.put(family.id(), next);
     return new Result(now, rows, failure, false);
+  }
+
+  /** Searches only for vanished names, unless a replay has read the whole past in advance. */
+  private Query pastQuery(Lookup lookup, Query whole, Snapshot now) {
+    if (now.answers().containsKey(whole)) {
+      return whole;
+    }
+    Query search = lookup.pastWithout(List.copyOf(rows(lookup, now.answer(lookup.current()))));
+    return isFollowed(lookup, now.at()) ? search.withAge(Age.LATEST_IF_QUICK) : search;
   }
 
   /** Returns whether the last round was so recent that the past can hardly have an unknown row. */

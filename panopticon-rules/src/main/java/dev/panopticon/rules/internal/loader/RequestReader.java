@@ -6,6 +6,7 @@ import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Durations;
 import dev.panopticon.rules.internal.loader.parameter.Quantities;
+import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Choices;
 import dev.panopticon.rules.internal.schema.Level;
@@ -65,6 +66,7 @@ final class RequestReader {
     counters.read(kind);
     new CommonKeysReader(fields, context)
         .duration("window")
+        .map(this::atLeastShortWindow)
         .ifPresent(
             window -> counters.attempt(fields.keyPlace("window"), () -> check.window(window)));
     query("targets", counters, check::targets);
@@ -85,6 +87,19 @@ final class RequestReader {
           case DURATIONS -> check.latency(healthy.get());
           default -> check.failures(healthy.get());
         });
+  }
+
+  /** A fixed window of a pack grows with {@code short_window}, so that it suits slow scrapes. */
+  private Duration atLeastShortWindow(Duration window) {
+    return fields
+        .scalar("window")
+        .filter(
+            text -> Packs.contain(text.place()) && Durations.parse(text.text().strip()).isPresent())
+        .map(text -> context.parameters(text).get("short_window"))
+        .filter(Duration.class::isInstance)
+        .map(Duration.class::cast)
+        .filter(least -> least.compareTo(window) > 0)
+        .orElse(window);
   }
 
   private void query(String key, CounterReader counters, Consumer<Query> set) {

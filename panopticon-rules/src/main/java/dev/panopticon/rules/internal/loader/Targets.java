@@ -6,6 +6,8 @@ import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.promql.PromqlExpression.Selector;
 import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.promql.StoreLimits;
+import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
@@ -29,9 +31,6 @@ import java.util.stream.Collectors;
 record Targets(Lookup all, Lookup down, String prefix, String suffix) {
   /** The default retention of Prometheus. */
   private static final Duration LOOK_BACK = Duration.ofDays(15);
-
-  /** Keeps a query below the 16 kB that VictoriaMetrics accepts. */
-  private static final int NAMES_PER_QUERY = 50;
 
   /** Returns the targets, if a query of a template selects {@code up} by the name of a member. */
   static Optional<Targets> of(Query query) {
@@ -86,12 +85,13 @@ record Targets(Lookup all, Lookup down, String prefix, String suffix) {
   static List<Query> distantPast(Lookup each, List<String> names) {
     List<Query> queries = new ArrayList<>();
     try {
-      for (int from = 0; from < names.size(); from += NAMES_PER_QUERY) {
-        List<String> some = names.subList(from, Math.min(names.size(), from + NAMES_PER_QUERY));
+      for (int from = 0; from < names.size(); from += StoreLimits.MAX_LISTED) {
+        List<String> some =
+            names.subList(from, Math.min(names.size(), from + StoreLimits.MAX_LISTED));
         LabelMatcher matcher = new LabelMatcher(each.labels().get(0), some);
         String query = MatcherInserter.insert(List.of(matcher), each.written().text());
         Lookup hourly = new Lookup(Query.of(query), each.labels(), LOOK_BACK, Duration.ofHours(1));
-        queries.add(Query.of(hourly.subquery()));
+        queries.add(Query.of(hourly.subquery()).withAge(Age.LATEST));
       }
       return queries;
     } catch (PromqlException otherDialect) {

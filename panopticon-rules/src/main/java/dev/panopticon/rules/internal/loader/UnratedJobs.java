@@ -18,6 +18,7 @@ import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.promql.PromqlExpression.Selector;
+import dev.panopticon.core.promql.StoreLimits;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
@@ -55,8 +56,8 @@ public final class UnratedJobs {
 
   private static final String UNLESS = " unless on (job) ";
 
-  /** A query has its matchers twice, and VictoriaMetrics accepts 16 kB. */
-  private static final int MAX_MATCHERS_LENGTH = 7_000;
+  /** A query has its matchers twice. */
+  private static final int MAX_MATCHERS_LENGTH = StoreLimits.MAX_QUERY_BYTES / 2 - 1_000;
 
   /** The names in one matcher, which may grow by escapes. */
   private static final int MAX_NAMES_LENGTH = 3_000;

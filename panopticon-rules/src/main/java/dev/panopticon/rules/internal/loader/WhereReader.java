@@ -154,7 +154,8 @@ record WhereReader(MappingReader fields, Context context) {
       return Optional.of(query);
     }
     try {
-      Query limited = Query.of(MatcherInserter.insert(matchers, query.text()));
+      Query limited =
+          Query.of(MatcherInserter.insert(matchers, query.text())).withAge(query.purpose().age());
       context.budget().add(limited.text(), text.place());
       context.written().put(limited.text(), new WrittenQuery(query.text(), matchers));
       return Optional.of(limited);

@@ -5,7 +5,6 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
-import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.PrometheusSource;
@@ -17,10 +16,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -210,12 +207,5 @@ final class StatusOptions {
         Duration.between(began, now),
         Duration.between(statuses.get(0).at(), now),
         Optional.empty());
-  }
-
-  /** Returns the distinct queries of these clusters. */
-  static Set<Query> queries(List<Cluster> clusters) {
-    Set<Query> queries = new LinkedHashSet<>();
-    clusters.forEach(cluster -> queries.addAll(cluster.queries()));
-    return queries;
   }
 }

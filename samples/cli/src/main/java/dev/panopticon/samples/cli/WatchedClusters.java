@@ -86,7 +86,7 @@ final class WatchedClusters {
   /** Returns one snapshot for all clusters. The source can tell if only one of them is late. */
   static Snapshot snapshot(SampleSource source, List<Cluster> clusters) {
     if (clusters.isEmpty() || !source.mergesQueries()) {
-      return source.fetch(StatusOptions.queries(clusters));
+      return source.fetch(clusters.stream().flatMap(one -> one.queries().stream()).toList());
     }
     List<Snapshot> each = source.fetchEach(clusters.stream().map(Cluster::queries).toList());
     Map<Query, Answer> answers = new LinkedHashMap<>();

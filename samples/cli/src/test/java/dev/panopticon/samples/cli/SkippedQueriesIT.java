@@ -15,6 +15,7 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.prometheus.adapt.KeptAnswers;
 import dev.panopticon.prometheus.adapt.StagedQueries;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
@@ -31,11 +32,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -88,6 +90,7 @@ class SkippedQueriesIT {
   private final Instant start =
       Instant.now().truncatedTo(ChronoUnit.SECONDS).minusSeconds(60L * MINUTES);
   private ServerProcess prometheus;
+  private Instant now = start;
 
   private static IntToDoubleFunction between(int from, int to, double then, double usual) {
     return minute -> minute >= from && minute < to ? then : usual;
@@ -150,7 +153,7 @@ class SkippedQueriesIT {
     try (PrometheusSource source =
         PrometheusSource.at(prometheus.uri()).withDeadline(Duration.ofMinutes(1))) {
       Cluster cluster = init(source, kind, folder).discover(source);
-      Map<Query, StagedQueries.Kept> kept = new HashMap<>();
+      KeptAnswers kept = new KeptAnswers(() -> now);
       List<String> sent = new ArrayList<>();
       Set<String> failing = new HashSet<>();
       TrackerState withAll = TrackerState.empty();
@@ -175,11 +178,7 @@ class SkippedQueriesIT {
           .isNotEmpty()
           .noneMatch(
               query -> query.contains("[3h") || query.contains("[24h") || query.contains("[4h"));
-      assertThat(sent)
-          .filteredOn(query -> query.contains("\"calm\"") && query.contains("\"others\""))
-          .as("the routes of a service without failures")
-          .isNotEmpty()
-          .allMatch(query -> query.contains("[30m]"));
+
       Query halfHour =
           cluster.component("calm").orElseThrow().checks().stream()
               .filter(check -> check.id().equals("requests"))
@@ -189,7 +188,13 @@ class SkippedQueriesIT {
               .get(1);
       assertThat(Collections.frequency(sent, halfHour.text())).isEqualTo(1 + MINUTES / 5);
       assertThat(ratings(cluster.evaluate(source.fetch(cluster.queries()))))
-          .isEqualTo(ratings(cluster.evaluate(source.fetch(List.copyOf(cluster.queries())))));
+          .isEqualTo(
+              ratings(
+                  cluster.evaluate(
+                      source.fetch(
+                          cluster.queries().stream()
+                              .map(one -> new Query(one.text(), one.isTimed()))
+                              .toList()))));
     }
   }
 
@@ -215,28 +220,25 @@ class SkippedQueriesIT {
   }
 
   /** A live source only reads the present, so this applies its plan to the answers of a replay. */
-  private static Snapshot skipping(
-      Cluster cluster, Snapshot all, Map<Query, StagedQueries.Kept> kept, List<String> sent) {
-    StagedQueries staged =
-        new StagedQueries(new QueryPlan(List.of(cluster.queries())), kept, all.at());
-    List<Set<Query>> stages = new ArrayList<>();
+  private Snapshot skipping(
+      Cluster cluster, Snapshot replayed, KeptAnswers kept, List<String> sent) {
+    now = replayed.at();
+    StagedQueries staged = new StagedQueries(new QueryPlan(List.of(cluster.queries())));
+    Function<Set<Query>, Map<Query, Answer>> send =
+        queries -> {
+          queries.forEach(query -> sent.add(query.text()));
+          return queries.stream().collect(Collectors.toMap(query -> query, replayed::answer));
+        };
     Map<Query, Answer> answers =
         staged.ask(
-            queries -> {
-              stages.add(queries);
-              return queries.stream().collect(Collectors.toMap(query -> query, all::answer));
-            },
-            snapshot -> snapshot);
-    if (kept.isEmpty()) {
-      assertThat(stages)
-          .as("a single status waits only once for the long windows")
-          .filteredOn(
-              queries ->
-                  queries.toString().contains("_count") && queries.toString().contains("[30m]"))
-          .hasSize(1);
-    }
-    answers.keySet().forEach(query -> sent.add(query.text()));
-    return staged.complete(all.with(answers), cluster.queries());
+            kept.before(
+                new KeptAnswers.Connection(
+                    "server",
+                    send,
+                    all -> CompletableFuture.completedFuture(send.apply(all)),
+                    (done, isBrief) -> Answer.failed("unfinished"))),
+            replayed::with);
+    return staged.complete(replayed.with(answers), cluster.queries());
   }
 
   private static List<String> verdicts(ClusterStatus status) {

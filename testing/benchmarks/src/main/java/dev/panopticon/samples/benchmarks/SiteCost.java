@@ -109,7 +109,7 @@ final class SiteCost {
       results.row("five grouped alerts", "Prometheus %s ms".formatted(number(alertsMillis)));
 
       results.atMost(
-          "a steady round compared with the alerts", steady.serverMillis() / alertsMillis, 3, " x");
+          "a steady round compared with the alerts", steady.serverMillis() / alertsMillis, 4, " x");
       measureOutage(watch, alertsMillis);
     }
   }

@@ -21,8 +21,9 @@ import java.util.stream.Stream;
  * The series of a site with a scrape every 15 seconds, from 26 hours ago until 45 minutes from now.
  *
  * <p>A service has three instances, 20 routes and three status codes, and calls up to three others.
- * Its routes get less and less traffic, and one service in ten fails a request now and then. Each
- * host runs six instances.
+ * Its routes get less and less traffic, and each instance fails one request in 1,000 seconds on the
+ * first of them. One service in ten does so now and then on all routes. Each host runs six
+ * instances.
  */
 final class SiteHistory {
   /** The time from now until a quarter of the services start to fail half of their requests. */
@@ -142,17 +143,18 @@ final class SiteHistory {
     }
     for (int route = 1; route <= ROUTES; route++) {
       String own = "%s,%s=/api/resource-%d".formatted(target, kind.route(), route);
-      addRequests(kind.served(), own, 5.0 / route, service);
+      addRequests(kind.served(), own, 5.0 / route, route == 1 ? 0.001 : 0, service);
     }
     int firstCallee = CALLEES * service + 1;
     for (int callee = firstCallee; callee < Math.min(services, firstCallee + CALLEES); callee++) {
-      addRequests(kind.sent(), "%s,%s=%s".formatted(target, kind.callee(), job(callee)), 5, callee);
+      addRequests(
+          kind.sent(), "%s,%s=%s".formatted(target, kind.callee(), job(callee)), 5, 0, callee);
     }
   }
 
   /** Adds the requests that a service answers, as it or its caller counts them. */
-  private void addRequests(String timer, String own, double rate, int service) {
-    double rare = service % 10 == 0 ? rate / 2_000 : 0;
+  private void addRequests(String timer, String own, double rate, double failures, int service) {
+    double rare = service % 10 == 0 ? rate / 2_000 : failures;
     double lost = failing.contains(job(service)) ? rate / 2 : 0;
     addTimer(timer, own + "," + kind.labels(200), rate, rate - lost);
     addTimer(timer, own + "," + kind.labels(404), rate / 100, rate / 100);

@@ -2,6 +2,7 @@ package dev.panopticon.prometheus.adapt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -15,21 +16,21 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rounds on a server whose answers about the past are quick, late or failures. */
-class PastAnswersTest {
-  private static final Query YESTERDAY = Query.of("min_over_time(rate(a[10m])[1h:10m] offset 1d)");
-  private static final Query TREND = Query.of("predict_linear(a[6h], 3600)");
+class KeptAnswersTest {
+  private static final Query YESTERDAY =
+      Query.of("min_over_time(rate(a[10m])[1h:10m] offset 1d)").withAge(Age.STEP);
+  private static final Query TREND = Query.of("predict_linear(a[6h], 3600)").withAge(Age.LATEST);
   private static final Answer FOUND = Answer.of(new Sample(Labels.none(), 1, 0));
   private static final Answer SLOW = Answer.failed("slow");
   private static final Answer UNFINISHED = Answer.failed("unfinished");
 
   private int second;
-  private final PastAnswers past = new PastAnswers(() -> Instant.ofEpochSecond(second));
+  private final KeptAnswers cache = new KeptAnswers(() -> Instant.ofEpochSecond(second));
   private final List<Integer> asked = new ArrayList<>();
   private final List<Integer> waited = new ArrayList<>();
   private Answer ofPresent = FOUND;
@@ -38,55 +39,45 @@ class PastAnswersTest {
     return queries.stream().collect(Collectors.toMap(query -> query, query -> answer));
   }
 
-  private Map<Query, Answer> inForeground(Set<Query> queries) {
-    return queries.stream()
-        .collect(
-            Collectors.toMap(one -> one, one -> one.text().contains("[30m]") ? SLOW : ofPresent));
-  }
-
   private Answer round(int at, Query query, Answer answer) {
     return round(at, List.of(query), CompletableFuture.completedFuture(answer));
   }
 
   private Answer round(int at, List<Query> queries, CompletableFuture<Answer> answer) {
     second = at;
-    PastAnswers.Reader reader =
-        new PastAnswers.Reader(
+    KeptAnswers.Connection server =
+        new KeptAnswers.Connection(
+            "server",
+            present -> all(present, ofPresent),
             batch -> {
               asked.add(at);
               return answer.thenApply(one -> all(batch, one));
             },
-            done -> {
-              if (!done.isDone()) {
+            (done, isBrief) -> {
+              if (!done.isDone() && !isBrief) {
                 waited.add(at);
               }
               return UNFINISHED;
-            },
-            /* isRound= */ true);
+            });
     Set<Query> both = new HashSet<>(queries);
     both.add(Query.of("up"));
-    return past.around(this::inForeground, reader).apply(both).get(queries.get(0));
+    return cache.before(server).apply(both).get(queries.get(0));
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          min_over_time(a[1h:10m] offset 1d) * (count_over_time(a[1h:10m] offset 1d) >= bool 6) | 2
-          min_over_time(a[1h:10m] offset 1d) or 0 * count_over_time(a[4h:1h] offset 24h30m) | 2
-          min_over_time(a[1h:10m] offset 1d) / a | 3
-          min_over_time(a[1h:10m] offset 1d) - time() | 3
-          min_over_time(a[65m:10m] offset 1d) | 3
-          min_over_time(a[1h:10m] offset 0) | 3
-          a offset 1w | 3
-          """)
-  void query_withinTenMinutes_isAskedOnceIfItCannotChange(String query, int times) {
-    List<Answer> answers =
-        Stream.of(0, 599, 600).map(at -> round(at, Query.of(query), FOUND)).toList();
+  @CsvSource({"LATEST, 100 399 400 600", "MINUTES, 100 400", "STEP, 100 600"})
+  void query_isReadAsOftenAsItsAgeDemands(Age age, String seconds) {
+    for (int at : List.of(100, 399, 400, 600)) {
+      assertThat(round(at, TREND.withAge(age), FOUND)).isEqualTo(FOUND);
+    }
+    assertThat(asked).map(String::valueOf).containsExactly(seconds.split(" "));
+  }
 
-    assertThat(answers).containsOnly(FOUND);
-    assertThat(asked).hasSize(times);
+  @Test
+  void queryOfAUser_getsNoKeptAnswer_whateverItsText() {
+    assertThat(round(0, YESTERDAY, FOUND)).isEqualTo(FOUND);
+    ofPresent = Answer.of();
+    assertThat(round(1, Query.of(YESTERDAY.text()), FOUND)).isEqualTo(ofPresent);
   }
 
   @Test
@@ -100,14 +91,17 @@ class PastAnswersTest {
       assertThat(round(at, List.of(TREND), new CompletableFuture<>()))
           .isEqualTo(at <= 120 ? FOUND : UNFINISHED);
     }
-    assertThat(asked).containsExactly(0, 45).isEqualTo(waited);
+    assertThat(asked).containsExactly(0, 45);
+    assertThat(waited).containsExactly(0, 121);
   }
 
   @ParameterizedTest
   @CsvSource({"false, 3", "true, 1"})
   void manyQueries_areSentInBatches_untilOneFails(boolean fails, int batches) {
     List<Query> queries =
-        IntStream.range(0, 250).mapToObj(i -> Query.of(YESTERDAY + " * " + i)).toList();
+        IntStream.range(0, 250)
+            .mapToObj(i -> Query.of(YESTERDAY + " * " + i).withAge(Age.STEP))
+            .toList();
     CompletableFuture<Answer> late = new CompletableFuture<>();
     assertThat(round(0, queries, late)).isEqualTo(UNFINISHED);
     assertThat(asked).hasSize(1);
@@ -125,16 +119,6 @@ class PastAnswersTest {
           .isEqualTo(at == 15 || at == 30 ? SLOW : FOUND);
     }
     assertThat(asked).containsExactly(0, 15, 45, 60);
-  }
-
-  @Test
-  void halfHour_thatFailed_goesIntoTheBackgroundForAWhile() {
-    Query count = Query.of("increase(a[30m])");
-
-    assertThat(round(0, count, FOUND)).isEqualTo(SLOW);
-    assertThat(round(15, count, FOUND)).isEqualTo(FOUND);
-    assertThat(round(601, count, FOUND)).isEqualTo(SLOW);
-    assertThat(asked).containsExactly(15);
   }
 
   @Test

@@ -1,0 +1,20 @@
+package dev.panopticon.core.traffic;
+
+import dev.panopticon.core.sample.Query;
+import java.util.Optional;
+
+/**
+ * The counters from which the queries of a request check were written.
+ *
+ * @param measured the counter of failures or of seconds; empty for steady traffic
+ * @param upperBound for steady traffic, the cheaper query that can stand in for the usual rate
+ */
+public record RequestDefinition(
+    CounterQueries requests, Optional<CounterQueries> measured, Optional<Query> upperBound) {
+  /** Returns the definition of a check, given the formula of its value; empty for other checks. */
+  public static Optional<RequestDefinition> of(Object formula) {
+    return formula instanceof TrafficRule.Formula ofRule
+        ? Optional.of(ofRule.definition())
+        : Optional.empty();
+  }
+}
