@@ -6,7 +6,7 @@ import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.ProbeSteps;
-import dev.panopticon.core.plan.CheckQueries;
+import dev.panopticon.core.plan.QueryPlan;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -407,11 +407,13 @@ public final class Cluster {
   }
 
   /**
-   * Returns the queries of all checks, without duplicates. Pass the set to a source without copying
-   * it: a Prometheus source then skips the queries that cannot change a rating.
+   * Returns the queries of all checks, without duplicates. Each knows when this cluster needs it,
+   * so that a Prometheus source can skip those that cannot change a rating. To fetch several
+   * clusters at once, use {@link SampleSource#fetchEach} or a list: a set would keep only one of
+   * two equal queries.
    */
   public Set<Query> queries() {
-    return new CheckQueries(
+    return QueryPlan.queries(
         Stream.concat(
                 components.values().stream().flatMap(component -> component.checks().stream()),
                 settings.coverage.targets().stream())
