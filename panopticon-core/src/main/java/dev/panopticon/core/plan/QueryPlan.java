@@ -49,10 +49,7 @@ public final class QueryPlan {
     Set<Query> queries = new LinkedHashSet<>();
     purposes.forEach(
         (query, purpose) ->
-            queries.add(
-                purpose.equals(query.purpose())
-                    ? query
-                    : new Query(query.text(), query.isTimed(), purpose)));
+            queries.add(purpose.equals(query.purpose()) ? query : query.withPurpose(purpose)));
     return queries;
   }
 

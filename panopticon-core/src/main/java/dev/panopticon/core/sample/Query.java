@@ -2,6 +2,7 @@ package dev.panopticon.core.sample;
 
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.purpose.Purpose;
+import dev.panopticon.core.purpose.Purposes;
 
 /**
  * A PromQL query. The source of samples receives the text unchanged.
@@ -10,11 +11,8 @@ import dev.panopticon.core.purpose.Purpose;
  * @param isTimed whether each returned sample must carry the time at which it was scraped. If true,
  *     the text must be a plain {@link Selector}, such as {@code up{job="db"}}. If false, the
  *     timestamp of a sample says nothing about its age
- * @param purpose tells the sources of this library when the query is needed, and how old its answer
- *     may be. It is not API, and does not count for equality
  */
-@SuppressWarnings("exports") // applications only pass the purpose on
-public record Query(String text, boolean isTimed, Purpose purpose) {
+public record Query(String text, boolean isTimed) {
   /**
    * Creates a query from PromQL text. If {@code isTimed} is true, the query also asks when each
    * sample was scraped. That works only for a plain selector, because a computed result such as a
@@ -22,15 +20,6 @@ public record Query(String text, boolean isTimed, Purpose purpose) {
    *
    * @throws IllegalArgumentException if the text is blank, or is not a plain selector when one is
    *     needed
-   */
-  public Query(String text, boolean isTimed) {
-    this(text, isTimed, Purpose.ALWAYS);
-  }
-
-  /**
-   * Creates a query with a purpose.
-   *
-   * @hidden
    */
   public Query {
     if (text.isBlank()) {
@@ -72,10 +61,32 @@ public record Query(String text, boolean isTimed, Purpose purpose) {
    *
    * @hidden
    */
+  @SuppressWarnings("exports") // for the other modules of Panopticon
   public Query withAge(Age age) {
-    return age == purpose.age()
-        ? this
-        : new Query(text, isTimed, new Purpose(age, purpose.readers()));
+    Purpose old = purpose();
+    return age == old.age() ? this : withPurpose(new Purpose(age, old.readers()));
+  }
+
+  /**
+   * Returns an equal query that tells a source when it is needed, and how old its answer may be.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports") // for the other modules of Panopticon
+  public Query withPurpose(Purpose purpose) {
+    Query copy = new Query(text, isTimed);
+    Purposes.set(copy, purpose);
+    return copy;
+  }
+
+  /**
+   * Returns the purpose, which does not count for equality.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports") // for the other modules of Panopticon
+  public Purpose purpose() {
+    return Purposes.of(this);
   }
 
   // Written by hand, because linking the generated method adds 5 ms to the start of a process.
