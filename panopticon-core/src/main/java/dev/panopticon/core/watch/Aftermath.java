@@ -8,8 +8,10 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.traffic.Window;
 import dev.panopticon.core.watch.TrackerState.CheckMemory;
 import dev.panopticon.core.watch.TrackerState.Tracked;
 import java.time.Duration;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Keeps a repair from raising a new alarm. Requests that waited for a store end late or fail just
@@ -53,6 +56,7 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
                         memory.standing().values().stream().allMatch(start -> start.isBefore(end)))
                 .isPresent();
     return hasWaitedSinceOutage
+        || (memory.measured() == Rating.UNKNOWN && lacksShortWindow(check))
         || isLate(component, check, range)
         || (lacksRate(check) && hasReturned(component, range, rated));
   }
@@ -64,7 +68,9 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
     Duration within = check.rating() == Rating.CRITICAL ? LATE : LATE.plus(range);
     return countsRequests(check)
         && !check.check().holdTimes().worse().isZero()
-        && onPath(component).stream()
+        && Stream.concat(
+                onPath(component).stream(),
+                component.position().proxies().stream().map(Position.Proxy::id))
             .anyMatch(id -> end(Subject.component(id), Rating.CRITICAL, within).isPresent());
   }
 
@@ -131,6 +137,14 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
         && Signs.provesFault(check);
   }
 
+  /** Just after a gap, only the longer windows have results, and they may show an old outage. */
+  private static boolean lacksShortWindow(CheckStatus check) {
+    String recent = Window.recent(Duration.ZERO).name(Window.REQUESTS);
+    return check.check().question().names().contains(recent)
+        && Signs.provesFault(check)
+        && check.voters().stream().allMatch(voter -> voter.values().getOrDefault(recent, 0.0) == 0);
+  }
+
   private static boolean lacksRate(CheckStatus check) {
     return check.isAnswered()
         && !Signs.isLiveness(check.check())
@@ -138,7 +152,7 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
         && !Signs.provesFault(check);
   }
 
-  /** Returns the ids of the proxies of a component, and of all that it depends on. */
+  /** Returns the ids of all that a component depends on, directly or indirectly. */
   private Set<String> onPath(Component component) {
     Set<String> ids = new HashSet<>();
     Deque<Component> open = new ArrayDeque<>(List.of(component));
@@ -149,7 +163,7 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
         }
       }
     }
-    component.position().proxies().forEach(proxy -> ids.add(proxy.id()));
+
     ids.remove(component.id());
     return ids;
   }
