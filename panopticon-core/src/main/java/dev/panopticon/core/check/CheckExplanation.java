@@ -6,6 +6,7 @@ import dev.panopticon.core.rating.Rung;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.text.Text;
 import dev.panopticon.core.traffic.FailedSeries;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -68,7 +69,7 @@ final class CheckExplanation {
             ? List.of()
             : status.voters().stream()
                 .filter(voter -> voter.vote() == Vote.WARNING || voter.vote() == Vote.CRITICAL)
-                .map(VoterStatus::voter)
+                .map(voter -> Text.withoutEmptyItems(voter.voter()))
                 .toList();
     return faulty.isEmpty()
         ? Optional.empty()

@@ -157,7 +157,7 @@ public final class CheckClauses {
   }
 
   private static List<String> names(List<VoterStatus> voters) {
-    return voters.stream().map(VoterStatus::voter).toList();
+    return voters.stream().map(Measurement::name).toList();
   }
 
   private static String on(CheckStatus check, List<String> names) {

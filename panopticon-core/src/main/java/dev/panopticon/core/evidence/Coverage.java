@@ -118,7 +118,7 @@ public record Coverage(List<Check> targets, Set<String> ignored, List<String> sw
               job, key -> read.stream().filter(one -> one.job().matches(bare)).toList());
       List<Selector> parts = own.stream().flatMap(one -> one.up().stream()).toList();
       boolean isRead =
-          parts.isEmpty() || !target.metric().equals("up")
+          (parts.isEmpty() || !target.metric().equals("up"))
               ? !own.isEmpty()
               : parts.stream().anyMatch(one -> one.matches(target));
       if (!isRead && !ignores(target) && !isKnown.test(id(target, own.isEmpty()))) {

@@ -7,6 +7,7 @@ import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.text.Numbers;
+import dev.panopticon.core.text.Text;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -67,8 +68,8 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
                 .thenComparingDouble(voter -> voter.value().orElse(0)))
         .flatMap(
             worst -> {
-              boolean isNamed = voters.size() == 1 && fault.endsWith(" " + worst.voter());
-              String place = isNamed ? "" : place(check, worst.voter()).strip();
+              boolean isNamed = voters.size() == 1 && fault.endsWith(" " + name(worst));
+              String place = isNamed ? "" : place(check, name(worst)).strip();
               return worst.finding().map(words -> place.isEmpty() ? words : place + ", " + words);
             });
   }
@@ -80,7 +81,7 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
       return "";
     }
     List<String> parts = new ArrayList<>();
-    String name = worst.get().voter();
+    String name = name(worst.get());
     boolean isNamed = (fault + " ").contains(" " + name + " ");
     if (voters.size() == 1 ? !isNamed : !worst.get().labels().isEmpty()) {
       parts.add(place(check, name).strip());
@@ -103,8 +104,9 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
     return !by.isEmpty() && NODES.contains(by.get(0));
   }
 
-  private String name() {
-    return voter.voter();
+  /** Returns the name of a voter for a sentence, without the labels that it lacks. */
+  static String name(VoterStatus voter) {
+    return Text.withoutEmptyItems(voter.voter());
   }
 
   private double excess() {
@@ -112,8 +114,8 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
   }
 
   private String text(Check check, int failing, String fault) {
-    boolean isNamed = failing == 1 && fault.endsWith(" " + name());
-    String place = isNamed ? "" : place(check, name());
+    boolean isNamed = failing == 1 && fault.endsWith(" " + name(voter));
+    String place = isNamed ? "" : place(check, name(voter));
     List<String> parts = new ArrayList<>();
     boolean isFlag = (value == 0 || value == 1) && limit.map(Limit::number).orElse(0.0) <= 1;
     boolean isHelpful =

@@ -13,6 +13,11 @@ public final class Text {
 
   private Text() {}
 
+  /** Returns a list like {@code "a, , b"} as {@code "a, b"}. */
+  public static String withoutEmptyItems(String list) {
+    return list.replaceAll("^(, )+|, (?=, |$)", "");
+  }
+
   /** Joins up to {@code max} items and counts the rest: {@code a, b and 3 more}. */
   public static String list(Collection<?> items, int max) {
     return list(items, max, ", ", " and ");

@@ -377,6 +377,11 @@ public final class ClusterDraft {
             .toList();
     List<Target> targets = inventory.targets(Set.of(job));
     String missing = missing(job);
+    if (packs.isEmpty()
+        && components.stream()
+            .anyMatch(one -> one.jobs().contains(job) && one.keys().containsKey(Edges.BEHIND))) {
+      packs = List.of("service with the counter of its proxy");
+    }
     return (packs.isEmpty()
             ? "no pack knows it: %d, only checked for %s"
                 .formatted(targets.size(), job.pushes() ? "pushing" : "being up")
