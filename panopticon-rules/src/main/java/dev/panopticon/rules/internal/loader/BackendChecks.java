@@ -6,6 +6,7 @@ import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.promql.ExcusedTargets;
+import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.traffic.FailureRule;
 import dev.panopticon.core.traffic.LatencyRule;
@@ -138,7 +139,10 @@ record BackendChecks(
         service.with(Components.copy(own, checks, own.dependencies()).position(position).build()));
   }
 
-  /** Gives a check on errors or latency the limits that the service has for its own counter. */
+  /**
+   * Gives a check on errors or latency the strictest limits that the service has for them. Its own
+   * counter may have milder ones, if that counts work instead of requests.
+   */
   private static Mapping withLimits(Mapping keys, LoadedComponent service) {
     boolean isLatency = keys.has(RequestReader.DURATIONS);
     if (!isLatency
@@ -148,7 +152,6 @@ record BackendChecks(
     TrafficRule rule =
         service.checks().stream()
             .map(LoadedCheck::check)
-            .sorted(Comparator.comparing(check -> !check.voters().by().isEmpty()))
             .flatMap(
                 check ->
                     check
@@ -157,7 +160,11 @@ record BackendChecks(
                         .flatMap(value -> TrafficRule.of(value.formula()))
                         .stream())
             .filter(one -> isLatency ? one instanceof LatencyRule : one instanceof FailureRule)
-            .findFirst()
+            .min(
+                Comparator.comparing(
+                        (TrafficRule one) -> one.limits().otherwise() != Rating.CRITICAL)
+                    .thenComparingDouble(
+                        one -> one.limits().warning().orElse(one.limits().healthy())))
             .orElse(null);
     if (rule == null) {
       return keys;
