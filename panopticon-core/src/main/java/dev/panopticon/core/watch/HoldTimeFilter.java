@@ -213,7 +213,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     String beyond = isFarthest ? "" : isWorse ? " or worse" : " or better";
     Instant since = memory.standing().getOrDefault(measured, at);
     String held =
-        "held at %s, %s%s since %s %s"
+        "held at %s because it has been %s%s since %s %s"
             .formatted(
                 now.word(),
                 measured.word(),

@@ -131,11 +131,11 @@ class StatusTrackerTest {
         .isEqualTo(
             """
             healthy: test
-            remark: a/c: held at healthy, critical since 2026-01-01T12:00:10Z and not yet for 5m
+            remark: a/c: held at healthy because it has been critical since 2026-01-01T12:00:10Z and not yet for 5m
             """);
     assertThat(round.status().components().get(0).checks().get(0).reason())
         .isEqualTo(
-            "held at healthy, critical since 2026-01-01T12:00:10Z and not yet for 5m:"
+            "held at healthy because it has been critical since 2026-01-01T12:00:10Z and not yet for 5m:"
                 + " 0 of 1 healthy, 1 needed (cluster: 0, needs value >= 3)");
   }
 
@@ -147,7 +147,7 @@ class StatusTrackerTest {
 
     assertThat(track(cluster, single(20, "unknown")).status().remarks())
         .containsExactly(
-            "a/c: held at healthy, unknown or worse since 2026-01-01T12:00:10Z and not yet for 5m");
+            "a/c: held at healthy because it has been unknown or worse since 2026-01-01T12:00:10Z and not yet for 5m");
   }
 
   /** The answer before answered something else, or was rated by what does not hold any more. */
@@ -191,9 +191,9 @@ class StatusTrackerTest {
             """
             critical: test
             root cause: a is critical (since 2026-01-01T12:00:00Z or earlier)
-              critical: a/c: held at critical, healthy since 2026-01-01T12:00:10Z and not yet for\
+              critical: a/c: held at critical because it has been healthy since 2026-01-01T12:00:10Z and not yet for\
              1m30s: 1 of 1 healthy
-            remark: a/c: held at critical, healthy since 2026-01-01T12:00:10Z and not yet for 1m30s
+            remark: a/c: held at critical because it has been healthy since 2026-01-01T12:00:10Z and not yet for 1m30s
             """);
   }
 
@@ -232,10 +232,10 @@ class StatusTrackerTest {
             """
             unknown: test
             root cause: source is unknown, affects a
-              1 check is not answered: held at unknown, healthy since 2026-01-01T12:00:10Z and not\
+              1 check is not answered: held at unknown because it has been healthy since 2026-01-01T12:00:10Z and not\
              yet for 1m
             affected: a is unknown because 1 of 1 checks not answered
-            remark: a/c: held at unknown, healthy since 2026-01-01T12:00:10Z and not yet for 1m
+            remark: a/c: held at unknown because it has been healthy since 2026-01-01T12:00:10Z and not yet for 1m
             """);
   }
 

@@ -217,10 +217,10 @@ class RuleTestsTest {
             at 1m: host: expected critical, was healthy
               peers is healthy: 2 of 2 healthy, one more loss is critical
             at 1m: web: expected critical, was healthy
-              answers is healthy: held at healthy, critical since 1970-01-01T00:01:00Z and not yet for 2m: 2 of 2 critical (a: 0, b: 0, needs value == 1)
+              answers is healthy: held at healthy because it has been critical since 1970-01-01T00:01:00Z and not yet for 2m: 2 of 2 critical (a: 0, b: 0, needs value == 1)
             at 1m: cluster: expected critical, was healthy
               healthy: pair
-              remark: web/answers: held at healthy, critical since 1970-01-01T00:01:00Z and not yet for 2m""");
+              remark: web/answers: held at healthy because it has been critical since 1970-01-01T00:01:00Z and not yet for 2m""");
   }
 
   @Test
@@ -291,7 +291,7 @@ class RuleTestsTest {
         .isEqualTo(
             """
             at 1m: web/answers: expected critical, was healthy
-              held at healthy, critical since 1970-01-01T00:01:00Z and not yet for 2m: 2 of 2 critical (a: 0, b: 0, needs value == 1)""");
+              held at healthy because it has been critical since 1970-01-01T00:01:00Z and not yet for 2m: 2 of 2 critical (a: 0, b: 0, needs value == 1)""");
   }
 
   @Test
