@@ -16,6 +16,10 @@ parameters:
     type: duration
     default: 1m
     description: "the recent time in which a fault must still show; at least three scrape intervals"
+  coredns_forward_bucket:
+    type: text
+    default: "4.096"
+    description: "seconds within which 99 % of the upstream answers must come; a bound of the histogram, such as 0.256, 0.512, 1.024 or 2.048"
 voters: { at-least: coredns_instances }
 roles:
   coredns: { description: CoreDNS itself, optional: true, played-by: coredns }
@@ -64,8 +68,8 @@ checks:
         - sum by (instance) (rate(coredns_proxy_request_duration_seconds_count{job="${coredns_job}",proxy_name="forward"}[5m]))
         - sum by (instance) (rate(coredns_forward_request_duration_seconds_count{job="${coredns_job}"}[5m]))
       fast:
-        - sum by (instance) (rate(coredns_proxy_request_duration_seconds_bucket{job="${coredns_job}",proxy_name="forward",le="4.096"}[5m]))
-        - sum by (instance) (rate(coredns_forward_request_duration_seconds_bucket{job="${coredns_job}",le="4.096"}[5m]))
+        - sum by (instance) (rate(coredns_proxy_request_duration_seconds_bucket{job="${coredns_job}",proxy_name="forward",le="${coredns_forward_bucket}"}[5m]))
+        - sum by (instance) (rate(coredns_forward_request_duration_seconds_bucket{job="${coredns_job}",le="${coredns_forward_bucket}"}[5m]))
     absent: 0
     value: fast
     healthy: fast >= 0.99 * answers       # coredns-mixin: 4 s, critical; this is the nearest bound

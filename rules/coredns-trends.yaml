@@ -3,7 +3,7 @@ panopticon: 1
 component: coredns-trends
 title: CoreDNS (trends)
 description: Response times and failures of DNS queries.
-runbook: "First: `kubectl -n kube-system logs -l k8s-app=kube-dns --tail=100`, then check the upstream servers."
+runbook: "First: `dig @INSTANCE NAME`, then read the log of CoreDNS and check the upstream servers."
 parameters:
   coredns_instances: { type: number, min: 1, description: number of instances; the least number if it varies }
   coredns_job:
@@ -20,6 +20,10 @@ parameters:
     type: duration
     default: 1m
     description: "the recent time in which a fault must still show; at least three scrape intervals"
+  coredns_bucket:
+    type: text
+    default: "4.096"
+    description: "seconds within which 99 % of the answers must come; a bound of the histogram, such as 0.256, 0.512, 1.024 or 2.048"
 voters: { at-least: coredns_instances }
 roles:
   coredns: { description: the instances themselves, optional: true, played-by: coredns }
@@ -79,7 +83,7 @@ checks:
     queries:
       itself: coredns_build_info{job="${coredns_job}"}
       answers: sum by (instance) (rate(coredns_dns_request_duration_seconds_count{job="${coredns_job}"}[5m]))
-      fast: sum by (instance) (rate(coredns_dns_request_duration_seconds_bucket{job="${coredns_job}",le="4.096"}[5m]))
+      fast: sum by (instance) (rate(coredns_dns_request_duration_seconds_bucket{job="${coredns_job}",le="${coredns_bucket}"}[5m]))
     absent: 0
     value: fast
     idle: answers <= 0
@@ -106,7 +110,7 @@ checks:
     fault: refuses its new configuration
     unit: failed reloads
     runbook: >-
-      First: `kubectl -n kube-system logs -l k8s-app=kube-dns --tail=100 | grep -i reload`, then correct the Corefile.
+      First: `curl -s http://INSTANCE:9153/metrics | grep coredns_reload`, then find the error in the log, and correct the Corefile.
       CoreDNS still serves with the old one, but an instance that restarts will not come up.
     # The counter never falls, but each attempt has a hash of its own. So the last attempt has failed if the counter is
     # higher than it was under any other hash. The warning ends after a day.

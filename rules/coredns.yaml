@@ -57,7 +57,7 @@ checks:
     title: Name resolution plugin
     fault: runs without its name resolution plugin
     runbook: >-
-      First: `kubectl -n kube-system get configmap coredns -o yaml` shows whether the Corefile has the plugin. Then read
+      First: `curl -s http://INSTANCE:9153/metrics | grep plugin_enabled` lists the plugins. Then read the Corefile, and
       the log after the last reload.
     query: coredns_plugin_enabled{job="${coredns_job}",name="${coredns_plugin}"}   # no series for one that is off
     healthy: value == 1

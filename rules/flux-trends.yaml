@@ -27,9 +27,9 @@ checks:
   reconciliations:
     title: Reconciliations of resources
     fault: has resources that do not become ready
-    # Each retry turns False into Unknown, and each state is a series of its own. So the query asks: not ready now, nor
-    # when the time began, nor in between. It adds a 0 for each kind: only a dead exporter gives no sample.
-    # The second half asks the same of the Flux Operator.
+    # Each retry turns False into Unknown, and each state is a series of its own. So the query finds resources that
+    # are not ready now, were not ready `flux_ready_minutes` ago, and were never ready in between. It adds a 0 for each
+    # kind, so only a dead exporter gives no sample. The part in `label_replace` does the same for the Flux Operator.
     query: >-
       max by (customresource_kind, exported_namespace, name) (
       max_over_time(gotk_resource_info{job="${flux_state_job}",suspended!="true",ready=~"False|Unknown"}[5m])

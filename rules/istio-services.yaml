@@ -138,8 +138,9 @@ checks:
     window: 3m            # or short_window, if that is longer
     healthy: calls_steady
     symptom: false        # a silent callee does not explain it
-    # Its deployment wants no pods, or it is not the first silent service of a chain: all of its callers of the last hours
-    # and of yesterday had steady calls too, and get none now.
+    # No fault if its deployment wants no pods (the first line), or if its callers have fallen silent too. The count before
+    # `== bool` is of its callers in the last four hours and yesterday. The count after it is of those among them that
+    # got `calls_steady` calls a second then, and get none now.
     unless: >-
       count(max(kube_deployment_spec_replicas{deployment="${name}"}) == 0)
       or count(max_over_time(group by (source_workload) (istio_requests_total{reporter=~"source|waypoint",destination_workload="${name}"})[4h:30m])

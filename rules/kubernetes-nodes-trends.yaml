@@ -62,7 +62,8 @@ checks:
       A full node takes no more pods.
     queries:
       most: max by (node) (kube_node_status_capacity{job="${kubernetes_state_job}",resource="pods"})
-      # 0 where nothing runs, as long as there are pod metrics at all.
+      # Counts the running pods of each node. The part after `or` gives an empty node 0, but only if both metrics of pods
+      # exist, so that missing metrics do not look like free room.
       running: count by (node) (max by (namespace, pod, node) (kube_pod_info{job="${kubernetes_state_job}",node!=""}) * on (namespace, pod) group_left () (max by (namespace, pod) (kube_pod_status_phase{job="${kubernetes_state_job}",phase="Running"}) == 1)) or 0 * max by (node) (kube_node_status_capacity{job="${kubernetes_state_job}",resource="pods"}) * on () group_left () count(kube_pod_info{job="${kubernetes_state_job}",node!=""}) * on () group_left () count(kube_pod_status_phase{job="${kubernetes_state_job}",phase="Running"})
       # Room on a control plane node, or on one that is cordoned or down, is of no use to new pods.
       closed: kube_node_spec_taint{job="${kubernetes_state_job}",key=~"node-role.kubernetes.io/(control-plane|master)|node.kubernetes.io/(unschedulable|not-ready|unreachable)",effect="NoSchedule"}

@@ -20,6 +20,11 @@ parameters:
     default: 15           # the mixin of Kubernetes
     min: 1
     description: minutes that a pod may wait for its start
+  kubernetes_cron_delay:
+    type: number
+    default: 600          # ours
+    min: 0
+    description: seconds by which a cron job may start late
   kubernetes_job_hours:
     type: number
     default: 12           # the mixin
@@ -67,6 +72,7 @@ checks:
     unit: seconds
     runbook: "First: `kubectl describe pod -n NAMESPACE POD`: no node has room, an image cannot be pulled, or a volume is missing."
     # Pods of jobs may queue, and a scheduling gate holds a pod back on purpose.
+    # The last line adds a 0 for each namespace, so that a healthy cluster has samples too.
     query: >-
       max by (namespace, pod) (
       (time() - kube_pod_created{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}"} > 60 * ${kubernetes_pending})
@@ -108,6 +114,8 @@ checks:
     fault: have a job that failed or hangs
     runbook: "First: `kubectl describe job -n NAMESPACE JOB`, then `kubectl logs -n NAMESPACE job/JOB`."
     # A failed job stays until somebody deletes it: after a day it is no news. `cron-jobs` rates those of cron jobs.
+    # The first `max` finds failed jobs, and the second those that run for more than `kubernetes_job_hours`.
+    # The last line adds a 0 for each namespace, so that a healthy cluster has samples too.
     query: >-
       max by (namespace, job_name) (
       (kube_job_failed{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}",condition="true"} == 1)
@@ -124,14 +132,16 @@ checks:
     title: Failed and overdue cron jobs
     fault: have a cron job that failed or is overdue
     runbook: "First: `kubectl get jobs -n NAMESPACE`, then `kubectl logs -n NAMESPACE job/JOB` for the last run."
-    # The last run did not succeed and has ended, or the next one should have begun ten minutes ago. Ours.
+    # The last run did not succeed and has ended, or the next one should have begun `kubernetes_cron_delay` seconds ago.
     # A frequent job that retries is always active, so a failed run since the last success counts as well.
+    # That is the part with `kube_job_owner`. Suspended cron jobs are left out.
+    # The last line adds a 0 for each namespace, so that a healthy cluster has samples too.
     query: >-
       max by (namespace, cronjob) (((
       (kube_cronjob_status_last_schedule_time{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}"}
       unless on (namespace, cronjob) (kube_cronjob_status_last_successful_time{job="${kubernetes_state_job}"}
       >= kube_cronjob_status_last_schedule_time{job="${kubernetes_state_job}"}))
-      or (time() - kube_cronjob_next_schedule_time{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}"} > 600))
+      or (time() - kube_cronjob_next_schedule_time{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}"} > ${kubernetes_cron_delay}))
       and on (namespace, cronjob) (kube_cronjob_status_active{job="${kubernetes_state_job}"} == 0)
       or max by (namespace, cronjob) (label_replace(
       kube_job_owner{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}",owner_kind="CronJob"}

@@ -44,7 +44,8 @@ checks:
         sum without (user)
         (max_over_time(pgbouncer_pools_client_waiting_connections{job="${pgbouncer_job}",database!="pgbouncer"}[${short_window}])
         or pgbouncer_pools_client_waiting_connections{job="${pgbouncer_job}",database!="pgbouncer"})
-      # The databases that were in use during the last hour, and are not now. Each database gets this count.
+      # Counts the databases that were in use during the last hour, and are not now. The last two lines add 0 for each
+      # database, which only copies that count to all of them, so that `idle` can read it.
       stopped: >-
         count without (database)
         ((rate(pgbouncer_stats_totals_server_in_transaction_seconds_total{job="${pgbouncer_job}",database!="pgbouncer"}[${short_window}])

@@ -52,8 +52,9 @@ checks:
       samples older than the write-ahead log are lost.
     queries:
       appended: rate(prometheus_tsdb_head_samples_appended_total{job="${prometheus_job}"}[5m]) or rate(prometheus_agent_samples_appended_total{job="${prometheus_job}"}[5m])
-      # Newer servers know what each queue received. A queue that has sent nothing yet has no timestamp: its lag
-      # is the age of the server. No series at all without remote write.
+      # The time of the newest sample received, minus that of the newest one sent. Newer servers report the former for each
+      # queue (first query), older ones once. For a queue that has sent nothing, `0 * ... +` puts in the start of the
+      # server. There is no series without remote write.
       behind:
         - max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="${prometheus_job}"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="${prometheus_job}"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="${prometheus_job}"} + on (instance) group_left () process_start_time_seconds{job="${prometheus_job}"}))
         - max by (instance) (max_over_time(prometheus_remote_storage_highest_timestamp_in_seconds{job="${prometheus_job}"}[5m]) - ignoring (remote_name, url) group_right () (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="${prometheus_job}"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="${prometheus_job}"} + on (instance) group_left () process_start_time_seconds{job="${prometheus_job}"}))

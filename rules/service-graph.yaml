@@ -93,8 +93,9 @@ checks:
     window: graph_window
     healthy: calls_steady
     symptom: false        # a silent callee does not explain it
-    # Its deployment wants no pods, or it is not the first silent service of a chain: all of its callers of the last hours
-    # and of yesterday had steady calls too, and get none now.
+    # No fault if its deployment wants no pods (the first line), or if its callers have fallen silent too. The count before
+    # `== bool` is of its callers in the last four hours and yesterday. The count after it is of those among them that
+    # got `calls_steady` calls a second then, and get none now.
     unless: >-
       count(max(kube_deployment_spec_replicas{deployment="${name}"}) == 0)
       or count(max_over_time(group by (client) (traces_service_graph_request_total{server="${name}"})[4h:30m])
