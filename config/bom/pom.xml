@@ -46,6 +46,11 @@
         <artifactId>panopticon-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>dev.panopticon</groupId>
+        <artifactId>panopticon-status-page</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

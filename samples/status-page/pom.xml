@@ -10,9 +10,10 @@
 
   <artifactId>panopticon-status-page</artifactId>
   <name>Panopticon status page</name>
-  <description>The page on the wall: a cluster seen at one glance, and down to the number that is to blame.</description>
+  <description>The status page that panopticon serve runs, with all libraries in one jar.</description>
 
   <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
     <tests.forks>2</tests.forks>
     <javalin.version>7.2.3</javalin.version>
     <!-- 2.5.250 and 2.5.252 lose committed rows when the process is killed: see ArchiveTest. -->
@@ -154,7 +155,32 @@
   </dependencies>
 
   <build>
+    <finalName>status-page</finalName>
     <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <!-- The jar of the last build has the libraries of that build in it. -->
+          <forceCreation>true</forceCreation>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <!-- With the jar, each library would be on the class path twice. -->
+          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <pomElements>
+            <!-- They are in the jar. -->
+            <dependencies>remove</dependencies>
+          </pomElements>
+        </configuration>
+      </plugin>
       <!-- What lays out the map. This is the newest dagre that a Maven repository has. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -193,9 +219,6 @@
               <goal>shade</goal>
             </goals>
             <configuration>
-              <finalName>status-page</finalName>
-              <shadedArtifactAttached>true</shadedArtifactAttached>
-              <shadedClassifierName>runnable</shadedClassifierName>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <filters>
                 <filter>

@@ -82,6 +82,19 @@
     </dependency>
     <dependency>
       <groupId>dev.panopticon</groupId>
+      <artifactId>panopticon-status-page</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.panopticon</groupId>
       <artifactId>panopticon-bom</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

@@ -117,8 +117,10 @@ class InstallingIT {
   }
 
   @Test
-  void command_fromTheRepository_runsByItself() throws Exception {
+  void command_fromTheRepository_runsByItself_andFindsThePage() throws Exception {
     assertThat(shop.run(manual("dependency:copy "))).contains("etcd.yaml");
+    // Only the help of the page itself has this option.
+    assertThat(shop.run(manual("serve --help"))).contains("--heartbeat");
   }
 
   private static OutsideProject withReadmeProgram(String name) throws IOException {

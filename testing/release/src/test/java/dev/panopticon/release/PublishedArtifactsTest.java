@@ -39,7 +39,7 @@ class PublishedArtifactsTest {
 
   @Test
   void versions_inTheManual_areOurs() throws IOException {
-    assertThat(Checkout.find(MANUAL, "(?:<version>|panopticon-\\w+:)([^<\"\\s]+)"))
+    assertThat(Checkout.find(MANUAL, "(?:<version>|panopticon-[\\w-]+:)([^<\"\\s]+)"))
         .containsOnly(Checkout.elements(ROOT.resolve("pom.xml"), "version").get(0));
   }
 
