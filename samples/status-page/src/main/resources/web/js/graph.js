@@ -2,7 +2,7 @@
 
 import { clipped, h, svg } from "./dom.js";
 import { FEW, ordered } from "./groups.js";
-import { impactWord, lineOf } from "./impact.js";
+import { impactWord, isDrawn, lineOf } from "./impact.js";
 import { layout } from "./layout.js";
 import { quiet } from "./parts.js";
 import { colour, shape, word } from "./rating.js";
@@ -55,7 +55,7 @@ function lane(components, loss, dependencies, { room, linkTo }) {
   // The lost node explains those that lost an instance, so the lines among them are left out.
   const edges = [
     ...hit.map((id) => ({ from: id, to: null, impact: "hard", carries: true })),
-    ...dependencies.filter(({ from, to }) => !(hit.includes(from) && hit.includes(to))),
+    ...dependencies.filter(isDrawn).filter(({ from, to }) => !(hit.includes(from) && hit.includes(to))),
   ].filter(({ from, to }) => indexOf(from) >= 0 && indexOf(to) >= 0);
   const ends = edges.map(({ from, to }) => [indexOf(to), indexOf(from)]);
   const { width, height, boxes: places, paths } = layout(boxes.map(sizeOf), ends, room);

@@ -1,4 +1,4 @@
-// Many components as columns of names, by the groups of the rules.
+// Many components as columns of names, by the groups or stacks of the rules.
 
 import { h, named, clipped } from "./dom.js";
 import { folded, sectionWith } from "./parts.js";
@@ -24,7 +24,7 @@ export function ordered(status) {
  * Returns at most six columns `{ title, members }`; a long group takes several. Groups are given up if there are
  * more than six, or if a column would have more than `mostRows` names.
  */
-export function inColumns(components, status, mostRows = Infinity) {
+export function inColumns(components, status, mostRows) {
   const titles = [...new Set(status.components.map((one) => one.group))];
   if (titles.length > 1 && titles.length <= COLUMNS) {
     const columns = split(
@@ -50,6 +50,16 @@ function split(groups) {
   );
 }
 
+/** Draws the members of each group with `listOf`. A single group needs no heading. */
+export function underHeadings(components, status, listOf) {
+  const titles = [...new Set(status.components.map((one) => one.group))];
+  if (titles.length < 2) return listOf(components);
+  return titles.map((title) => {
+    const members = components.filter((one) => one.group === title);
+    return members.length > 0 && [h("h3", { class: "heading" }, named(title || "Others")), listOf(members)];
+  });
+}
+
 /** A section of names; `linkTo` returns the attributes of the link to a component, and `stripOf` its history. */
 export function names(title, components, status, linkTo, stripOf) {
   const finder = h(
@@ -65,6 +75,7 @@ export function names(title, components, status, linkTo, stripOf) {
       h("a", { ...linkTo(one.id), title: clipped(one.title, 200) }, named(one.title)),
       one.maintenance && " (maintenance)",
       stripOf?.(one),
+      one.traffic && status.state === "rated" && h("p", { class: "traffic" }, one.traffic),
     );
   if (status.components.length > MAX_NAMES) {
     return sectionWith(count(status.components.length, "component"), finder, "names", byGroup(status, item));
@@ -73,13 +84,7 @@ export function names(title, components, status, linkTo, stripOf) {
     title,
     finder,
     "names",
-    h(
-      "div",
-      { class: "names" },
-      inColumns(components, status).map((column) =>
-        h("div", {}, column.title && h("h3", {}, named(column.title)), h("ul", {}, column.members.map(item))),
-      ),
-    ),
+    underHeadings(components, status, (members) => h("ul", { class: "names" }, members.map(item))),
   );
 }
 

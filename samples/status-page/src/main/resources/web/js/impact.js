@@ -19,6 +19,11 @@ export function lineOf({ impact, measured }) {
   return Object.hasOwn(WORDS, impact) ? impact : "own";
 }
 
+/** A guess is drawn only while it explains a fault. */
+export function isDrawn(edge) {
+  return edge.carries || lineOf(edge) !== "maybe";
+}
+
 /** An impact as people read it. */
 export function impactWord(impact) {
   return Object.hasOwn(WORDS, impact) ? `${impact}: ${WORDS[impact]}` : `custom: ${impact}`;

@@ -144,6 +144,33 @@ public final class Component {
     return position;
   }
 
+  /**
+   * Returns the stacks of this component, in which {@code all} stands for every stack.
+   *
+   * @hidden
+   */
+  public List<String> stacks() {
+    return position.stacks();
+  }
+
+  /**
+   * Returns whether this component and another have a stack in common.
+   *
+   * @hidden
+   */
+  public boolean sharesStackWith(Component other) {
+    return Position.overlap(stacks(), other.stacks());
+  }
+
+  /**
+   * Returns whether this is a service in a stack, rather than a store or proxy, for example.
+   *
+   * @hidden
+   */
+  public boolean isServiceOfStack() {
+    return position.depth() > 0 && !stacks().isEmpty();
+  }
+
   @Override
   public String toString() {
     return "component " + id;

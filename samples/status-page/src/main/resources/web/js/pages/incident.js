@@ -13,7 +13,7 @@ import { clock, date, inLocalTime, length, momentAfter } from "../time.js";
 import { count, listed } from "../words.js";
 
 const PAST = { is: "was", are: "were", has: "had", have: "had" };
-const SIMPLE_CLAUSE = /^([^,:;]+?) (is|are|has|have) ((?:(?! (?:and|but|that) )[^,:;])+)$/;
+const SIMPLE_CLAUSE = /^([^,:;]+?) (is|are|has|have) ((?:(?! (?:and|or|but|that) )[^,:;])+)$/;
 const ACTIONS = { acknowledgement: "Acknowledged", silence: "Alerts silenced", maintenance: "Maintenance" };
 const MAX_PHASES = 3;
 

@@ -5,7 +5,7 @@ import { get } from "../api.js";
 import { h, prose, svg } from "../dom.js";
 import { graph } from "../graph.js";
 import { FEW, names, ordered } from "../groups.js";
-import { IMPACTS, impactWord, lineOf } from "../impact.js";
+import { IMPACTS, impactWord, isDrawn, lineOf } from "../impact.js";
 import { columns, quiet, row, rows, section, sectionWith } from "../parts.js";
 import { isHealthy } from "../rating.js";
 import { relations } from "../relations.js";
@@ -72,7 +72,7 @@ function reach({ causes, components }) {
 }
 
 function legend(edges) {
-  const used = new Set(edges.map(lineOf));
+  const used = new Set(edges.filter(isDrawn).map(lineOf));
   return h(
     "ul",
     { class: "legend small muted", "aria-label": "Kinds of lines" },

@@ -2,7 +2,7 @@
 
 import { care, controls } from "../acknowledge.js";
 import { clipped, h, named, prose } from "../dom.js";
-import { FEW, ordered } from "../groups.js";
+import { FEW, ordered, underHeadings } from "../groups.js";
 import { firstRows, folded, quiet, row, rows, section, sectionWith } from "../parts.js";
 import { glyph, isHealthy, voteOf, word, worstFirst } from "../rating.js";
 import { stateOf } from "../say.js";
@@ -50,10 +50,11 @@ export function componentRows(shown, stripOf) {
     furtherFaults(status.causes.slice(MAX_FAULTS), faults.slice(MAX_FAULTS)),
     list("Also not healthy", "unexplained", unexplained),
     isFew
-      ? list(
+      ? left.size > 0 &&
+        section(
           left.size === status.components.length ? allWell : count(left.size, "healthy component"),
           "others",
-          [...left],
+          underHeadings([...left], status, plainRows),
         )
       : isHealthy(status) && section("No faults", "others", quiet(`${allWell}.`)),
   ];
@@ -120,7 +121,11 @@ function fault(cause, index, members, affected, status) {
 }
 
 function list(title, id, components) {
-  return components.length > 0 && section(title, id, firstRows(components.map((one) => withStrip(one, text(one)))));
+  return components.length > 0 && section(title, id, plainRows(components));
+}
+
+function plainRows(components) {
+  return firstRows(components.map((one) => withStrip(one, text(one))));
 }
 
 function withStrip(component, content, cells) {

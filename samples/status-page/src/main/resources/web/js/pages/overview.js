@@ -86,7 +86,7 @@ async function loadPast(status) {
   const key = JSON.stringify([
     status?.rules.loaded,
     status?.since,
-    status?.components.map((one) => one.rating),
+    status?.components.map((one) => [one.rating, one.explainedBy]),
   ]);
   if (kept?.key !== key || kept.hasFailed || performance.now() - kept.at > KEEP_MILLIS) {
     const asked = [get("history", { hours: HOURS, components: true }), get("changes", { hours: HOURS }), get("map")];

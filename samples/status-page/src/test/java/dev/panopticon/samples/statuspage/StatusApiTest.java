@@ -123,7 +123,8 @@ class StatusApiTest {
                 + ",\"sinceStart\":"
                 + status.path("sinceStart")
                 + ",\"headline\":\"Docker Swarm is critical\","
-                + "\"sentence\":\"Stops without Consul.\",\"group\":\"\",\"labels\":{},\"worst\":null,"
+                + "\"sentence\":\"Stops without Consul.\",\"group\":\"\",\"traffic\":\"\","
+                + "\"labels\":{},\"worst\":null,"
                 + "\"needs\":[\"consul\",\"docker\"],\"front\":false,\"nodes\":[],\"checks\":[]}");
   }
 

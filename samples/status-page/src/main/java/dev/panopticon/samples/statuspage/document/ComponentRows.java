@@ -1,5 +1,6 @@
 package dev.panopticon.samples.statuspage.document;
 
+import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.insight.Distances;
@@ -11,6 +12,7 @@ import dev.panopticon.samples.statuspage.summary.Headline;
 import dev.panopticon.samples.statuspage.summary.Nodes;
 import dev.panopticon.samples.statuspage.summary.Summary;
 import dev.panopticon.samples.statuspage.summary.Titles;
+import dev.panopticon.samples.statuspage.summary.Traffic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -20,11 +22,15 @@ final class ComponentRows {
   /** Up to this many nodes have a column each. */
   private static final int MAX_COLUMNS = 8;
 
+  private static final String ALL_STACKS = "all";
+
   private final Summary summary;
   private final StoredState stored;
   private final Distances distances;
   private final Nodes nodes;
   private final Set<ComponentStatus> front;
+  private final Set<String> families;
+  private final boolean hasSeveralStacks;
 
   ComponentRows(Summary summary, StoredState stored) {
     this.summary = summary;
@@ -32,6 +38,15 @@ final class ComponentRows {
     distances = Distances.ofInstances(summary.status());
     nodes = new Nodes(summary);
     front = Set.copyOf(Headline.front(summary.status()));
+    Cluster cluster = summary.status().cluster();
+    families = cluster.discovery().map(found -> found.members().keySet()).orElse(Set.of());
+    hasSeveralStacks =
+        cluster.components().stream()
+                .flatMap(one -> one.stacks().stream())
+                .filter(stack -> !stack.equals(ALL_STACKS))
+                .distinct()
+                .count()
+            > 1;
   }
 
   JsonObject row(ComponentStatus status) {
@@ -55,7 +70,10 @@ final class ComponentRows {
         .withAll(StatusDocument.since(summary.round().since(Subject.component(id))))
         .with("headline", ComponentText.headline(status))
         .with("sentence", ComponentText.sentence(summary, status))
-        .with("group", component.displayGroup())
+        .with("group", heading(component))
+        .with(
+            "traffic",
+            Traffic.of(status).filter(any -> summary.state() == Summary.State.RATED).orElse(""))
         .with("labels", StatusDocument.labels(summary.status().cluster().labelsOf(id)))
         .with("worst", CheckDocument.worst(status))
         .with("needs", ComponentText.needs(component))
@@ -66,6 +84,17 @@ final class ComponentRows {
             status.checks().stream()
                 .map(check -> CheckDocument.brief(summary.round(), status, check))
                 .toList());
+  }
+
+  /** A written group wins over the stack. The id of a family is only the default of its members. */
+  private String heading(Component component) {
+    String group = component.displayGroup();
+    List<String> stacks = component.stacks();
+    boolean isWritten = !group.isEmpty() && !families.contains(group);
+    if (isWritten || !hasSeveralStacks || stacks.isEmpty()) {
+      return group;
+    }
+    return stacks.size() > 1 || stacks.contains(ALL_STACKS) ? "Shared" : stacks.get(0);
   }
 
   private List<JsonObject> cells(String component) {

@@ -9,6 +9,7 @@ import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.samples.statuspage.json.JsonObject;
+import dev.panopticon.samples.statuspage.summary.ComponentText;
 import dev.panopticon.samples.statuspage.summary.Titles;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,25 +39,59 @@ public final class MapDocument {
       nodes.add(node(component));
       edges.addAll(
           edges(component, status, guesses.getOrDefault(component.component().id(), Set.of())));
+      edges.addAll(guessedCalls(component, status));
     }
     return JsonObject.of("nodes", nodes).with("edges", edges);
   }
 
   /**
-   * Returns the targets of the {@code maybe} dependencies in the rule files, by component. All
-   * others are calls that discovery found. What every member of a family has is from its template.
+   * Returns the targets of the {@code maybe} dependencies that are guesses, by component. All
+   * others are measured calls. What every member of a family has is from its template.
    */
   private static Map<String, Set<String>> guesses(Cluster cluster, Cluster written) {
     Map<String, Set<String>> guesses = new HashMap<>();
     Cluster rules = cluster.discovery().isPresent() ? written : cluster;
     rules.components().forEach(one -> guesses.put(one.id(), maybe(rules, one.id())));
+    Set<String> discovered = new HashSet<>();
     for (List<String> members :
         cluster.discovery().map(Discovery::members).orElse(Map.of()).values()) {
       Set<String> shared = members.size() < 2 ? new HashSet<>() : maybe(cluster, members.get(0));
       members.forEach(id -> shared.retainAll(maybe(cluster, id)));
       members.forEach(id -> guesses.computeIfAbsent(id, any -> new HashSet<>()).addAll(shared));
+      discovered.addAll(members);
+    }
+    // A stack guesses dependencies on anything but other services, and none between members.
+    for (Component from : cluster.components()) {
+      Set<String> own = guesses.computeIfAbsent(from.id(), any -> new HashSet<>());
+      for (String id : maybe(cluster, from.id())) {
+        Component to = cluster.component(id).orElseThrow();
+        if (from.isServiceOfStack() && to.isServiceOfStack()) {
+          own.remove(id);
+        } else if (from.sharesStackWith(to)
+            && !(discovered.contains(from.id()) && discovered.contains(id))) {
+          own.add(id);
+        }
+      }
     }
     return guesses;
+  }
+
+  /** Guessed calls are no dependencies. Returns an edge to each cause that only they lead to. */
+  private static List<JsonObject> guessedCalls(ComponentStatus from, ClusterStatus status) {
+    Component component = from.component();
+    Set<String> reached = new HashSet<>(Set.of(component.id()));
+    for (String id : ComponentText.needs(component)) {
+      reached.add(id);
+      status.component(id).ifPresent(needed -> reached.addAll(needed.explainedBy()));
+    }
+    return from.explainedBy().stream()
+        .filter(id -> from.isExplainedByGuess() && !reached.contains(id))
+        .flatMap(id -> status.cluster().component(id).stream())
+        .filter(cause -> !ComponentText.needs(cause).contains(component.id()))
+        .map(
+            cause ->
+                edge(component, cause.id(), Impact.maybe().word(), true).with("measured", false))
+        .toList();
   }
 
   private static Set<String> maybe(Cluster cluster, String id) {

@@ -164,11 +164,11 @@ public final class ComponentText {
     if (checks.isEmpty() || unmeasured.isPresent()) {
       return unmeasured.map(this::ofCheck);
     }
-    if (status.service() == ServiceState.WORKING) {
-      return Optional.of("Serves its requests.");
-    }
-    return Optional.of(
-        checks.size() + Text.plural(checks.size(), " check passes.", " checks pass."));
+    String state =
+        status.service() == ServiceState.WORKING
+            ? "Serves its requests"
+            : checks.size() + Text.plural(checks.size(), " check passes", " checks pass");
+    return Optional.of(state + Traffic.of(status).map(text -> " (" + text + ").").orElse("."));
   }
 
   private String ofCheck(CheckStatus check) {

@@ -14,11 +14,25 @@ public record Fact(String label, String text) {
     Cause cause = summary.causes().get(0);
     String users = summary.sentences().users().replaceFirst("^users are affected: ", "");
     return Stream.of(
-            new Fact("Users", users.isEmpty() ? "" : users + "."),
+            new Fact("Users", users.isEmpty() ? "" : users + origin(summary, cause) + "."),
             new Fact("Cause", cause(summary, cause)),
             new Fact("Changed", cause.change()))
         .filter(fact -> !fact.text().isEmpty())
         .toList();
+  }
+
+  /** The worst harm may be in another stack than the cause on the next line. */
+  private static String origin(Summary summary, Cause cause) {
+    return Symptom.worst(summary.status(), id -> true)
+        .map(symptom -> symptom.component().component().id())
+        .filter(id -> !reaches(cause, id) && summary.sentences().users().contains(id))
+        .filter(id -> summary.causes().stream().anyMatch(other -> reaches(other, id)))
+        .map(id -> ", because of another fault")
+        .orElse("");
+  }
+
+  private static boolean reaches(Cause cause, String id) {
+    return cause.components().contains(id) || cause.affected().contains(id);
   }
 
   /** If only its requests show the fault of a service, the first line has the number already. */

@@ -1,0 +1,71 @@
+package dev.panopticon.samples.statuspage.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.panopticon.samples.statuspage.RunningPage;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A site of two stacks, in which a service takes its entrance down. */
+@ExtendWith(Chromium.Shared.class)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class StacksIT {
+  private static final String RULES =
+      """
+      panopticon: 1
+      cluster: site
+      by: []
+      components:
+        web: { stack: shop, checks: { c: { query: bad, symptom: true, healthy: value == 1 } } }
+        cart: { stack: shop, checks: { c: { query: bad, symptom: true, healthy: value == 1 } } }
+        db: { stack: shop, checks: { c: { query: good, healthy: value == 1 } } }
+        tax: { stack: billing, checks: { c: { query: good, symptom: true, healthy: value == 1 } } }
+        pay:
+          stack: billing
+          group: Money
+          depends-on: { tax: maybe }
+          checks: { c: { query: good, symptom: true, healthy: value == 1 } }
+        cache: { stack: all, checks: { c: { query: good, healthy: value == 1 } } }
+      """;
+
+  @Test
+  void overview_groupsByStack_andDrawsOnlyGuessesThatExplain(Chromium chromium, @TempDir Path temp)
+      throws Exception {
+    Path rules = Files.writeString(temp.resolve("site.yaml"), RULES);
+    Path samples = Files.writeString(temp.resolve("site.prom"), "good 1\nbad 0\n");
+    try (RunningPage served = LabPage.serve(temp, rules, "--interval=1s", "--samples", samples);
+        Visit visit = chromium.visit(served.origin())) {
+      visit.open("/").awaitRating("critical");
+      assertThat(visit.at("#others h3"))
+          .hasText(new String[] {"shop", "billing", "Money", "Shared"});
+      assertThat(visit.at(".edge.is-maybe")).hasAttribute("data-edge", "web cart");
+      assertThat(visit.at(".edge.is-call")).hasAttribute("data-edge", "pay tax");
+
+      assertThat(visit.at(".say")).not().containsText("because of another fault");
+
+      String stranger =
+          "  ads: { stack: media, checks: { c: { query: bad, symptom: true, healthy: value == 1 } } }\n";
+      Files.writeString(rules, RULES + stranger);
+      assertThat(visit.at(".say")).containsText("because of another fault");
+
+      Files.writeString(rules, RULES.replace("billing", "shop").replace("    group: Money\n", ""));
+      assertThat(visit.at("#others h3")).hasCount(0);
+
+      Object headline =
+          visit
+              .page()
+              .evaluate(
+                  """
+              async () => (await import("/js/pages/incident.js")).headlineOf(
+                { headline: "Redis is down or refuses connections", to: "x", length: 60, removed: [] })
+              """);
+      assertThat((String) headline).endsWith(": Redis is down or refuses connections");
+      visit.assertQuiet();
+    }
+  }
+}
