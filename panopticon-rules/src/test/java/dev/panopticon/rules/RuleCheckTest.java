@@ -220,16 +220,14 @@ class RuleCheckTest {
   }
 
   @Test
-  void check_nameInUpperCase_isNotPassedOverSilently() {
+  void check_nameInUpperCase_isReadLikeAnyOther() {
     folder
-        .write("cluster.yaml", CLUSTER)
-        .write("parts/web.yaml", WEB)
-        .write("tests/web.YAML", "panopticon-tests: 1\n");
+        .write("cluster.YAML", CLUSTER.replace("web.yaml", "web.Yml"))
+        .write("parts/web.Yml", WEB);
+    assertThat(check("")).isEmpty();
 
-    assertThat(check(""))
-        .isEqualTo(
-            "rules/tests/web.YAML: error: this file is ignored: write .yaml or .yml in lower case"
-                + " [PAN-002]");
+    folder.write("cluster.YAML", CLUSTER + "nonsense: 1\n");
+    assertThat(check("")).contains("cluster.YAML:", "nonsense");
   }
 
   @Test

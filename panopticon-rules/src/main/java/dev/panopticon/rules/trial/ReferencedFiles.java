@@ -25,7 +25,7 @@ final class ReferencedFiles {
   static Optional<String> refusalAsRules(Path file) {
     try {
       String name = file.toRealPath().toString();
-      return name.endsWith(".yaml") || name.endsWith(".yml") || Files.isDirectory(file)
+      return name.matches("(?is).*\\.ya?ml") || Files.isDirectory(file)
           ? Optional.empty()
           : Optional.of("must be a .yaml file");
     } catch (IOException missing) {

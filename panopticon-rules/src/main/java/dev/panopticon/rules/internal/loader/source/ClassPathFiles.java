@@ -28,7 +28,7 @@ record ClassPathFiles(FileParser parser, Problems problems) {
   /** Reads a file of the application itself, which may be packed in a jar. */
   private Optional<Mapping> readResource(Path file, Place place, String called) {
     String name = name(file);
-    if (!name.matches("(?s).*\\.ya?ml")) {
+    if (!name.matches("(?is).*\\.ya?ml")) {
       problems.add(
           Code.FILE, place, called + " is not a rule file: its name must end with .yaml or .yml");
       return Optional.empty();

@@ -51,6 +51,7 @@ public final class ClientFiles {
     if (hasVersion || hasRules) {
       return CLIENT_TOP_KEY.matcher(text).find();
     }
-    return name.matches("(?s)(?:.*[/\\\\:])?client\\.ya?ml") || CLIENT_KEY.matcher(text).find();
+    return name.matches("(?s)(?:.*[/\\\\:])?client\\.(?i:ya?ml)")
+        || CLIENT_KEY.matcher(text).find();
   }
 }

@@ -119,7 +119,7 @@ final class DiskFiles {
    * must not quote lines of other files.
    */
   private static boolean isCalled(Path file) throws IOException {
-    return file.toRealPath().toString().matches("(?s).*\\.ya?ml");
+    return file.toRealPath().toString().matches("(?is).*\\.ya?ml");
   }
 
   private static InputStream stream(Path file) throws IOException {
@@ -165,7 +165,7 @@ final class DiskFiles {
           files
               .limit(MAX_NAMES)
               .map(path -> path.getFileName().toString())
-              .filter(other -> other.endsWith(".yaml") || other.endsWith(".yml"))
+              .filter(other -> other.matches("(?is).*\\.ya?ml"))
               .sorted()
               .toList();
       return names.stream()

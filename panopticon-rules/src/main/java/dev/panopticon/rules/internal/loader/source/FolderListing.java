@@ -9,8 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -25,16 +23,12 @@ final class FolderListing {
   static List<Path> filesBelow(Path folder, Problems problems) {
     try (Stream<Path> below = Files.walk(walked(folder))) {
       Path root = walked(folder);
-      Map<Boolean, List<Path>> files =
-          below
-              .map(file -> folder.resolve(root.relativize(file)))
-              .filter(file -> file.toString().matches("(?is).*\\.ya?ml"))
-              .filter(file -> isShown(folder.relativize(file)) && Files.isRegularFile(file))
-              .sorted()
-              .collect(
-                  Collectors.partitioningBy(file -> file.toString().matches("(?s).*\\.ya?ml")));
-      files.getOrDefault(false, List.of()).forEach(upperCase -> refuseName(upperCase, problems));
-      return files.getOrDefault(true, List.of());
+      return below
+          .map(file -> folder.resolve(root.relativize(file)))
+          .filter(file -> file.toString().matches("(?is).*\\.ya?ml"))
+          .filter(file -> isShown(folder.relativize(file)) && Files.isRegularFile(file))
+          .sorted()
+          .toList();
     } catch (IOException | UncheckedIOException bad) {
       problems.add(
           Code.FILE,
@@ -47,13 +41,6 @@ final class FolderListing {
   /** A walk follows no link, not even the one that it begins with. */
   private static Path walked(Path folder) throws IOException {
     return Files.isSymbolicLink(folder) ? folder.toRealPath() : folder;
-  }
-
-  private static void refuseName(Path upperCase, Problems problems) {
-    problems.add(
-        Code.FILE,
-        Place.whole(Source.of(upperCase.toString(), "")),
-        "this file is ignored: write .yaml or .yml in lower case");
   }
 
   private static boolean isShown(Path below) {
