@@ -15,18 +15,21 @@ import java.util.function.Function;
 /** Prints a paragraph for each cause: what broke, what changed, what to do, and its effects. */
 final class CauseText {
   private static final int MAX_OTHER_FAULTS = 3;
+  private static final int MAX_CAUSES = 10;
 
   private record Paragraph(Rating rating, List<String> lines) {}
 
   private CauseText() {}
 
   /**
-   * Returns the lines of all paragraphs, the worst cause first.
+   * Returns the lines about the worst causes, and counts the others.
    *
    * @param hint returns further advice for a cause
    */
   static List<String> of(ClusterStatus status, Function<RootCause, Optional<String>> hint) {
-    List<Cause> causes = status.causes();
+    List<Cause> all =
+        status.causes().stream().sorted(Comparator.comparing(Cause::rating).reversed()).toList();
+    List<Cause> causes = all.size() > MAX_CAUSES + 1 ? all.subList(0, MAX_CAUSES) : all;
     // With several outages, every fault and first step comes before any other detail.
     boolean areSeveral = causes.stream().filter(CauseText::isCriticalComponent).count() > 1;
     List<Paragraph> paragraphs = new ArrayList<>();
@@ -47,10 +50,13 @@ final class CauseText {
       paragraphs.add(paragraph(cause.rating(), cause.sentence(), details));
     }
     paragraphs.addAll(postponed);
-    return paragraphs.stream()
-        .sorted(Comparator.comparing(Paragraph::rating).reversed())
-        .flatMap(paragraph -> paragraph.lines().stream())
-        .toList();
+    paragraphs.sort(Comparator.comparing(Paragraph::rating).reversed());
+    List<String> lines = new ArrayList<>();
+    paragraphs.forEach(paragraph -> lines.addAll(paragraph.lines()));
+    if (causes.size() < all.size()) {
+      lines.add("There are %d more root causes.".formatted(all.size() - causes.size()));
+    }
+    return lines;
   }
 
   private static boolean isCriticalComponent(Cause cause) {

@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Prints a status as text: the headline, the reasons, and a table of components. */
@@ -39,7 +38,6 @@ final class StatusText {
   /** A table with more rows than this is shortened, or divided by the groups of its components. */
   private static final int MANY_ROWS = 30;
 
-  private static final int MAX_CAUSES = 10;
   private static final Comparator<ComponentStatus> WORST_FIRST =
       Comparator.comparing(ComponentStatus::rating).reversed();
 
@@ -63,25 +61,13 @@ final class StatusText {
    */
   static String brief(
       ClusterStatus status, Colours colours, Function<RootCause, Optional<String>> hint) {
-    List<String> causes = firstParagraphs(CauseText.of(status, hint));
+    List<String> causes = CauseText.of(status, hint);
     List<String> notes =
         new ArrayList<>(painted(status.remarks().stream().map(one -> "remark: " + one), colours));
     if (!causes.isEmpty()) {
       notes.add("'panopticon status -v' shows all reasons");
     }
     return blocks(List.of(verdict(status, colours), causes, briefTable(status, colours), notes));
-  }
-
-  /** Keeps the paragraphs of the worst causes. Each starts with a line that is not indented. */
-  private static List<String> firstParagraphs(List<String> lines) {
-    int[] starts =
-        IntStream.range(0, lines.size()).filter(i -> !lines.get(i).startsWith(" ")).toArray();
-    if (starts.length <= MAX_CAUSES + 1) {
-      return lines;
-    }
-    List<String> first = new ArrayList<>(lines.subList(0, starts[MAX_CAUSES]));
-    first.add("There are %d more root causes.".formatted(starts.length - MAX_CAUSES));
-    return first;
   }
 
   /** Lists many components under the headings of their groups, the worst first. */

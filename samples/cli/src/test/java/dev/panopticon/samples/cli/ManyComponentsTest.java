@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,26 @@ class ManyComponentsTest {
     assertThat(lines)
         .hasSizeLessThan(45)
         .contains("There are 80 more root causes.", "  jobs: 90 critical, 10 healthy");
+  }
+
+  @Test
+  void brief_sevenCausesWithDetails_doesNotCountTheDetailsAsCauses() {
+    StringBuilder rules =
+        new StringBuilder("panopticon: 1\ncluster: shop\nvoters: 1\ncomponents:\n");
+    StringBuilder samples = new StringBuilder();
+    for (int i = 0; i < 7; i++) {
+      rules.append(
+          "  db%d: { jobs: db%1$d }\n  app%1$d: { jobs: app, depends-on: db%1$d }\n".formatted(i));
+      samples.append("up{job=\"db%d\",instance=\"a\"} 0\n".formatted(i));
+    }
+    samples.append("up{job=\"app\",instance=\"a\"} 1\n");
+    Cluster cluster = RuleFiles.parse("shop", rules.toString(), Map.of());
+    ClusterStatus status =
+        cluster.evaluate(RecordedSamples.of(SampleText.parse(samples.toString()), Instant.EPOCH));
+
+    assertThat(StatusText.brief(status, Colours.OFF))
+        .contains("More about db6:")
+        .doesNotContain("more root causes");
   }
 
   @Test
