@@ -55,6 +55,9 @@ class HiddenFaultsTest {
       textBlock =
           """
           query: disk, unit: ratio, healthy: value < @ | 90 | 0.9 | so write 0.9
+          query: @_latency_seconds, healthy: value < 300 | api | mail_queue | so write 0.3
+          query: @_latency_seconds, healthy: value < 600 | storage | export_job | so write 0.6
+          query: @ http_sync_seconds, healthy: value < 900 | `` | time() - | so write 0.9
           query: disk_ratio, healthy: value < 0.8, warning: value < @ | 90 | 0.9 | so write 0.9
           query: 1 - fs_free_bytes / fs_size_bytes, healthy: value < @ | 85 | 0.85 | so write 0.85
           queries: { a: open_fds, b: max_fds }, value: a / b, healthy: value < @ | 80 | 0.8 | so write 0.8

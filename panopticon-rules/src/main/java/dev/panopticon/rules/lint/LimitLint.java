@@ -18,6 +18,11 @@ final class LimitLint implements CheckLint {
   private static final Pattern OF_REQUESTS =
       Pattern.compile("request|latency|response|http|probe_duration|handling");
 
+  /** Ages and background work, for which minutes are an ordinary limit. */
+  private static final Pattern OF_SLOW_WORK =
+      Pattern.compile(
+          "timestamp|last|start|oldest|queue|(^|_)(age|job|task|batch|cron|backup|replication)s?_");
+
   private static final double HOUR_MILLIS = 3_600_000;
 
   @Override
@@ -120,14 +125,15 @@ final class LimitLint implements CheckLint {
     if (isPercentage) {
       return "the value is 1 at 100 %, so write " + scaled(limit, -2);
     }
-    return measured.scale() == Measurement.Scale.SECONDS
-            && isLikeMilliseconds(measured.metric(), limit)
+    boolean isAge = measured.scale() == Measurement.Scale.SECONDS_AGO;
+    return (isAge || measured.scale() == Measurement.Scale.SECONDS)
+            && isLikeMilliseconds(measured.metric(), isAge, limit)
         ? "the value is in seconds, so write " + scaled(limit, -3) + " for that many milliseconds"
         : "";
   }
 
-  private static boolean isLikeMilliseconds(String metric, double limit) {
-    if (OF_REQUESTS.matcher(metric).find() && !metric.matches(".*(timestamp|last|start).*")) {
+  private static boolean isLikeMilliseconds(String metric, boolean isAge, double limit) {
+    if (OF_REQUESTS.matcher(metric).find() && !isAge && !OF_SLOW_WORK.matcher(metric).find()) {
       return limit >= 100;
     }
     // Whole hours in milliseconds, or a lag in thousands that is no round time in seconds.

@@ -29,6 +29,7 @@ record Measurement(Scale scale, String metric) {
     RATIO,
     PERCENT,
     SECONDS,
+    SECONDS_AGO,
     SECONDS_LEFT,
     BYTES,
     OTHER
@@ -95,7 +96,7 @@ record Measurement(Scale scale, String metric) {
           yield left.in(Scale.SECONDS_LEFT);
         }
         if (first.equals("time()")) {
-          yield right.in(Scale.SECONDS);
+          yield right.in(Scale.SECONDS_AGO);
         }
         boolean keepsScale = (first.equals("1") && right.isQuotient()) || left.scale == right.scale;
         yield keepsScale ? UNKNOWN.in(right.scale) : UNKNOWN;
