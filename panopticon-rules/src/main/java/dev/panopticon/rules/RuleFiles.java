@@ -19,7 +19,6 @@ import dev.panopticon.rules.problem.Problems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +33,10 @@ import java.util.function.Function;
  * <em>component files</em>, each of which holds the checks of one component. Rule files can declare
  * <em>parameters</em>, such as the number of nodes, whose values are set in the cluster file or by
  * the application.
+ *
+ * <p>Loading logs the likely mistakes that can hide a fault, such as a limit in the wrong unit, to
+ * the {@link System.Logger} with the name of this class. The first watch that rates the rules with
+ * a Prometheus server adds those that only the server reveals, such as a misspelt metric.
  */
 public final class RuleFiles {
   private static final String SCHEMA = "panopticon.schema.json";
@@ -59,10 +62,7 @@ public final class RuleFiles {
    * @throws RuleFilesException if the files contain an error; the exception lists all problems
    */
   public static Cluster load(Path clusterFile, Map<String, ?> parameters) {
-    if (SourceFiles.isOnClassPath(clusterFile.toString())) {
-      return load(clusterFile.toString(), parameters);
-    }
-    return orThrow(problems -> new ClusterLoader(problems).load(clusterFile, parameters)).cluster();
+    return loaded(clusterFile, parameters).logged().cluster();
   }
 
   /**
@@ -89,7 +89,7 @@ public final class RuleFiles {
    * @throws RuleFilesException if the files contain an error; the exception lists all problems
    */
   public static Cluster load(String location, Map<String, ?> parameters) {
-    return loaded(location, parameters).cluster();
+    return loaded(location, parameters).logged().cluster();
   }
 
   /**
@@ -97,32 +97,39 @@ public final class RuleFiles {
    * rules can be healthy during a fault, such as a limit in the wrong unit. These are some of the
    * warnings of {@link #lint}.
    *
-   * @param onWarning is called for each warning that the files do not suppress
+   * @param onWarning is called for each warning that the files do not suppress, instead of the
+   *     logger
    * @throws RuleFilesException if the files contain an error; the exception lists all problems
    */
   public static Cluster load(
       String location, Map<String, ?> parameters, Consumer<Problem> onWarning) {
-    LoadedCluster loaded = loaded(location, parameters);
-    warnings(loaded).forEach(onWarning);
-    return loaded.cluster();
+    RuleWarnings warnings = loaded(location, parameters);
+    warnings.ofFiles().forEach(onWarning);
+    return warnings.cluster();
   }
 
-  static List<Problem> warnings(LoadedCluster loaded) {
-    return Lint.hidingFaults(loaded, LocalDate.now(ZoneId.systemDefault()));
+  private static RuleWarnings loaded(String location, Map<String, ?> parameters) {
+    return SourceFiles.isOnClassPath(location)
+        ? loaded(loader -> loader.load(location, parameters))
+        : loaded(Path.of(location), parameters);
   }
 
-  private static LoadedCluster loaded(String location, Map<String, ?> parameters) {
-    return orThrow(
-        problems ->
-            SourceFiles.isOnClassPath(location)
-                ? new ClusterLoader(problems).load(location, parameters)
-                : new ClusterLoader(problems).load(Path.of(location), parameters));
+  private static RuleWarnings loaded(Path file, Map<String, ?> parameters) {
+    return SourceFiles.isOnClassPath(file.toString())
+        ? loaded(file.toString(), parameters)
+        : loaded(loader -> loader.load(file, parameters));
+  }
+
+  private static RuleWarnings loaded(Function<ClusterLoader, Optional<LoadedCluster>> read) {
+    return new RuleWarnings(
+        orThrow(problems -> read.apply(new ClusterLoader(problems))),
+        () -> read.apply(new ClusterLoader(new Problems())));
   }
 
   /**
    * Loads a cluster from the text of a cluster file or a component file. The text can include and
    * extend the ready-made rule files that come with Panopticon, such as {@code
-   * classpath:postgres.yaml}, but no other files.
+   * classpath:postgres-exporter.yaml}, but no other files.
    *
    * @param name the name that error messages show in place of a file name
    * @param parameters values for the parameters of the rules, as described at {@link #load(Path,
@@ -130,8 +137,7 @@ public final class RuleFiles {
    * @throws RuleFilesException if the text contains an error; the exception lists all problems
    */
   public static Cluster parse(String name, String yaml, Map<String, ?> parameters) {
-    return orThrow(problems -> new ClusterLoader(problems).loadText(name, yaml, parameters))
-        .cluster();
+    return loaded(loader -> loader.loadText(name, yaml, parameters)).logged().cluster();
   }
 
   /**

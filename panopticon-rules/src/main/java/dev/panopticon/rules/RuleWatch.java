@@ -8,14 +8,10 @@ import dev.panopticon.rules.internal.loader.ClusterLoader;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.source.SeenFiles;
 import dev.panopticon.rules.internal.loader.source.SourceFiles;
-import dev.panopticon.rules.live.LiveCheck;
 import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.rules.problem.Problems;
-import java.lang.ref.SoftReference;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * is one to two intervals after the last write. This avoids loading a half-written file, which
  * might be valid but lack some checks, and so hide the faults that those checks would find.
  *
- * <p>If the changed files contain an error, the last valid rules stay in effect.
+ * <p>If the changed files contain an error, the last valid rules stay in effect. The errors are
+ * logged like the warnings of {@link RuleFiles}.
  */
 public final class RuleWatch implements AutoCloseable {
   private static final Duration DEFAULT_PERIOD = Duration.ofSeconds(1);
@@ -55,11 +52,6 @@ public final class RuleWatch implements AutoCloseable {
   private @Nullable Loaded pending;
 
   private volatile State state;
-
-  /**
-   * The parsed files are large and rarely needed again, so they are reloaded if memory was short.
-   */
-  private volatile SoftReference<LoadedCluster> parsed = new SoftReference<>(null);
 
   /** The result of reloading the rule files after a change. */
   public sealed interface Reload {
@@ -87,15 +79,14 @@ public final class RuleWatch implements AutoCloseable {
   }
 
   /** The result of loading files with this content. */
-  private record Loaded(
-      SeenFiles seen, Optional<Cluster> cluster, List<Problem> problems, List<Problem> warnings) {
+  private record Loaded(SeenFiles seen, Optional<RuleWarnings> rules, List<Problem> problems) {
     boolean isCurrent(Path clusterFile) {
       return seen.isCurrent(clusterFile);
     }
   }
 
   /** The set of files that was loaded last, and the cluster of the last valid set. */
-  private record State(Loaded last, Cluster good, List<Problem> warnings) {}
+  private record State(Loaded last, RuleWarnings good) {}
 
   private RuleWatch(Builder builder) {
     clusterFile = builder.clusterFile;
@@ -106,8 +97,7 @@ public final class RuleWatch implements AutoCloseable {
     state =
         new State(
             first,
-            first.cluster().orElseThrow(() -> new RuleFilesException(first.problems())),
-            first.warnings());
+            first.rules().orElseThrow(() -> new RuleFilesException(first.problems())).logged());
   }
 
   /** Returns a builder for watching the given cluster file and the files it includes. */
@@ -117,7 +107,7 @@ public final class RuleWatch implements AutoCloseable {
 
   /** Returns the cluster from the most recent valid version of the files. Never blocks. */
   public Cluster cluster() {
-    return state.good();
+    return state.good().cluster();
   }
 
   /**
@@ -133,26 +123,19 @@ public final class RuleWatch implements AutoCloseable {
    * as a limit in the wrong unit. Never blocks.
    */
   public List<Problem> warnings() {
-    return state.warnings();
+    return state.good().ofFiles();
   }
 
   /**
-   * Returns the likely mistakes that keep checks of a status healthy, and that only the source can
-   * reveal: a misspelt selector in a check that tolerates missing series, and failing requests that
-   * no check counts. This sends a few queries for the selectors that are not from a pack, so call
-   * it once after loading, and not in each round.
+   * Returns the likely mistakes that only the source can reveal, such as a misspelt job or metric,
+   * and failing requests that no check counts. This sends a few queries for the selectors that are
+   * not from a pack, so call it once after loading, and not in each round.
    *
    * @param status a status of {@link #cluster()}
    * @param source the Prometheus server that the status is from
    */
   public List<Problem> warnings(ClusterStatus status, SampleSource source) {
-    return Optional.ofNullable(parsed.get())
-        .or(() -> read(new ClusterLoader(new Problems())))
-        .map(
-            rules ->
-                LiveCheck.hidingFaults(
-                    rules, LocalDate.now(ZoneId.systemDefault()), status, source))
-        .orElse(List.of());
+    return state.good().ofSource(status, source);
   }
 
   /**
@@ -195,14 +178,12 @@ public final class RuleWatch implements AutoCloseable {
     if (isAsBefore || closed.getCount() == 0) {
       return;
     }
-    state =
-        new State(
-            loaded,
-            loaded.cluster().orElse(state.good()),
-            loaded.cluster().isPresent() ? loaded.warnings() : state.warnings());
+    state = new State(loaded, loaded.rules().map(RuleWarnings::logged).orElse(state.good()));
+    RuleWarnings.log("the changed rule files are not in effect: ", loaded.problems());
     listener.accept(
         loaded
-            .cluster()
+            .rules()
+            .map(RuleWarnings::cluster)
             .<Reload>map(Reload.Taken::new)
             .orElseGet(() -> new Reload.Refused(loaded.problems())));
   }
@@ -210,14 +191,10 @@ public final class RuleWatch implements AutoCloseable {
   private Loaded load() {
     Problems problems = new Problems();
     ClusterLoader loader = new ClusterLoader(problems);
-    Optional<LoadedCluster> cluster = read(loader);
-    cluster.ifPresent(rules -> parsed = new SoftReference<>(rules));
-    List<Problem> wrong = cluster.isPresent() ? List.of() : problems.sorted();
-    return new Loaded(
-        loader.seen(),
-        cluster.map(LoadedCluster::cluster),
-        wrong,
-        cluster.map(RuleFiles::warnings).orElse(List.of()));
+    Optional<RuleWarnings> rules =
+        read(loader)
+            .map(one -> new RuleWarnings(one, () -> read(new ClusterLoader(new Problems()))));
+    return new Loaded(loader.seen(), rules, rules.isPresent() ? List.of() : problems.sorted());
   }
 
   private Optional<LoadedCluster> read(ClusterLoader loader) {

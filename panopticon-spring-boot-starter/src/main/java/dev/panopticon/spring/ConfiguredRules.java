@@ -6,7 +6,6 @@ import dev.panopticon.rules.RuleFilesException;
 import dev.panopticon.rules.RuleWatch;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,16 +28,9 @@ final class ConfiguredRules {
           "Set it to a cluster file, for example to classpath:rules/cluster.yaml.");
     }
     Path file = within(properties.root(), Path.of(rules.replaceFirst("^file:", "")));
-    CompletableFuture<RuleWatch> started = new CompletableFuture<>();
-    RuleWatch watch =
-        validated(
-            RuleWatch.builder(file)
-                    .parameters(properties.parameters())
-                    .onReload(reload -> WatchLog.reload(reload, started.join()))
-                ::start);
-    started.complete(watch);
-    watch.warnings().forEach(WatchLog::warning);
-    return watch;
+    return validated(
+        RuleWatch.builder(file).parameters(properties.parameters()).onReload(WatchLog::reload)
+            ::start);
   }
 
   private static Path within(@Nullable String root, Path file) {
@@ -56,7 +48,7 @@ final class ConfiguredRules {
   static Cluster load(PanopticonProperties properties, List<Cluster> beans) {
     String rules = properties.rules();
     if (rules != null) {
-      return validated(() -> RuleFiles.load(rules, properties.parameters(), WatchLog::warning));
+      return validated(() -> RuleFiles.load(rules, properties.parameters()));
     }
     if (beans.size() != 1) {
       throw InvalidConfigurationException.property(

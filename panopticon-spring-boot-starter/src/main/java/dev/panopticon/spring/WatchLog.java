@@ -5,9 +5,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.VisibleText;
 import dev.panopticon.core.watch.CauseEvent;
 import dev.panopticon.core.watch.Transition;
-import dev.panopticon.rules.RuleWatch;
 import dev.panopticon.rules.RuleWatch.Reload;
-import dev.panopticon.rules.problem.Problem;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -55,21 +53,9 @@ final class WatchLog {
     LOG.warn("{}", VisibleText.of(problem));
   }
 
-  static void reload(Reload reload, RuleWatch rules) {
-    if (reload instanceof Reload.Refused refused) {
-      refused.problems().forEach(WatchLog::refused);
-    } else {
+  static void reload(Reload reload) {
+    if (reload instanceof Reload.Taken) {
       LOG.info("the changed rule files are in effect");
-      rules.warnings().forEach(WatchLog::warning);
     }
-  }
-
-  static void warning(Problem problem) {
-    LOG.warn("{}", problem.toString().lines().findFirst().orElse(""));
-  }
-
-  private static void refused(Problem problem) {
-    String line = problem.toString().lines().findFirst().orElse("");
-    LOG.warn("the changed rule files are not in effect: {}", line);
   }
 }

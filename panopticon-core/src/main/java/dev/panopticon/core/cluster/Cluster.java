@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -67,6 +68,7 @@ public final class Cluster {
     Map<String, String> labels = Map.of();
     Set<String> disabled = Set.of();
     Coverage coverage = Coverage.NONE;
+    BiConsumer<ClusterStatus, SampleSource> reviewer = (status, source) -> {};
 
     Settings(String id) {
       this.id = id;
@@ -81,6 +83,7 @@ public final class Cluster {
       labels = other.labels;
       disabled = other.disabled;
       coverage = other.coverage;
+      reviewer = other.reviewer;
     }
 
     List<Object> values() {
@@ -225,6 +228,28 @@ public final class Cluster {
   @SuppressWarnings("exports") // for the other modules of Panopticon
   public Cluster withCoverage(Coverage coverage) {
     return with(copy -> copy.coverage = coverage);
+  }
+
+  /**
+   * Returns a copy with a function that a watch calls after each round. It must not block.
+   *
+   * <p><b>Internal:</b> public only so that rule files can be compared with their source.
+   *
+   * @hidden
+   */
+  public Cluster withReviewer(BiConsumer<ClusterStatus, SampleSource> reviewer) {
+    return with(copy -> copy.reviewer = reviewer);
+  }
+
+  /**
+   * Returns the function that a watch calls after each round.
+   *
+   * <p><b>Internal:</b> public only for the other packages of Panopticon.
+   *
+   * @hidden
+   */
+  public BiConsumer<ClusterStatus, SampleSource> reviewer() {
+    return settings.reviewer;
   }
 
   Coverage coverage() {

@@ -199,5 +199,8 @@ final class WatchedCluster {
   private void publish(Round round) {
     lastNanos = settings.clock().nanos();
     results.publish(round);
+    if (settings.source() instanceof WatchSource.Samples samples) {
+      rated.reviewer().accept(round.status(), samples.source());
+    }
   }
 }

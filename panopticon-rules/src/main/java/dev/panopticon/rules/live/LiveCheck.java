@@ -41,6 +41,9 @@ import java.util.stream.Collectors;
  * where the rules do not match the samples that come back.
  */
 public final class LiveCheck {
+  private static final Set<Code> SHOWN_BY_STATUS =
+      Set.of(Code.TOO_FEW_VOTERS, Code.TOO_MANY_VOTERS, Code.NEVER_USABLE);
+
   private final LoadedCluster rules;
   private final LoadedCluster loaded;
   private final Snapshot snapshot;
@@ -156,7 +159,8 @@ public final class LiveCheck {
   }
 
   /**
-   * Returns the mistakes that keep checks of a status healthy, and that only the source can reveal.
+   * Returns the mistakes that only the source can reveal, and that keep checks of a status healthy
+   * or look like an outage.
    *
    * <p><b>Internal:</b> public only for the other packages of Panopticon. Use {@code RuleWatch}.
    *
@@ -168,11 +172,49 @@ public final class LiveCheck {
     LoadedCluster loaded = rules.withMembersOf(status.cluster());
     Problems problems = new Problems();
     try {
-      hidingFaults(rules, loaded, Findings.of(loaded, today, problems), status, source);
+      Findings findings = Findings.of(loaded, today, problems);
+      hidingFaults(rules, loaded, findings, status, source);
+      inspectRated(loaded, findings, status, source);
     } catch (Problems.Ended limitExceeded) {
       // The warnings up to the limit are enough.
     }
-    return problems.sorted();
+    // A status itself says how many instances it has found, and whether their numbers are usable.
+    return problems.sorted().stream().filter(one -> !SHOWN_BY_STATUS.contains(one.code())).toList();
+  }
+
+  /** Inspects as {@link #of} does, but without taking the gaps of an outage for mistakes. */
+  private static void inspectRated(
+      LoadedCluster loaded, Findings findings, ClusterStatus status, SampleSource source) {
+    Snapshot snapshot = status.scenario().snapshot();
+    SampleSource lenient = queries -> withEmptyAnswers(source.fetch(queries));
+    String host = loaded.cluster().hostLabel();
+    MisspeltSelectors selectors = new MisspeltSelectors(snapshot);
+    RawCounters counters = new RawCounters();
+    FailureLabels failures = new FailureLabels();
+    UnjoinableSamples joins =
+        new UnjoinableSamples(snapshot, host, new UnpairedSamples(host, lenient));
+    Set<Place> reported = reported(findings);
+    for (LoadedComponent component : loaded.components()) {
+      Findings ofComponent = findings.within(component.source().map());
+      Set<String> healthy = healthy(status, component);
+      selectors.addFailing(component, healthy, ofComponent);
+      for (LoadedCheck check : component.checks()) {
+        if (healthy.contains(check.check().id())
+            && !UnmeasuredChecks.isOfPack(check)
+            && isUnreported(check, reported)) {
+          Findings ofCheck = ofComponent.within(check.map());
+          failures.add(component, check, snapshot, ofCheck);
+          counters.add(check, snapshot, ofCheck);
+          joins.report(check, ofCheck);
+          // Missing samples are not reported, as a healthy check may wait for its first series.
+          new SampleInspector(check, snapshot, host, ofCheck)
+              .inspect(new MissingSamples(lenient, loaded.written()));
+        }
+      }
+    }
+    selectors.report(lenient);
+    counters.report(source);
+    failures.report(source);
   }
 
   private static void hidingFaults(
@@ -184,19 +226,11 @@ public final class LiveCheck {
     MisspeltSelectors selectors = new MisspeltSelectors(status.scenario().snapshot());
     UncountedFailures uncounted = new UncountedFailures(loaded);
     CappedQuantiles quantiles = new CappedQuantiles();
-    Set<Place> reported =
-        findings.problems().sorted().stream().map(Problem::place).collect(Collectors.toSet());
+    Set<Place> reported = reported(findings);
     for (LoadedComponent component : loaded.components()) {
-      Set<String> healthy =
-          status.component(component.component().id()).stream()
-              .flatMap(one -> one.checks().stream())
-              .filter(one -> one.measured().rating().isHealthy())
-              .map(one -> one.check().id())
-              .collect(Collectors.toSet());
+      Set<String> healthy = healthy(status, component);
       for (LoadedCheck check : component.checks()) {
-        if (healthy.contains(check.check().id())
-            && QueryLocation.of(check).stream().noneMatch(one -> reported.contains(one.place()))
-            && check.map().get("failed").filter(one -> reported.contains(one.place())).isEmpty()) {
+        if (healthy.contains(check.check().id()) && isUnreported(check, reported)) {
           Findings ofCheck = findings.within(component.source().map()).within(check.map());
           selectors.add(component, check, ofCheck);
           uncounted.add(component, check, ofCheck);
@@ -217,6 +251,23 @@ public final class LiveCheck {
     selectors.report(queries -> withEmptyAnswers(source.fetch(queries)));
     uncounted.report(source);
     quantiles.report(source);
+  }
+
+  private static Set<Place> reported(Findings findings) {
+    return findings.problems().sorted().stream().map(Problem::place).collect(Collectors.toSet());
+  }
+
+  private static boolean isUnreported(LoadedCheck check, Set<Place> reported) {
+    return QueryLocation.of(check).stream().noneMatch(one -> reported.contains(one.place()))
+        && check.map().get("failed").filter(one -> reported.contains(one.place())).isEmpty();
+  }
+
+  private static Set<String> healthy(ClusterStatus status, LoadedComponent component) {
+    return status.component(component.component().id()).stream()
+        .flatMap(one -> one.checks().stream())
+        .filter(one -> one.measured().rating().isHealthy())
+        .map(one -> one.check().id())
+        .collect(Collectors.toSet());
   }
 
   private static Set<String> jobs(Answer answer) {

@@ -26,9 +26,11 @@ import dev.panopticon.rules.problem.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the selectors of users, and the alternatives in them, that match nothing unnoticed. */
+/** Finds the selectors of users, and the alternatives in them, that match nothing. */
 final class MisspeltSelectors {
 
   private final Snapshot snapshot;
@@ -44,7 +46,8 @@ final class MisspeltSelectors {
    * @param scope its matchers that are known to be right, because the check of {@code up} has them
    * @param targets the matchers of the component's targets
    * @param isRequired whether it stands for all requests, and so does not wait for a fault
-   * @param isBusy whether it stands for the durations of requests that another check counts
+   * @param ifUnknown the hint if no metric has its name or a similar one; empty to report nothing
+   * @param period the time for which it must have matched nothing
    */
   private record Candidate(
       Selector selector,
@@ -52,13 +55,14 @@ final class MisspeltSelectors {
       List<String> scope,
       List<String> targets,
       boolean isRequired,
-      boolean isBusy,
+      String ifUnknown,
+      String period,
       Findings findings) {
 
     Query labels() {
       List<String> labels =
           selector.matchers().stream().map(Matcher::unquotedLabel).distinct().toList();
-      return valuesOf(labels, selector, scope);
+      return valuesOf(labels, selector, scope, period);
     }
 
     /** Without targets, only the start of the name keeps the query small. */
@@ -82,13 +86,6 @@ final class MisspeltSelectors {
     if (ofUser.isEmpty()) {
       return;
     }
-    List<List<String>> jobs =
-        owner.component().checks().stream()
-            .filter(Check::isUp)
-            .flatMap(up -> Queries.selectors(up.queries().get(0).text()).stream().limit(1))
-            .map(Queries::matchers)
-            .toList();
-    List<String> targets = jobs.size() == 1 ? jobs.get(0) : List.of();
     for (QueryLocation location : ofUser) {
       if (!check.isRequestCheck() || isOfAllRequests(location)) {
         addLists(location.query(), location.place(), findings);
@@ -101,15 +98,66 @@ final class MisspeltSelectors {
               && isOfAllRequests(location)
               && check.check().voters().expected() > 0;
       boolean isBusy = isRequired && check.map().has("durations") && hasRequests(owner);
-      for (Selector selector : measuring(location)) {
-        List<String> scope =
-            Queries.matchers(selector).stream()
-                .filter(one -> jobs.stream().anyMatch(job -> job.contains(one)))
-                .toList();
-        candidates.add(
-            new Candidate(selector, location, scope, targets, isRequired, isBusy, findings));
+      String hint = isBusy ? "the component has requests, so check the name" : "";
+      add(owner, location, isRequired, hint, "1h", findings);
+    }
+  }
+
+  private void add(
+      LoadedComponent owner,
+      QueryLocation location,
+      boolean isRequired,
+      String ifUnknown,
+      String period,
+      Findings findings) {
+    List<List<String>> jobs =
+        owner.component().checks().stream()
+            .filter(Check::isUp)
+            .flatMap(up -> Queries.selectors(up.queries().get(0).text()).stream().limit(1))
+            .map(Queries::matchers)
+            .toList();
+    List<String> targets = jobs.size() == 1 ? jobs.get(0) : List.of();
+    for (Selector selector : measuring(location)) {
+      List<String> scope =
+          Queries.matchers(selector).stream()
+              .filter(one -> jobs.stream().anyMatch(job -> job.contains(one)))
+              .toList();
+      candidates.add(
+          new Candidate(
+              selector, location, scope, targets, isRequired, ifUnknown, period, findings));
+    }
+  }
+
+  /**
+   * Remembers the job or the selectors without which checks fail. In an outage, these had series
+   * within a day.
+   */
+  void addFailing(LoadedComponent owner, Set<String> healthy, Findings findings) {
+    for (LoadedCheck check : owner.checks()) {
+      for (QueryLocation at : QueryLocation.of(check)) {
+        if (healthy.contains(check.check().id()) || !isNeededButEmpty(check.check(), at)) {
+          continue;
+        }
+        Findings ofCheck = findings.within(check.map());
+        List<Selector> selectors = Queries.selectors(at.query().text());
+        if (check.check().isUp() && !selectors.isEmpty() && selectors.get(0).metric().isPresent()) {
+          QueryLocation job =
+              new QueryLocation(at.query(), at.input(), true, owner.source().place());
+          candidates.add(
+              new Candidate(selectors.get(0), job, List.of(), List.of(), true, "", "1d", ofCheck));
+          return; // without targets, the other checks have no samples either
+        }
+        if (!Packs.contain(at.place()) && (!check.isRequestCheck() || isOfAllRequests(at))) {
+          String hint = selectors.size() == 1 ? "it had none within a day, so check the name" : "";
+          add(owner, at, false, hint, "1d", ofCheck);
+        }
       }
     }
+  }
+
+  private boolean isNeededButEmpty(Check check, QueryLocation at) {
+    return (at.isFirst() || isOfAllRequests(at) || check.question().absent().isEmpty())
+        && at.input().alternatives().stream().map(snapshot::answer).allMatch(Answers::isEmpty);
   }
 
   /** Remembers the patterns of a query in which one alternative can hide that another is wrong. */
@@ -122,18 +170,28 @@ final class MisspeltSelectors {
         if (selector.metric().isPresent() && !NearMisses.alternatives(matcher).isEmpty()) {
           List<String> scope = new ArrayList<>(Queries.matchers(selector));
           scope.remove(Queries.text(matcher));
-          Query values = valuesOf(List.of(matcher.unquotedLabel()), selector, scope);
+          Query values = valuesOf(List.of(matcher.unquotedLabel()), selector, scope, "1h");
           lists.add(new ValueList(matcher, values, place, findings));
         }
       }
     }
   }
 
-  private static Query valuesOf(List<String> labels, Selector selector, List<String> scope) {
-    return Query.of(
-        "group by (%s) (last_over_time(%s{%s}[1h]))"
-            .formatted(
-                Names.labels(labels), selector.metric().orElseThrow(), String.join(",", scope)));
+  private static Query valuesOf(
+      List<String> labels, Selector selector, List<String> scope, String period) {
+    String metric = selector.metric().orElseThrow();
+    // A job that pushes its samples has another series in place of 'up'.
+    Stream<String> metrics =
+        metric.equals("up")
+            ? Stream.of("up", "target_info", "push_time_seconds")
+            : Stream.of(metric);
+    String series =
+        metrics
+            .map(
+                name ->
+                    "last_over_time(%s{%s}[%s])".formatted(name, String.join(",", scope), period))
+            .collect(Collectors.joining(" or "));
+    return Query.of("group by (%s) (%s)".formatted(Names.labels(labels), series));
   }
 
   private boolean mayMatchNothing(LoadedCheck check, QueryLocation location) {
@@ -191,9 +249,12 @@ final class MisspeltSelectors {
     List<Candidate> unknown = new ArrayList<>();
     for (Candidate one : candidates) {
       Answer answer = labels.answer(one.labels());
-      if (Answers.isEmpty(answer)) {
+      if (!(answer instanceof Answer.Samples found) || found.isPartial()) {
+        continue;
+      }
+      if (found.samples().isEmpty()) {
         unknown.add(one);
-      } else if (answer instanceof Answer.Samples found && !found.isPartial()) {
+      } else {
         report(
             one,
             NearMisses.ofValue(one.selector(), series(answer))
@@ -206,10 +267,7 @@ final class MisspeltSelectors {
         report(
             one,
             NearMisses.ofMetric(one.selector(), series(names.answer(one.names())))
-                .or(
-                    () ->
-                        Optional.of("the component has requests, so check the name")
-                            .filter(hint -> one.isBusy())));
+                .or(() -> Optional.of(one.ifUnknown()).filter(hint -> !hint.isEmpty())));
       }
     }
   }

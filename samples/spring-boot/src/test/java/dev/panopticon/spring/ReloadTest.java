@@ -73,8 +73,7 @@ class ReloadTest {
   /** Hears what the watch tells the log. */
   private static final class Listening extends AppenderBase<ILoggingEvent>
       implements AutoCloseable {
-    private final Logger logger =
-        (Logger) LoggerFactory.getLogger("dev.panopticon.spring.WatchLog");
+    private final Logger logger = (Logger) LoggerFactory.getLogger("dev.panopticon");
     private final List<String> log;
 
     Listening(List<String> log) {

@@ -6,6 +6,7 @@ import dev.panopticon.core.sample.VisibleText;
 import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.options.ErrorReporter;
 import dev.panopticon.samples.options.ExitCode;
+import dev.panopticon.samples.options.RuleProblems;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.List;
@@ -86,6 +87,7 @@ public final class Main {
     if (List.of(args).equals(List.of("help", "serve"))) {
       return run(shell, "serve", "--help");
     }
+    RuleProblems.redirectLog(line -> {}); // the commands show warnings next to their results
     boolean isPlugin = MonitoringPlugin.isAsked(args);
     int code =
         isPlugin

@@ -1,17 +1,32 @@
 package dev.panopticon.samples.options;
 
 import dev.panopticon.core.text.Text;
+import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.rules.problem.ProblemText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.logging.Logger;
 
 /** Turns problems of rule files, and of parameters given with {@code --set}, into one error. */
 public final class RuleProblems {
   private static final int MAX_WARNINGS = 10;
 
+  /** A logger keeps its settings only while something refers to it. */
+  private static final Logger OF_LIBRARY = Logger.getLogger(RuleFiles.class.getName());
+
   private RuleProblems() {}
+
+  /** Passes the lines that the library logs about rule files to a consumer instead. */
+  public static void redirectLog(Consumer<String> lines) {
+    OF_LIBRARY.setFilter(
+        entry -> {
+          lines.accept(entry.getMessage());
+          return false;
+        });
+  }
 
   /** Returns the error to throw: a usage error if only {@code --set} is wrong. */
   public static CommandException toException(List<Problem> problems) {

@@ -1,9 +1,7 @@
 package dev.panopticon.samples.statuspage;
 
-import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.RuleFilesException;
 import dev.panopticon.rules.RuleWatch;
-import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.options.ParameterOptions;
 import dev.panopticon.samples.options.RootOption;
@@ -15,7 +13,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Mixin;
@@ -48,6 +45,7 @@ final class RuleOptions {
    * Loads the rules of each file, and loads them again when they change. The caller closes them.
    */
   Map<Path, RuleWatch> start() {
+    RuleProblems.redirectLog(line -> LOG.warn("{}", line));
     Map<Path, RuleWatch> started = new LinkedHashMap<>();
     Map<String, Path> ids = new HashMap<>();
     try {
@@ -69,33 +67,18 @@ final class RuleOptions {
 
   private RuleWatch start(Path file) {
     try {
-      CompletableFuture<RuleWatch> started = new CompletableFuture<>();
-      RuleWatch watch =
-          RuleWatch.builder(root.apply(List.of(file)).get(0))
-              .parameters(parameters.values())
-              .onReload(reload -> log(file, reload, started.join()))
-              .start();
-      started.complete(watch);
-      logWarnings(watch);
-      return watch;
+      return RuleWatch.builder(root.apply(List.of(file)).get(0))
+          .parameters(parameters.values())
+          .onReload(reload -> log(file, reload))
+          .start();
     } catch (RuleFilesException bad) {
       throw RuleProblems.toException(bad.problems());
     }
   }
 
-  private static void log(Path file, RuleWatch.Reload reload, RuleWatch watch) {
-    if (reload instanceof RuleWatch.Reload.Refused refused) {
-      for (Problem problem : refused.problems()) {
-        String line = problem.toString().lines().findFirst().orElse("");
-        LOG.error("the changed rule files are not in effect: {}", Text.visible(line));
-      }
-    } else {
+  private static void log(Path file, RuleWatch.Reload reload) {
+    if (reload instanceof RuleWatch.Reload.Taken) {
       LOG.info("{}: the changed rule files are in effect", file);
-      logWarnings(watch);
     }
-  }
-
-  private static void logWarnings(RuleWatch watch) {
-    RuleProblems.warnings(watch.warnings()).forEach(line -> LOG.warn("{}", line));
   }
 }

@@ -61,6 +61,9 @@ class HiddenFaultsIT {
           0,
           age -> one.value() * (isCounter ? 900 - age : 1));
     }
+    // These ended a while ago, as in an outage.
+    samples.add("up", Map.of("job", "gone", "instance", "b"), 900, 750, age -> 1);
+    samples.add("workers", Map.of("job", "web", "instance", "a"), 900, 750, age -> 1);
     samples.sendTo(server.uri());
   }
 
@@ -77,6 +80,9 @@ class HiddenFaultsIT {
       quoteCharacter = '`',
       textBlock =
           """
+          query: @, healthy: value < 9 | queue_lenght | queue_length | did you mean 'queue_length'?
+          query: @, healthy: value < 9 | backlog | workers | none within a day
+          query: @, healthy: value > 0 | http_requests_total | queue_length | is a counter
           query: @, voters: 0, healthy: value < 9 | queue_lenght | queue_errors | did you mean 'queue_length'?
           query: 'queue_length{queue="@"}', voters: 0, healthy: value < 9 | order | dead | "orders"
           query: 'queue_length{queue=~"@"}', healthy: value < 9 | `order|mail` | `dead|mail` | did you mean "orders"
@@ -103,6 +109,8 @@ class HiddenFaultsIT {
       textBlock =
           """
           extends: 'classpath:http-service.yaml', with: { http_job: web, http_instances: 1, http_ignored: [@] } | /pay | /health | 25 % of the requests
+          jobs: @, voters: 1 | Web | gone | values such as "web"
+          extends: 'classpath:http-service.yaml', with: { http_job: @, http_instances: 1 } | shop | gone | the source has job
           each: { query: 'queue_length{queue=~"@"}', label: queue }, jobs: web, voters: 1 | `order|mail` | `dead|mail` | did you mean "orders"
           extends: 'classpath:service.yaml', with: { service_job: web, service_requests: http_requests_total @ } | , service_durations: took | `` | took_count
           """)
@@ -120,7 +128,8 @@ class HiddenFaultsIT {
   private static Path write(String component) throws Exception {
     return Files.writeString(
         temp.resolve("shop.yaml"),
-        "panopticon: 1\ncluster: shop\ncomponents: { web: { %s } }".formatted(component));
+        "panopticon: 1\ncluster: shop\ncomponents: { web: { %s }, other: { jobs: web, voters: 1 } }"
+            .formatted(component));
   }
 
   private static List<Problem> warnings(Path file, SampleSource source) {
