@@ -74,7 +74,20 @@
       <artifactId>panopticon-test-support</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- ServeIT runs the jars of these two modules, so they must be built first. -->
+    <!-- Tests run the jars of these three modules, so they must be built first. -->
+    <dependency>
+      <groupId>dev.panopticon</groupId>
+      <artifactId>panopticon-spring-boot</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>dev.panopticon</groupId>
       <artifactId>panopticon-status-page</artifactId>
