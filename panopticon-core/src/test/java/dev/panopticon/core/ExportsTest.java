@@ -54,6 +54,9 @@ class ExportsTest {
             tuple(
                 "dev.panopticon.core.lazy",
                 Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
+            tuple(
+                "dev.panopticon.core.purpose",
+                Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
             tuple("dev.panopticon.core.machine", Set.of("dev.panopticon.rules")),
             tuple("dev.panopticon.core.pairing", Set.of("dev.panopticon.rules")),
             tuple("dev.panopticon.core.plan", Set.of("dev.panopticon.prometheus")),

@@ -5,6 +5,7 @@ import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.node.Machines;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Snapshot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class CauseGraph {
   private final Cluster cluster;
   private final Instant at;
+  private final Snapshot snapshot;
   private final Supplier<Nodes> nodes;
   private final Map<String, List<CheckStatus>> checks;
   private final Predicate<Fault> followsOwnChange;
@@ -69,7 +71,8 @@ final class CauseGraph {
       Function<CheckStatus, Rating> rating,
       RatingTable ratings) {
     this.cluster = scenario.cluster();
-    this.at = scenario.snapshot().at();
+    this.snapshot = scenario.snapshot();
+    this.at = snapshot.at();
     this.checks = checks;
     this.nodes = nodes;
     this.followsOwnChange = followsOwnChange;
@@ -98,7 +101,7 @@ final class CauseGraph {
       if (!own.isEmpty()) {
         troubled.set(index(component));
         byComponent.put(index(component), own);
-        UnreachedServices.effects(own, checks(component.id()), scenario.snapshot())
+        UnreachedServices.effects(own, checks(component.id()), snapshot)
             .forEach(one -> unreached.set(one.index()));
       }
     }
@@ -315,6 +318,7 @@ final class CauseGraph {
         trouble.component().id(),
         id ->
             Signs.hasOnlySilentExporters(checks(id))
+                && !HangingExporters.hasAny(trouble.component(), snapshot)
                 && !Blindness.hasLostExporter(checks(id), nodes.get()));
   }
 

@@ -449,7 +449,7 @@ public final class Cluster {
   /** Returns the queries that help to name a cause, but change no rating. */
   private static Stream<Query> clues(Component component) {
     return Stream.concat(
-        component.position().queries(),
+        Stream.concat(component.position().queries(), HangingExporters.queries(component)),
         component.checks().stream().flatMap(check -> ProbeSteps.queries(check).stream()));
   }
 

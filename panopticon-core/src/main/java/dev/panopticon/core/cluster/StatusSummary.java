@@ -227,7 +227,9 @@ public final class StatusSummary {
         .map(Component::position)
         .anyMatch(
             outer ->
-                outer.depth() < service.position().depth() && outer.mayCall(service.position()));
+                outer.depth() > 0
+                    && outer.depth() < service.position().depth()
+                    && outer.mayCall(service.position()));
   }
 
   private static boolean isProbe(Component component) {

@@ -37,7 +37,7 @@ public final class Purposes {
   private Purposes() {}
 
   /** Sets the purpose of a query that was just created. */
-  public static void set(Object query, Purpose purpose) {
+  public static void attach(Object query, Purpose purpose) {
     while (COLLECTED.poll() instanceof Key key) {
       ALL.remove(key);
     }

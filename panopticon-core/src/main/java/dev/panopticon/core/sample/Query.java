@@ -75,7 +75,7 @@ public record Query(String text, boolean isTimed) {
   @SuppressWarnings("exports") // for the other modules of Panopticon
   public Query withPurpose(Purpose purpose) {
     Query copy = new Query(text, isTimed);
-    Purposes.set(copy, purpose);
+    Purposes.attach(copy, purpose);
     return copy;
   }
 

@@ -112,7 +112,7 @@ class LookBackTest {
           300 bad  | 0 good   | store unknown  | store unknown
           30 bad   | 0 good   | store unknown  | ''
           # Users have long been served without the exporter, so it is not to blame now.
-          3000 bad | 120 bad  | app critical, store critical | app critical, store critical
+          3000 bad | 120 bad  | app critical, store unknown | app critical, store unknown
           # Without traffic, the old fault is critical all along and does not explain a new one.
           3000 bad | 9000 idle 120 bad | app critical, store critical | app critical, store critical
           """)
