@@ -15,6 +15,7 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.loader.UnratedJobs;
+import dev.panopticon.rules.internal.probe.NoData;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node;
@@ -66,7 +67,7 @@ public final class LiveCheck {
     SampleSource lenient = queries -> withEmptyAnswers(source.fetch(queries));
     this.snapshot = lenient.fetch(loaded.cluster().queries());
     this.source = source;
-    this.missing = new MissingSamples(lenient, loaded.written());
+    this.missing = new MissingSamples(source, loaded.written());
     this.otherJobs = new OtherJobs(source, snapshot);
     this.unmeasured = new UnmeasuredChecks(loaded, source, snapshot);
     this.unpaired = new UnpairedSamples(loaded.cluster().hostLabel(), lenient);
@@ -75,11 +76,7 @@ public final class LiveCheck {
   /** Turns "no data" failures into empty answers, so that each query is reported separately. */
   private static Snapshot withEmptyAnswers(Snapshot snapshot) {
     Map<Query, Answer> answers = new LinkedHashMap<>(snapshot.answers());
-    answers.replaceAll(
-        (query, answer) ->
-            answer instanceof Answer.Failed failed && failed.trouble() == Answer.Trouble.NO_DATA
-                ? Answer.of()
-                : answer);
+    answers.replaceAll((query, answer) -> NoData.asEmpty(answer));
     return snapshot.with(answers);
   }
 
@@ -208,11 +205,11 @@ public final class LiveCheck {
           joins.report(check, ofCheck);
           // Missing samples are not reported, as a healthy check may wait for its first series.
           new SampleInspector(check, snapshot, host, ofCheck)
-              .inspect(new MissingSamples(lenient, loaded.written()));
+              .inspect(new MissingSamples(source, loaded.written()));
         }
       }
     }
-    selectors.report(lenient);
+    selectors.report(source);
     counters.report(source);
     failures.report(source);
   }
@@ -248,7 +245,7 @@ public final class LiveCheck {
             .forEach(query -> selectors.addLists(query, each.get().place(), findings.within(keys)));
       }
     }
-    selectors.report(queries -> withEmptyAnswers(source.fetch(queries)));
+    selectors.report(source);
     uncounted.report(source);
     quantiles.report(source);
   }

@@ -3,21 +3,19 @@ package dev.panopticon.rules.live;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.promql.PromqlExpression.Selector;
-import dev.panopticon.core.sample.Answer;
-import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.text.Names;
 import dev.panopticon.core.text.Text;
-import dev.panopticon.core.traffic.LabelCondition;
 import dev.panopticon.core.traffic.Window;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.internal.probe.NearMisses;
+import dev.panopticon.rules.internal.probe.NoData;
+import dev.panopticon.rules.internal.probe.NoData.Reason;
+import dev.panopticon.rules.internal.probe.NoData.Search;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.suppress.Findings;
@@ -25,9 +23,9 @@ import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the selectors of users, and the alternatives in them, that match nothing. */
@@ -37,41 +35,38 @@ final class MisspeltSelectors {
   private final List<Candidate> candidates = new ArrayList<>();
   private final List<ValueList> lists = new ArrayList<>();
 
-  /** A pattern with alternatives, and the query for the values that the other matchers allow. */
-  private record ValueList(Matcher matcher, Query values, Place place, Findings findings) {}
+  /** A pattern with alternatives, and the search for the values that the other matchers allow. */
+  private record ValueList(Matcher matcher, Search search, Place place, Findings findings) {}
 
   /**
    * A selector that may match nothing.
    *
-   * @param scope its matchers that are known to be right, because the check of {@code up} has them
-   * @param targets the matchers of the component's targets
    * @param isRequired whether it stands for all requests, and so does not wait for a fault
    * @param ifUnknown the hint if no metric has its name or a similar one; empty to report nothing
-   * @param period the time for which it must have matched nothing
    */
   private record Candidate(
       Selector selector,
       QueryLocation location,
-      List<String> scope,
-      List<String> targets,
+      Search search,
       boolean isRequired,
       String ifUnknown,
-      String period,
       Findings findings) {
 
-    Query labels() {
-      List<String> labels =
-          selector.matchers().stream().map(Matcher::unquotedLabel).distinct().toList();
-      return valuesOf(labels, selector, scope, period);
+    Optional<String> hint(Reason reason) {
+      return reason.series().isEmpty()
+          ? NearMisses.ofMetric(selector, reason.otherMetrics())
+              .or(() -> Optional.of(ifUnknown).filter(hint -> !hint.isEmpty()))
+          : NearMisses.ofValue(selector, reason.series())
+              .or(() -> new OtherLabels(reason.series()).unmet(selector, isRequired));
     }
 
-    /** Without targets, only the start of the name keeps the query small. */
-    Query names() {
-      String start = selector.metric().orElseThrow().replaceFirst("^([^_]*_.?.?).*", "$1");
-      return Query.of(
-          "group by (__name__) ({%s})"
-              .formatted(
-                  targets.isEmpty() ? "__name__=~\"" + start + ".*\"" : String.join(",", targets)));
+    void report(String hint) {
+      String text = location.query().text().substring(selector.start(), selector.end());
+      findings.add(
+          Code.NO_SAMPLES,
+          location.place(),
+          "'%s' matches no series, so it measures nothing; %s"
+              .formatted(Text.visible(Text.abbreviate(text, 100)), hint));
     }
   }
 
@@ -116,15 +111,9 @@ final class MisspeltSelectors {
             .flatMap(up -> Queries.selectors(up.queries().get(0).text()).stream().limit(1))
             .map(Queries::matchers)
             .toList();
-    List<String> targets = jobs.size() == 1 ? jobs.get(0) : List.of();
     for (Selector selector : measuring(location)) {
-      List<String> scope =
-          Queries.matchers(selector).stream()
-              .filter(one -> jobs.stream().anyMatch(job -> job.contains(one)))
-              .toList();
-      candidates.add(
-          new Candidate(
-              selector, location, scope, targets, isRequired, ifUnknown, period, findings));
+      Search search = Search.inJobs(selector, jobs, period);
+      candidates.add(new Candidate(selector, location, search, isRequired, ifUnknown, findings));
     }
   }
 
@@ -143,8 +132,8 @@ final class MisspeltSelectors {
         if (check.check().isUp() && !selectors.isEmpty() && selectors.get(0).metric().isPresent()) {
           QueryLocation job =
               new QueryLocation(at.query(), at.input(), true, owner.source().place());
-          candidates.add(
-              new Candidate(selectors.get(0), job, List.of(), List.of(), true, "", "1d", ofCheck));
+          Search search = Search.inJobs(selectors.get(0), List.of(), "1d");
+          candidates.add(new Candidate(selectors.get(0), job, search, true, "", ofCheck));
           return; // without targets, the other checks have no samples either
         }
         if (!Packs.contain(at.place()) && (!check.isRequestCheck() || isOfAllRequests(at))) {
@@ -168,30 +157,10 @@ final class MisspeltSelectors {
     for (Selector selector : Queries.selectors(query.text())) {
       for (Matcher matcher : selector.matchers()) {
         if (selector.metric().isPresent() && !NearMisses.alternatives(matcher).isEmpty()) {
-          List<String> scope = new ArrayList<>(Queries.matchers(selector));
-          scope.remove(Queries.text(matcher));
-          Query values = valuesOf(List.of(matcher.unquotedLabel()), selector, scope, "1h");
-          lists.add(new ValueList(matcher, values, place, findings));
+          lists.add(new ValueList(matcher, Search.ofMatcher(selector, matcher), place, findings));
         }
       }
     }
-  }
-
-  private static Query valuesOf(
-      List<String> labels, Selector selector, List<String> scope, String period) {
-    String metric = selector.metric().orElseThrow();
-    // A job that pushes its samples has another series in place of 'up'.
-    Stream<String> metrics =
-        metric.equals("up")
-            ? Stream.of("up", "target_info", "push_time_seconds")
-            : Stream.of(metric);
-    String series =
-        metrics
-            .map(
-                name ->
-                    "last_over_time(%s{%s}[%s])".formatted(name, String.join(",", scope), period))
-            .collect(Collectors.joining(" or "));
-    return Query.of("group by (%s) (%s)".formatted(Names.labels(labels), series));
   }
 
   private boolean mayMatchNothing(LoadedCheck check, QueryLocation location) {
@@ -230,81 +199,23 @@ final class MisspeltSelectors {
   }
 
   void report(SampleSource source) {
-    if (candidates.isEmpty() && lists.isEmpty()) {
-      return;
-    }
-    Snapshot labels =
-        source.fetch(
-            Stream.concat(
-                    candidates.stream().map(Candidate::labels),
-                    lists.stream().map(ValueList::values))
-                .distinct()
-                .toList());
+    Stream<Search> searches =
+        Stream.concat(
+            candidates.stream().map(Candidate::search), lists.stream().map(ValueList::search));
+    Map<Search, Reason> reasons = NoData.suspected(source).reasons(searches.toList());
     for (ValueList one : lists) {
-      if (labels.answer(one.values()) instanceof Answer.Samples found && !found.isPartial()) {
-        NearMisses.ofAlternative(one.matcher(), series(found))
-            .ifPresent(message -> one.findings().add(Code.NO_SAMPLES, one.place(), message));
+      Optional.ofNullable(reasons.get(one.search()))
+          .flatMap(reason -> NearMisses.ofAlternative(one.matcher(), reason.series()))
+          .ifPresent(message -> one.findings().add(Code.NO_SAMPLES, one.place(), message));
+    }
+    // Within a query, wrong labels are reported before unknown metrics.
+    for (boolean isUnknown : List.of(false, true)) {
+      for (Candidate one : candidates) {
+        Reason reason = reasons.get(one.search());
+        if (reason != null && reason.series().isEmpty() == isUnknown) {
+          one.hint(reason).ifPresent(one::report);
+        }
       }
     }
-    List<Candidate> unknown = new ArrayList<>();
-    for (Candidate one : candidates) {
-      Answer answer = labels.answer(one.labels());
-      if (!(answer instanceof Answer.Samples found) || found.isPartial()) {
-        continue;
-      }
-      if (found.samples().isEmpty()) {
-        unknown.add(one);
-      } else {
-        report(
-            one,
-            NearMisses.ofValue(one.selector(), series(answer))
-                .or(() -> ofLabel(one, series(answer))));
-      }
-    }
-    if (!unknown.isEmpty()) {
-      Snapshot names = source.fetch(unknown.stream().map(Candidate::names).distinct().toList());
-      for (Candidate one : unknown) {
-        report(
-            one,
-            NearMisses.ofMetric(one.selector(), series(names.answer(one.names())))
-                .or(() -> Optional.of(one.ifUnknown()).filter(hint -> !hint.isEmpty())));
-      }
-    }
-  }
-
-  private static void report(Candidate one, Optional<String> hint) {
-    String selector =
-        one.location().query().text().substring(one.selector().start(), one.selector().end());
-    hint.ifPresent(
-        text ->
-            one.findings()
-                .add(
-                    Code.NO_SAMPLES,
-                    one.location().place(),
-                    "'%s' matches no series, so it measures nothing; %s"
-                        .formatted(Text.visible(Text.abbreviate(selector, 100)), text)));
-  }
-
-  private static Optional<String> ofLabel(Candidate one, List<Labels> series) {
-    for (Matcher matcher : NearMisses.unmet(one.selector(), series).toList()) {
-      List<String> values = NearMisses.values(matcher.unquotedLabel(), series);
-      if (values.isEmpty()
-          && matcher.operator().startsWith("=")
-          && !LabelCondition.isOnlyOnFailures(matcher.label())) {
-        return Optional.of("the metric has no label " + matcher.label());
-      }
-      if (!values.isEmpty() && one.isRequired() && matcher.operator().startsWith("=")) {
-        return Optional.of(
-            "the source has %s %s"
-                .formatted(
-                    matcher.label(),
-                    Text.list(values.stream().map(OtherLabels::shown).toList(), 5)));
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static List<Labels> series(Answer answer) {
-    return Answers.samples(answer).stream().map(Sample::labels).toList();
   }
 }

@@ -1,15 +1,18 @@
 package dev.panopticon.rules.live;
 
-import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.promql.PromqlExpression.Selector;
+import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.text.Text;
+import dev.panopticon.core.traffic.LabelCondition;
 import dev.panopticon.rules.internal.loader.QueryLocation;
+import dev.panopticon.rules.internal.probe.NearMisses;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Optional;
 
 /** Describes how the labels of a metric's samples differ from those that a query selects. */
-record OtherLabels(List<Sample> samples) {
+record OtherLabels(List<Labels> series) {
   private static final int MAX_NAMED = 5;
 
   private static final int MAX_LENGTH = 60;
@@ -21,7 +24,7 @@ record OtherLabels(List<Sample> samples) {
         .wanted()
         .forEach(
             (label, wanted) -> {
-              SortedSet<String> values = values(label);
+              List<String> values = NearMisses.values(label, series);
               if (values.contains(wanted + ".0") && !values.contains(wanted)) {
                 // Prometheus 3 stores whole numbers in `le` and `quantile` like this.
                 others.add("%s \"%s.0\", not \"%2$s\"".formatted(label, wanted));
@@ -33,14 +36,26 @@ record OtherLabels(List<Sample> samples) {
     return "; '%s' has samples, but none with these labels%s".formatted(location.metric(), has);
   }
 
-  private SortedSet<String> values(String label) {
-    SortedSet<String> values = new TreeSet<>();
-    samples.forEach(sample -> values.add(sample.labels().value(label)));
-    values.remove("");
-    return values;
+  /**
+   * Describes the first label that a selector needs and the metric lacks.
+   *
+   * @param isRequired whether a missing value counts too, as the selector does not wait for a fault
+   */
+  Optional<String> unmet(Selector selector, boolean isRequired) {
+    for (Matcher matcher :
+        NearMisses.unmet(selector, series).filter(one -> one.operator().startsWith("=")).toList()) {
+      List<String> values = NearMisses.values(matcher.unquotedLabel(), series);
+      if (values.isEmpty() && !LabelCondition.isOnlyOnFailures(matcher.label())) {
+        return Optional.of("the metric has no label " + matcher.label());
+      }
+      if (!values.isEmpty() && isRequired) {
+        return Optional.of("the source has %s %s".formatted(matcher.label(), shown(values)));
+      }
+    }
+    return Optional.empty();
   }
 
-  private static String shown(SortedSet<String> values) {
+  private static String shown(List<String> values) {
     return Text.list(values.stream().map(OtherLabels::shown).toList(), MAX_NAMED);
   }
 

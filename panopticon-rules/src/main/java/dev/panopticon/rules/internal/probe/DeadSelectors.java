@@ -23,8 +23,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,9 +41,6 @@ public final class DeadSelectors {
 
   /** The label that OpenTelemetry gives only to requests that fail. */
   private static final String OF_FAILURES = "error[._]type";
-
-  /** Metrics that only show which instances exist. */
-  private static final String PRESENCE = "up|target_info|push_time_seconds";
 
   /**
    * A dead selector.
@@ -101,25 +96,11 @@ public final class DeadSelectors {
     List<Input> inputs = new ArrayList<>();
     ofUsers.forEach(check -> inputs.addAll(measuring(check)));
     ofPacks.forEach(check -> inputs.addAll(suspects(check)));
-    Set<String> probes = new LinkedHashSet<>();
-    inputs.stream()
-        .filter(this::isDoubtful)
-        .flatMap(this::selectors)
-        .forEach(selector -> probes.add(probe(selector)));
+    Stream<String> probes =
+        inputs.stream().filter(this::isDoubtful).flatMap(this::selectors).map(this::probe);
+    NoData noData = NoData.suspected(source);
     // A day is expensive to read for a metric that has series, and the present shows most of those.
-    unseen.addAll(withoutSeries(source, withoutSeries(source, probes, "5m"), "1d"));
-  }
-
-  private static Set<String> withoutSeries(SampleSource source, Set<String> probes, String period) {
-    Map<String, Query> queries = new LinkedHashMap<>();
-    for (String probe : probes) {
-      queries.put(probe, Query.of("group(last_over_time(%s[%s]))".formatted(probe, period)));
-    }
-    if (!queries.isEmpty()) {
-      Snapshot found = source.fetch(List.copyOf(queries.values()));
-      queries.values().removeIf(query -> !isEmpty(found.answer(query)));
-    }
-    return queries.keySet();
+    unseen.addAll(noData.unseen(noData.unseen(probes, "5m").stream(), "1d"));
   }
 
   /** Returns the inputs that {@link #blinding} may report. */
@@ -190,7 +171,7 @@ public final class DeadSelectors {
       return isFallback(part.to(binary.left())) && isFallback(part.to(binary.right()));
     }
     return Queries.selectors(part.expression()).stream()
-        .allMatch(selector -> selector.name().orElse("").matches(PRESENCE));
+        .allMatch(selector -> NoData.PRESENCE.contains(selector.name().orElse("")));
   }
 
   /** Returns whether an input has no samples now, or has some that may come from a fallback. */
@@ -209,9 +190,9 @@ public final class DeadSelectors {
   }
 
   private static boolean isEmpty(Answer answer) {
-    return answer instanceof Answer.Samples samples
-        ? samples.samples().isEmpty() && !samples.isPartial()
-        : ((Answer.Failed) answer).trouble() == Answer.Trouble.NO_DATA;
+    return NoData.asEmpty(answer) instanceof Answer.Samples found
+        && found.samples().isEmpty()
+        && !found.isPartial();
   }
 
   private Stream<Part> selectors(Input input) {
