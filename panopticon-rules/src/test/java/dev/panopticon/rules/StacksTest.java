@@ -10,7 +10,10 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.Sample;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The guesses that follow from the key {@code stack}, and the errors of it and of {@code behind}.
@@ -86,6 +90,7 @@ class StacksTest {
           measured calls are complete  | web: stack: a, depends-on: { cart: maybe }; cart: stack: a; pay: stack: a | web pay | web pay
           one true edge is not         | web: stack: a, depends-on: { cart: hard }; cart: stack: a; pay: stack: a  | web pay | pay
           a proxy without backends     | lb: stack: a, init: { kind: proxy }; cart: stack: a; db: stack: a         | lb db!  | db
+          a probe behind a shared proxy | ping: stack: a, init: { kind: probe }; lb: stack: all, init: { kind: proxy }; pay: stack: b | ping pay | ping pay
           a probe of a known address   | ping: stack: a, init: { kind: probe }, depends-on: [cart]; cart: stack: a; mail: stack: a | ping mail | ping mail
           """)
   void evaluate_guessesOnlyWithinAStack(
@@ -109,6 +114,19 @@ class StacksTest {
   void evaluate_deadStore_isOnlyAWarningIfNobodyNeedsIt(
       String name, String components, Rating expected) {
     assertThat(rate(rules(components).load(), "db!").rating()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"maybe", "hard"})
+  void evaluate_deadExporter_isNoWorseWithTheTrueEdge(String impact) throws IOException {
+    RuleFolder rules =
+        rules("cart: stack: a, depends-on: { db: %s }; db: stack: a".formatted(impact));
+    Files.writeString(
+        folder.resolve("cluster.yaml"),
+        "override: { db/up: { exporter: scrape } }",
+        StandardOpenOption.APPEND);
+
+    assertThat(rate(rules.load(), "db!").rating()).isEqualTo(Rating.WARNING);
   }
 
   @Test

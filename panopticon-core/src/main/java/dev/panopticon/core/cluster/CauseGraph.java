@@ -188,7 +188,11 @@ final class CauseGraph {
           .filter(Trouble::isOpen)
           .forEach(certain::add);
       guesses = candidates(fault, DependencyGraph.Edges.POSSIBLE);
-      guesses.removeIf(guess -> !guess.isOpen() || !comesFirst(guess, fault));
+      guesses.removeIf(
+          guess ->
+              !guess.isOpen()
+                  || !comesFirst(guess, fault)
+                  || isStrangerTo(fault.component(), guess.component()));
       // An exporter that only loses to a change keeps its rating.
       if (!isChanged || isDown(fault) || !certain.isEmpty() || !measured(guesses).isEmpty()) {
         guesses.stream()
@@ -410,6 +414,17 @@ final class CauseGraph {
       }
     }
     return places;
+  }
+
+  /**
+   * A shared proxy leads to all stacks, but a probe of one stack does not pass through the others.
+   */
+  private static boolean isStrangerTo(Component probe, Component other) {
+    return probe.position().depth() < 0
+        && !probe.stacks().isEmpty()
+        && !other.stacks().isEmpty()
+        && !probe.sharesStackWith(other)
+        && probe.dependencies().stream().noneMatch(edge -> edge.on().equals(other.id()));
   }
 
   /** On a cycle, a guess never points at a symptom, or against a certain dependency. */

@@ -1,6 +1,5 @@
 package dev.panopticon.core.cluster;
 
-import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Votes;
 import java.util.HashMap;
@@ -142,16 +141,15 @@ final class RatingTable {
           // On a cycle, the other component may be the way by which users reach this one.
 
           boolean isOptional =
-              (impact.equals(Impact.soft()) || impact.equals(Impact.maybe()))
+              (impact.equals(Impact.soft())
+                      || impact.equals(Impact.maybe())
+                      || (isOnlyUnseen(dependency.on()) && isInStack(component, dependency)))
                   && !cluster.graph().areOnCycle(component.id(), dependency.on());
           isUnneeded.merge(
               dependency.on(),
               isOptional && service.apply(component) == ServiceState.WORKING,
               Boolean::logicalAnd);
-        } else if (impact.equals(Impact.none())
-            && Position.overlap(
-                component.position().stacks(),
-                cluster.component(dependency.on()).orElseThrow().position().stacks())) {
+        } else if (impact.equals(Impact.none()) && isInStack(component, dependency)) {
           isUnneeded.putIfAbsent(dependency.on(), true); // it has ruled out a guess
         }
       }
@@ -162,6 +160,15 @@ final class RatingTable {
         .keySet()
         .removeIf(id -> service.apply(cluster.component(id).orElseThrow()) == ServiceState.FAILING);
     return isUnneeded.keySet();
+  }
+
+  /** A dead exporter must not count for more because a guess was replaced by the truth. */
+  private boolean isOnlyUnseen(String id) {
+    return Rating.UNKNOWN.isWorseThan(withoutBlindness.getOrDefault(id, Rating.CRITICAL));
+  }
+
+  private boolean isInStack(Component component, Dependency dependency) {
+    return component.sharesStackWith(cluster.component(dependency.on()).orElseThrow());
   }
 
   /** Returns the ratings of all components, in the order of the rule files. */
