@@ -52,6 +52,10 @@ backends:
     queues: { fault: lets requests wait at its proxy }
     errors: { title: Failed requests at HAProxy }
     abandoned: { title: Abandoned requests at HAProxy }
+    traffic:              # of all its backends together, because one may take over from another
+      steady: haproxy_backend_http_responses_total{job="${haproxy_job}",proxy!~"${haproxy_idle_backends}"}
+      by: job
+      critical-from: 1    # as in service.yaml
   unless:                 # A health check or a request gets no connection.
     - haproxy_server_check_status{job="${haproxy_job}",state=~"L4CON|L4TOUT|L6RSP|SOCKERR"} == 1
     - irate(haproxy_server_connection_errors_total{job="${haproxy_job}"}[2m]) > 0

@@ -249,6 +249,16 @@ final class DraftComparison {
                         "%s: a proxy measures %s; add `behind: %s`"
                             .formatted(at(old.source().place()), old.component().id(), proxies)));
       }
+      behind(component)
+          .filter(proxies -> hasLostBackend(old, proxies))
+          .ifPresent(
+              proxies ->
+                  edits.add(
+                      "%s: the backend of %s has another name; write `behind: %s`"
+                          .formatted(
+                              at(old.source().map().keyPlace(Edges.BEHIND)),
+                              old.component().id(),
+                              proxies)));
       if (!ratesMore(old, component)) {
         differentCount(component, old.component())
             .ifPresent(
@@ -456,6 +466,23 @@ final class DraftComparison {
         : Optional.of(
             new Line(
                 YamlValues.names(names), names.size() > 1 ? "keep those that it belongs to" : ""));
+  }
+
+  /**
+   * Returns whether a label under {@code behind} has none of the values that the server has now.
+   */
+  private static boolean hasLostBackend(LoadedComponent old, Line current) {
+    List<String> words = List.of(current.yaml().split("[\\s,\\[\\]{}]+", -1));
+    Mapping proxies = old.source().map().section(Edges.BEHIND);
+    return proxies.keys().stream()
+        .filter(proxy -> words.contains(proxy + ":"))
+        .flatMap(proxy -> proxies.section(proxy).stream())
+        .anyMatch(
+            label ->
+                label
+                    .value()
+                    .scalars()
+                    .noneMatch(value -> words.contains(YamlValues.name(value.text()))));
   }
 
   /** Returns the proxies of a service with the ids of the file, if they have checks by backend. */

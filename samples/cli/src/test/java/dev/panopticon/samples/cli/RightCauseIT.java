@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +133,19 @@ class RightCauseIT {
           }
         });
     return samples;
+  }
+
+  @Test
+  void init_renamedBackend_namesTheEdit(@TempDir Path folder) throws IOException {
+    Map<String, String> server = Map.of("PROMETHEUS_URL", prometheus.uri().toString());
+    String[] init = {"init", "--cluster=site", "--where=cluster=haproxy", "--deadline=1m"};
+    CommandRun.inFolder(folder, server, init);
+    assertThat(CommandRun.inFolder(folder, server, init).out()).contains("up to date");
+    Path file = folder.resolve("cluster.yaml");
+    Files.writeString(file, Files.readString(file).replace("be_forum", "forum"));
+
+    assertThat(CommandRun.inFolder(folder, server, init).out())
+        .contains("has another name; write `behind: { haproxy: { proxy: be_forum } }`");
   }
 
   @ParameterizedTest(name = "{0}")
