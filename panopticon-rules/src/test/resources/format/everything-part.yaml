@@ -15,7 +15,7 @@ voters: count
 jobs: part
 stack: [shop, billing]
 backends:
-  checks: { named: { fault: is not reached } }
+  checks: { named: {} }
   unless: part_refused > 0
   by: name
   found-by: part_up

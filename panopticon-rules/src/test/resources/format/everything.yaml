@@ -8,6 +8,7 @@ runbook: https://wiki.example.org/everything
 links: { logs: https://logs.example.org }
 suppress: { PAN-049: these components stand alone, until: 2027-01-31 }
 labels: { env: prod }
+ignored-jobs: [trial]
 parameters:
   nodes: 3
   machines: { type: list, default: [one, two], description: the machines }
@@ -17,9 +18,11 @@ include:
   - { file: part.yaml, as: other, with: { p: 2 }, bind: { r: part }, where: { site: [a, b, c] } }
 components:
   base: { links: { logs: https://logs.example.org/base }, checks: {} }
+  edge: { backends: {}, checks: {} }
   web:
     title: Web
     group: Shop
+    behind: { edge: { site: web } }
     machines: false
     description: What users reach.
     runbook: https://wiki.example.org/web

@@ -16,6 +16,7 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -48,6 +49,20 @@ record BackendChecks(
 
   /** A proxy may still show failed connections this long after a restart of the service. */
   private static final int RESTART_SECONDS = 180;
+
+  /** Reports the keys with a wrong shape, even if no service is behind the component. */
+  static void checkShapes(MappingReader component, Context context) {
+    MappingReader backends = context.reader(component.section(BACKENDS)).allowing(Level.BACKENDS);
+    backends.someScalars("unless");
+    backends.scalar("found-by");
+    if (!backends.someScalars("by").isEmpty()) {
+      new VotersReader(backends, context).labels("by");
+    }
+    Mapping checks = backends.section("checks");
+    for (String id : checks.keys()) {
+      context.reader(context.reader(checks).section(id)).allowing(Level.CHECK);
+    }
+  }
 
   void addAll(Set<String> disabled) {
     for (String id : List.copyOf(components.keySet())) {
@@ -126,6 +141,7 @@ record BackendChecks(
             proxy.source().map().overriddenBy(limited),
             Optional.ofNullable(cluster.entries().get(WhereReader.KEY)));
     WhereReader where = new WhereReader(context.reader(around), ofProxy);
+    where.read(); // reports wrong labels even if no query gets them
     List<Query> unreached =
         backends.scalars("unless").stream().flatMap(query -> where.query(query).stream()).toList();
     List<Query> interrupted = unreached.isEmpty() ? List.of() : interruptions(own);

@@ -91,7 +91,7 @@ final class ComponentReader {
     about.holdTimes();
     InitHints.read(fields, context.problems()); // only reports errors
     Stacks.read(fields);
-    context.reader(fields.section(BackendChecks.BACKENDS)).allowing(Level.BACKENDS);
+    BackendChecks.checkShapes(fields, context);
     new WhereReader(fields, context).read(); // reports errors even if no check inherits it
     fields.map("changes").map(this::changes).ifPresent(component::changes);
     fields.map("checks").ifPresent(checks -> checks(checks, component));
