@@ -126,7 +126,7 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: The status page has stopped, and so have its alerts.
+            summary: A status page has stopped. Without a second replica, so have the alerts.
             runbook: "First: `kubectl -n monitoring logs -l app.kubernetes.io/name=status-page --tail 50`."
         - alert: StatusPageCannotAlert
           expr: panopticon_alert_delivery_failing{job="status-page"} == 1

@@ -11,7 +11,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The status page has stopped, and so have its alerts.
+          summary: A status page has stopped. Without a second replica, so have the alerts.
           runbook: "First: `journalctl -u panopticon-status-page -n 50`."
       - alert: StatusPageCannotAlert
         expr: panopticon_alert_delivery_failing{job="status-page"} == 1

@@ -155,8 +155,8 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
     return ScrapedJobs.window(query)
         .map(
             window ->
-                window.compareTo(ScrapedJobs.MAX_WINDOW) < 0
-                        && window.toMillis() <= FEW_SCRAPES * (double) gap.interval().toMillis()
+                (window.compareTo(ScrapedJobs.MAX_WINDOW) < 0
+                        && window.toMillis() <= FEW_SCRAPES * (double) gap.interval().toMillis())
                     ? !isInFirstInterval(job)
                     : !newest(job).isBefore(gap.end().plus(window)))
         .orElse(true);
