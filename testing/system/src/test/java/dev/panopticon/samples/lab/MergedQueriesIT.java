@@ -331,7 +331,9 @@ class MergedQueriesIT {
           "  - { file: %s, as: service-%2$d, with: { %3$s_job: service-%2$d, %3$s_instances: 1 } }\n"
               .formatted(pack, i, prefix));
     }
-    Files.copy(RULES.resolve(pack), folder.resolve(pack), StandardCopyOption.REPLACE_EXISTING);
+    for (String file : List.of(pack, "service.yaml")) {
+      Files.copy(RULES.resolve(file), folder.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+    }
     return RuleFiles.load(Files.writeString(folder.resolve("shop.yaml"), rules));
   }
 
