@@ -6,9 +6,12 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.rules.problem.Code;
+import dev.panopticon.rules.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every trends pack combines with its base pack into one component, in which no check changes. */
 class TrendsExtendBaseTest {
@@ -47,6 +51,31 @@ class TrendsExtendBaseTest {
         .filter(pack -> !isTrends(pack) && id(trends).startsWith(id(pack) + "-"))
         .max(Comparator.comparingInt(pack -> id(pack).length()))
         .orElseThrow(() -> new AssertionError(trends + " has no base pack"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "include: classpath:jvm-service-trends.yaml\ncomponents:",
+        "components:\n  rates: { extends: classpath:jvm-service-trends.yaml }"
+      })
+  void lint_separateTrendsThatExtendAPack_areReported(String trends) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("apart.yaml"),
+            """
+            panopticon: 1
+            cluster: apart
+            parameters: { service_job: billing, service_instances: 2 }
+            %s
+              billing: { extends: classpath:jvm-service.yaml }
+              web: { depends-on: billing }
+            """
+                .formatted(trends));
+
+    assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH))
+        .extracting(Problem::code)
+        .contains(Code.SEPARATE_TRENDS);
   }
 
   @ParameterizedTest

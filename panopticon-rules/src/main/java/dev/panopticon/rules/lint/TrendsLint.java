@@ -122,13 +122,25 @@ final class TrendsLint {
         .allMatch(entry -> entry.getValue().equals(values.get(entry.getKey())));
   }
 
-  /** Returns the {@code component} key of each file that a component is made of. */
+  /**
+   * Returns the {@code component} key of each file that a component is made of, except for those
+   * that a trends file extends.
+   */
   private static List<String> fileIds(LoadedComponent component) {
-    return Stream.concat(
-            Stream.of(component.written()),
-            component.source().bases().stream().map(ExtendedFile::keys))
-        .flatMap(keys -> keys.scalar("component").stream())
-        .map(id -> id.text().strip())
+    List<Mapping> files =
+        Stream.concat(
+                Stream.of(component.written()),
+                component.source().bases().stream().map(ExtendedFile::keys))
+            .toList();
+    List<String> inner =
+        files.stream()
+            .filter(keys -> keys.text("component").endsWith(SUFFIX))
+            .flatMap(keys -> keys.get("extends").stream().flatMap(Node::scalars))
+            .map(name -> name.text().strip().replaceAll(".*[:/]|[.]ya?ml$", ""))
+            .toList();
+    return files.stream()
+        .map(keys -> keys.text("component"))
+        .filter(id -> !id.isEmpty() && !inner.contains(id))
         .toList();
   }
 

@@ -24,7 +24,8 @@ public record ExtendedFile(Mapping keys, Set<String> checks) {
 
   /** Returns this file with an override applied. It does not gain parameters that it lacks. */
   public ExtendedFile overriddenBy(Mapping changes) {
-    Mapping applicable = changes.without("component").without("checks").without("jobs");
+    Mapping applicable =
+        changes.without("component").without("extends").without("checks").without("jobs");
     Entry parameters = changes.entries().get(PARAMETERS);
     if (parameters != null && parameters.value() instanceof Mapping changed) {
       Map<String, Entry> known = new LinkedHashMap<>(changed.entries());
