@@ -62,7 +62,10 @@ class DocsIT {
           log.lines().forEach(told::add);
           assertThat(service.waitFor(60, TimeUnit.SECONDS)).isTrue();
           assertThat(told)
-              .anyMatch(line -> line.contains("WARN") && line.contains("consul is critical since "))
+              .anyMatch(
+                  line ->
+                      line.contains("WARN")
+                          && line.contains("consul is critical: Consul has no leader."))
               .noneMatch(line -> line.startsWith("\tat "));
         } finally {
           service.destroyForcibly();
