@@ -110,7 +110,7 @@ class SameWarningsIT {
         Jvm.process(arguments).directory(folder.toFile()).redirectOutput(log.toFile()).start();
     try {
       Polling.await()
-          .atMost(Duration.ofMinutes(1))
+          .atMost(Duration.ofMinutes(4)) // the other drills share the processors
           .untilAsserted(() -> assertThat(log).content().containsPattern("shop.yaml:11:.*]"));
       return warningsIn(log);
     } finally {
