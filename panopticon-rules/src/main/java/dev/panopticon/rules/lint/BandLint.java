@@ -4,6 +4,8 @@ import dev.panopticon.core.check.Condition.Truth;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.rules.internal.expression.ExpressionNode;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Binary;
+import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.lint.Conditions.Outcome;
 import dev.panopticon.rules.lint.ExactBands.Band;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds ratings that no sample can get, and conditions that are not monotone. */
 final class BandLint implements CheckLint {
@@ -30,7 +33,9 @@ final class BandLint implements CheckLint {
   @Override
   public void inspect(LintedCheck check) {
     Optional<Conditions> conditions = check.conditions();
-    if (conditions.isEmpty() || conditions.get().healthy().isConstant(check.numbers())) {
+    if (conditions.isEmpty()
+        || conditions.get().healthy().isConstant(check.numbers())
+        || isPackForOne(check)) {
       return;
     }
     Optional<NumberLine> line = check.numberLine();
@@ -45,6 +50,24 @@ final class BandLint implements CheckLint {
         .noneMatch(part -> ConstantConditionLint.isWithItself(part, check))) {
       sampled(check);
     }
+  }
+
+  /**
+   * A pack suits every size, so its bands may vanish for a single server or replica. Its sizes are
+   * the parameters without a default.
+   */
+  private static boolean isPackForOne(LintedCheck check) {
+    Mapping declared = check.owner().written().section("parameters");
+    return Stream.of(VALID, HEALTHY, WARNING)
+            .filter(check.map()::has)
+            .map(check::place)
+            .allMatch(Packs::contain)
+        && check.term(HEALTHY).stream()
+            .flatMap(ExpressionNode::names)
+            .filter(name -> declared.has(name) && !declared.section(name).has("default"))
+            .anyMatch(
+                name ->
+                    check.parameters().get(name) instanceof Number size && size.doubleValue() == 1);
   }
 
   /** Conditions about several numbers, labels or functions have no exact bands. */
