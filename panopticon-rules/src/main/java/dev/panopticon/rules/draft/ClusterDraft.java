@@ -8,7 +8,7 @@ import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.internal.loader.ClusterLoader;
 import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
-import dev.panopticon.rules.internal.probe.DeadSelectors;
+import dev.panopticon.rules.internal.probe.NoData;
 import dev.panopticon.rules.problem.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -228,7 +228,7 @@ public final class ClusterDraft {
   private List<String> blindChecks(Cluster loaded, Snapshot snapshot) {
     Set<String> scope = new HashSet<>(where.keySet());
     inventory.jobs().forEach(job -> scope.addAll(job.where().keySet()));
-    DeadSelectors dead = new DeadSelectors(snapshot, scope::contains);
+    NoData dead = new NoData(snapshot, scope::contains);
     dead.ask(
         server.source(),
         List.of(),

@@ -13,6 +13,7 @@ import dev.panopticon.core.traffic.LabelCondition;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.probe.NearMisses;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.problem.Code;
@@ -143,12 +144,7 @@ final class FailureLabels {
   }
 
   private static List<String> values(LabelCondition condition, List<Labels> series) {
-    return series.stream()
-        .map(labels -> labels.value(condition.label()))
-        .filter(value -> !value.isEmpty())
-        .distinct()
-        .sorted()
-        .toList();
+    return NearMisses.values(condition.label(), series);
   }
 
   private static String instead(LabelCondition condition, List<Labels> series) {

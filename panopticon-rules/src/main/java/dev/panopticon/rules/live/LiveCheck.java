@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs all queries of a cluster against a sample source, such as a Prometheus server, and reports
@@ -49,28 +50,38 @@ public final class LiveCheck {
   private final LoadedCluster loaded;
   private final Snapshot snapshot;
   private final Findings findings;
-  private final MissingSamples missing;
-  private final OtherJobs otherJobs;
+  private final ClusterStatus status;
+  private final MissingSeries missing;
   private final SampleSource source;
   private final RawCounters counters = new RawCounters();
   private final FailureLabels failures = new FailureLabels();
-  private final UnmeasuredChecks unmeasured;
-  private final UnpairedSamples unpaired;
+  private final UnjoinableSamples joins;
+
+  /** Whether to report every gap, although it may be an outage and no mistake. */
+  private final boolean isFull;
 
   /** The unanswered queries, by cause. */
   private final Map<String, Set<Query>> unanswered = new LinkedHashMap<>();
 
-  private LiveCheck(LoadedCluster rules, LocalDate today, SampleSource source, Problems problems) {
+  private LiveCheck(
+      LoadedCluster rules,
+      LoadedCluster loaded,
+      ClusterStatus status,
+      Snapshot snapshot,
+      SampleSource source,
+      Findings findings,
+      boolean isFull) {
     this.rules = rules;
-    this.loaded = rules.discover(source);
-    this.findings = Findings.of(loaded, today, problems);
-    SampleSource lenient = queries -> withEmptyAnswers(source.fetch(queries));
-    this.snapshot = lenient.fetch(loaded.cluster().queries());
+    this.loaded = loaded;
+    this.status = status;
+    this.snapshot = snapshot;
     this.source = source;
-    this.missing = new MissingSamples(source, loaded.written());
-    this.otherJobs = new OtherJobs(source, snapshot);
-    this.unmeasured = new UnmeasuredChecks(loaded, source, snapshot);
-    this.unpaired = new UnpairedSamples(loaded.cluster().hostLabel(), lenient);
+    this.findings = findings;
+    this.isFull = isFull;
+    this.missing = new MissingSeries(loaded, source, snapshot, isFull);
+    String host = loaded.cluster().hostLabel();
+    SampleSource lenient = queries -> withEmptyAnswers(source.fetch(queries));
+    this.joins = new UnjoinableSamples(snapshot, host, new UnpairedSamples(host, lenient));
   }
 
   /** Turns "no data" failures into empty answers, so that each query is reported separately. */
@@ -106,9 +117,15 @@ public final class LiveCheck {
   public static List<Problem> of(
       Path clusterFile, Map<String, ?> parameters, LocalDate today, SampleSource source) {
     Problems problems = new Problems();
-    Optional<LoadedCluster> loaded = new ClusterLoader(problems).load(clusterFile, parameters);
+    Optional<LoadedCluster> rules = new ClusterLoader(problems).load(clusterFile, parameters);
     try {
-      loaded.ifPresent(cluster -> new LiveCheck(cluster, today, source, problems).inspect());
+      if (rules.isPresent()) {
+        LoadedCluster loaded = rules.get().discover(source);
+        Snapshot snapshot = withEmptyAnswers(source.fetch(loaded.cluster().queries()));
+        ClusterStatus status = loaded.cluster().evaluate(snapshot);
+        Findings findings = Findings.of(loaded, today, problems);
+        new LiveCheck(rules.get(), loaded, status, snapshot, source, findings, true).inspectAll();
+      }
     } catch (Problems.Ended limitExceeded) {
       return problems.sorted(); // includes the exceeded limit
     }
@@ -170,8 +187,9 @@ public final class LiveCheck {
     Problems problems = new Problems();
     try {
       Findings findings = Findings.of(loaded, today, problems);
-      hidingFaults(rules, loaded, findings, status, source);
-      inspectRated(loaded, findings, status, source);
+      Snapshot snapshot = status.scenario().snapshot();
+      new LiveCheck(rules, loaded, status, snapshot, source, findings, false)
+          .inspect(loaded.components());
     } catch (Problems.Ended limitExceeded) {
       // The warnings up to the limit are enough.
     }
@@ -179,62 +197,29 @@ public final class LiveCheck {
     return problems.sorted().stream().filter(one -> !SHOWN_BY_STATUS.contains(one.code())).toList();
   }
 
-  /** Inspects as {@link #of} does, but without taking the gaps of an outage for mistakes. */
-  private static void inspectRated(
-      LoadedCluster loaded, Findings findings, ClusterStatus status, SampleSource source) {
-    Snapshot snapshot = status.scenario().snapshot();
-    SampleSource lenient = queries -> withEmptyAnswers(source.fetch(queries));
-    String host = loaded.cluster().hostLabel();
-    MisspeltSelectors selectors = new MisspeltSelectors(snapshot);
-    RawCounters counters = new RawCounters();
-    FailureLabels failures = new FailureLabels();
-    UnjoinableSamples joins =
-        new UnjoinableSamples(snapshot, host, new UnpairedSamples(host, lenient));
-    Set<Place> reported = reported(findings);
-    for (LoadedComponent component : loaded.components()) {
-      Findings ofComponent = findings.within(component.source().map());
-      Set<String> healthy = healthy(status, component);
-      selectors.addFailing(component, healthy, ofComponent);
-      for (LoadedCheck check : component.checks()) {
-        if (healthy.contains(check.check().id())
-            && !UnmeasuredChecks.isOfPack(check)
-            && isUnreported(check, reported)) {
-          Findings ofCheck = ofComponent.within(check.map());
-          failures.add(component, check, snapshot, ofCheck);
-          counters.add(check, snapshot, ofCheck);
-          joins.report(check, ofCheck);
-          // Missing samples are not reported, as a healthy check may wait for its first series.
-          new SampleInspector(check, snapshot, host, ofCheck)
-              .inspect(new MissingSamples(source, loaded.written()));
-        }
-      }
-    }
-    selectors.report(source);
+  private void inspect(List<LoadedComponent> components) {
+    List<InspectedCheck> checks = components.stream().flatMap(this::checks).toList();
+    boolean isAboutSource = isRefusedAlike();
+    checks.forEach(check -> inspectSamples(check, isAboutSource));
+    addFamilyQueries();
+    missing.report();
     counters.report(source);
     failures.report(source);
-  }
 
-  private static void hidingFaults(
-      LoadedCluster rules,
-      LoadedCluster loaded,
-      Findings findings,
-      ClusterStatus status,
-      SampleSource source) {
-    MisspeltSelectors selectors = new MisspeltSelectors(status.scenario().snapshot());
     UncountedFailures uncounted = new UncountedFailures(loaded);
     CappedQuantiles quantiles = new CappedQuantiles();
-    Set<Place> reported = reported(findings);
-    for (LoadedComponent component : loaded.components()) {
-      Set<String> healthy = healthy(status, component);
-      for (LoadedCheck check : component.checks()) {
-        if (healthy.contains(check.check().id()) && isUnreported(check, reported)) {
-          Findings ofCheck = findings.within(component.source().map()).within(check.map());
-          selectors.add(component, check, ofCheck);
-          uncounted.add(component, check, ofCheck);
-          quantiles.add(component, check, ofCheck);
-        }
+    Set<Place> reported = reported();
+    for (InspectedCheck one : checks) {
+      if (one.isHealthy() && isUnreported(one.loaded(), reported)) {
+        uncounted.add(one.owner(), one.loaded(), one.findings());
+        quantiles.add(one.owner(), one.loaded(), one.findings());
       }
     }
+    uncounted.report(source);
+    quantiles.report(source);
+  }
+
+  private void addFamilyQueries() {
     for (LoadedComponent template : rules.components()) {
       Mapping keys = template.source().map();
       Optional<Node> each = keys.section("each").get("query");
@@ -242,16 +227,16 @@ public final class LiveCheck {
         loaded.cluster().component(template.component().id()).stream()
             .flatMap(family -> family.checks().stream())
             .flatMap(discovery -> discovery.queries().stream())
-            .forEach(query -> selectors.addLists(query, each.get().place(), findings.within(keys)));
+            .forEach(query -> missing.addLists(query, each.get().place(), findings.within(keys)));
       }
     }
-    selectors.report(source);
-    uncounted.report(source);
-    quantiles.report(source);
   }
 
-  private static Set<Place> reported(Findings findings) {
-    return findings.problems().sorted().stream().map(Problem::place).collect(Collectors.toSet());
+  private Set<Place> reported() {
+    return findings.problems().sorted().stream()
+        .filter(one -> !SHOWN_BY_STATUS.contains(one.code()))
+        .map(Problem::place)
+        .collect(Collectors.toSet());
   }
 
   private static boolean isUnreported(LoadedCheck check, Set<Place> reported) {
@@ -259,12 +244,22 @@ public final class LiveCheck {
         && check.map().get("failed").filter(one -> reported.contains(one.place())).isEmpty();
   }
 
-  private static Set<String> healthy(ClusterStatus status, LoadedComponent component) {
-    return status.component(component.component().id()).stream()
-        .flatMap(one -> one.checks().stream())
-        .filter(one -> one.measured().rating().isHealthy())
-        .map(one -> one.check().id())
-        .collect(Collectors.toSet());
+  private Stream<InspectedCheck> checks(LoadedComponent component) {
+    Findings ofComponent = findings.within(component.source().map());
+    Set<String> healthy =
+        status.component(component.component().id()).stream()
+            .flatMap(one -> one.checks().stream())
+            .filter(one -> one.measured().rating().isHealthy())
+            .map(one -> one.check().id())
+            .collect(Collectors.toSet());
+    return component.checks().stream()
+        .map(
+            one ->
+                new InspectedCheck(
+                    component,
+                    one,
+                    healthy.contains(one.check().id()),
+                    ofComponent.within(one.map())));
   }
 
   private static Set<String> jobs(Answer answer) {
@@ -272,30 +267,23 @@ public final class LiveCheck {
         Answers.samples(answer).stream().map(one -> one.labels().value("job")).toList());
   }
 
-  private void inspect() {
+  private void inspectAll() {
     for (String problem : loaded.cluster().discovery().map(Discovery::problems).orElse(List.of())) {
       findings.add(Code.NO_SAMPLES, Place.whole(loaded.root().place().source()), problem);
     }
-    boolean isAboutSource = isRefusedAlike();
+    OtherJobs otherJobs = new OtherJobs(loaded, source, snapshot);
+    List<LoadedComponent> withJob = new ArrayList<>();
     for (LoadedComponent component : loaded.components()) {
       Optional<String> wrongJob = otherJobs.message(component);
       if (wrongJob.isPresent()) {
         findings
             .within(component.source().map())
             .add(Code.NO_SAMPLES, component.source().place(), wrongJob.get());
-        continue;
-      }
-      for (LoadedCheck check : component.checks()) {
-        Findings ofCheck = findings.within(component.source().map()).within(check.map());
-        if (!failures.add(component, check, snapshot, ofCheck)) {
-          inspect(check, ofCheck, isAboutSource);
-        }
+      } else {
+        withJob.add(component);
       }
     }
-    missing.report();
-    counters.report(source);
-    failures.report(source);
-    hidingFaults(rules, loaded, findings, loaded.cluster().evaluate(snapshot), source);
+    inspect(withJob);
     for (String message :
         new UntrustedSamples(source, snapshot, loaded.cluster().queries()).messages()) {
       findings.add(Code.NOT_JOINABLE, Place.whole(loaded.root().place().source()), message);
@@ -314,21 +302,36 @@ public final class LiveCheck {
         && answers.stream().allMatch(Answer.Failed.class::isInstance);
   }
 
-  private void inspect(LoadedCheck check, Findings ofCheck, boolean isAboutSource) {
+  private void inspectSamples(InspectedCheck inspected, boolean isAboutSource) {
+    LoadedCheck check = inspected.loaded();
+    Findings ofCheck = inspected.findings();
+    // A status must not take the gaps of an outage for mistakes.
+    if (!isFull && (!inspected.isHealthy() || check.isOfPack())) {
+      if (check.check().queries().stream()
+          .map(snapshot::answer)
+          .allMatch(Answer.Samples.class::isInstance)) {
+        missing.add(inspected, List.of());
+      }
+      return;
+    }
+    if (failures.add(inspected.owner(), check, snapshot, ofCheck)) {
+      return;
+    }
     boolean isAnswered = true;
     for (QueryLocation location : QueryLocation.of(check)) {
-      if (snapshot.answer(location.query()) instanceof Answer.Failed failed) {
+      if (isFull && snapshot.answer(location.query()) instanceof Answer.Failed failed) {
         isAnswered = false;
         failed(location, failed, ofCheck, isAboutSource);
       }
     }
     if (isAnswered) {
-      String hostLabel = loaded.cluster().hostLabel();
-      new SampleInspector(check, snapshot, hostLabel, ofCheck).inspect(missing);
+      String host = loaded.cluster().hostLabel();
+      missing.add(inspected, new SampleInspector(check, snapshot, host, ofCheck).inspect());
       counters.add(check, snapshot, ofCheck);
-      new SourceHints(snapshot).report(check, ofCheck);
-      new UnjoinableSamples(snapshot, hostLabel, unpaired).report(check, ofCheck);
-      unmeasured.addTo(missing, check, ofCheck);
+      if (isFull) {
+        new SourceHints(snapshot).report(check, ofCheck);
+      }
+      joins.report(check, ofCheck);
     }
   }
 

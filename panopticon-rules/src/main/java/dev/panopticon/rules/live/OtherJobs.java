@@ -1,20 +1,64 @@
 package dev.panopticon.rules.live;
 
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.QueryLocation;
+import dev.panopticon.rules.internal.probe.NearMisses;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** Finds the job that has the metrics of a component without any sample, by {@code found-by}. */
-record OtherJobs(SampleSource source, Snapshot snapshot) {
+/** Finds the jobs that a component without targets may mean. */
+record OtherJobs(LoadedCluster loaded, SampleSource source, Snapshot snapshot) {
+  /** Returns whether a check of {@code up} finds none of the targets that it expects. */
+  boolean lacksTargets(LoadedComponent component) {
+    return component.component().checks().stream()
+        .filter(one -> one.isUp() && one.voters().expected() > 0)
+        .anyMatch(up -> up.queries().stream().map(snapshot::answer).allMatch(Answers::isEmpty));
+  }
+
+  /**
+   * Returns the series that a component may mean: not the targets of another in place of its own.
+   */
+  List<Labels> candidates(LoadedComponent component, List<Labels> series) {
+    if (!lacksTargets(component)) {
+      return series;
+    }
+    Map<String, List<Labels>> rated =
+        loaded.cluster().components().stream()
+            .filter(other -> !other.id().equals(component.component().id()))
+            .flatMap(other -> other.checks().stream())
+            .filter(Check::isUp)
+            .flatMap(up -> Answers.samples(snapshot, up.queries()))
+            .map(target -> target.labels().without(List.of(Labels.NAME)))
+            .collect(Collectors.groupingBy(target -> target.value("job")));
+    return series.stream()
+        .filter(one -> !isOf(one, rated.getOrDefault(one.value("job"), List.of())))
+        .toList();
+  }
+
+  /** Returns whether a series agrees with one of the targets in all labels that both have. */
+  private static boolean isOf(Labels series, List<Labels> targets) {
+    return targets.stream()
+        .anyMatch(
+            target ->
+                target.asMap().keySet().stream()
+                    .filter(series.asMap()::containsKey)
+                    .allMatch(label -> series.value(label).equals(target.value(label))));
+  }
+
   /** Returns one message for all queries of a component, if they only ask for the wrong job. */
   Optional<String> message(LoadedComponent component) {
     List<QueryLocation> queries =
@@ -31,37 +75,42 @@ record OtherJobs(SampleSource source, Snapshot snapshot) {
       return Optional.empty();
     }
     for (Entry parameter : parameters) {
-      List<String> jobs = parameter.value() instanceof Mapping keys ? jobs(keys) : List.of();
-      if (!jobs.isEmpty() && !jobs.contains(wanted.get(0))) {
+      List<Labels> series = parameter.value() instanceof Mapping keys ? foundBy(keys) : List.of();
+      List<String> all = NearMisses.values("job", series);
+      if (!all.isEmpty() && !all.contains(wanted.get(0))) {
+        String advice =
+            advice(parameter.name(), NearMisses.values("job", candidates(component, series)));
         return Optional.of(
-            "'%s' has no samples in the job \"%s\"; %s has its metrics: set the parameter `%s: %3$s`%s"
-                .formatted(
-                    component.component().id(),
-                    wanted.get(0),
-                    OtherLabels.shown(jobs.get(0)),
-                    parameter.name(),
-                    jobs.size() == 1 ? "" : ", or another of %d such jobs".formatted(jobs.size())));
+            "'%s' has no samples in the job \"%s\"; %s"
+                .formatted(component.component().id(), wanted.get(0), advice));
       }
     }
     return Optional.empty();
+  }
+
+  private static String advice(String parameter, List<String> jobs) {
+    if (jobs.isEmpty()) {
+      return "other components rate all jobs with its metrics, so remove it if it is retired, or correct `%s`"
+          .formatted(parameter);
+    }
+    String more = jobs.size() == 1 ? "" : ", or another of %d such jobs".formatted(jobs.size());
+    return "%1$s has its metrics: set the parameter `%2$s: %1$s`%3$s"
+        .formatted(OtherLabels.shown(jobs.get(0)), parameter, more);
   }
 
   private boolean isEmpty(QueryLocation location) {
     return Answers.isEmpty(snapshot.answer(location.query()));
   }
 
-  /** Returns the jobs that a parameter may name; none if it is a number, or nothing finds it. */
-  private List<String> jobs(Mapping parameter) {
+  /** Returns the series of the jobs that a parameter may name; none if it is a number. */
+  private List<Labels> foundBy(Mapping parameter) {
     if (!(parameter.get("found-by").orElse(null) instanceof Scalar selector)
         || !parameter.text("type").matches("text|list")) {
       return List.of();
     }
     Query query = Query.of(selector.text());
     return Answers.samples(source.fetch(List.of(query)).answer(query)).stream()
-        .map(sample -> sample.labels().value("job"))
-        .filter(job -> !job.isEmpty())
-        .distinct()
-        .sorted()
+        .map(Sample::labels)
         .toList();
   }
 }

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.live;
 
+import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.promql.PromqlExpression.Selector;
 import dev.panopticon.core.sample.Labels;
@@ -10,6 +11,7 @@ import dev.panopticon.rules.internal.probe.NearMisses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Describes how the labels of a metric's samples differ from those that a query selects. */
 record OtherLabels(List<Labels> series) {
@@ -32,8 +34,20 @@ record OtherLabels(List<Labels> series) {
                 others.add(values.isEmpty() ? "no label " + label : label + " " + shown(values));
               }
             });
-    String has = others.isEmpty() ? "" : ": the source has " + String.join("; ", others);
-    return "; '%s' has samples, but none with these labels%s".formatted(location.metric(), has);
+    String has =
+        others.isEmpty() || series.isEmpty() ? "" : ": the source has " + String.join("; ", others);
+    return "'%s' has samples, but none with these labels%s".formatted(location.metric(), has);
+  }
+
+  /** Returns advice if {@code where} requires a label that the metric does not have. */
+  String unlabelled(List<LabelMatcher> where) {
+    String labels =
+        where.stream()
+            .map(LabelMatcher::label)
+            .filter(label -> !series.isEmpty() && NearMisses.values(label, series).isEmpty())
+            .map(label -> label + ": \"\"")
+            .collect(Collectors.joining(", "));
+    return labels.isEmpty() ? "" : "; write `where: { %s }` in this check".formatted(labels);
   }
 
   /**

@@ -20,6 +20,7 @@ import dev.panopticon.rules.internal.yaml.Node.Sequence;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Suggestion;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,7 +52,9 @@ final class SampleInspector {
     this.findings = findings;
   }
 
-  void inspect(MissingSamples missing) {
+  /** Returns the first query of each input that the check needs, and that has no samples. */
+  List<QueryLocation> inspect() {
+    List<QueryLocation> empty = new ArrayList<>();
     List<QueryLocation> all = QueryLocation.of(loaded);
     for (Input input : check.question().inputs()) {
       List<QueryLocation> alternatives =
@@ -61,14 +64,11 @@ final class SampleInspector {
         continue;
       }
       if (samples.isEmpty() && alternatives.get(0).isFirst() && check.voters().expected() == 0) {
-        if (!UnmeasuredChecks.isOfPack(loaded)) {
-          missing.addRare(alternatives, findings);
-        }
-        return;
+        return List.of();
       }
       if (samples.isEmpty()) {
         isExplained = true;
-        missing.add(alternatives, findings);
+        empty.add(alternatives.get(0));
       } else if (alternatives.get(0).isFirst()) {
         labels(alternatives.get(0), samples);
       } else {
@@ -85,6 +85,7 @@ final class SampleInspector {
       first.input().split().ifPresent(split -> split(split, samples));
       usable();
     }
+    return empty;
   }
 
   /** With {@code absent}, only the first query needs samples: they identify the voters. */

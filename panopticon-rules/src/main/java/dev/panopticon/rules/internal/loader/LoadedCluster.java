@@ -13,6 +13,7 @@ import dev.panopticon.rules.internal.expression.ExpressionNode.Extent;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Label;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
+import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Place;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A loaded cluster with the keys of its files.
@@ -146,6 +148,17 @@ public record LoadedCluster(
   public record LoadedCheck(Check check, Scalar id, Mapping map) {
     private static final List<String> EXPRESSIONS =
         List.of("value", "valid", "healthy", "warning", "expect", "idle", "undercount");
+
+    /** Returns whether a shipped pack has written all its queries. */
+    public boolean isOfPack() {
+      // A counter from a parameter stands in the user's file, but its key is still in the pack.
+      return isRequestCheck()
+          ? Stream.of("requests", "durations", "steady", "targets", "retried", "unless")
+              .filter(map::has)
+              .map(map::keyPlace)
+              .allMatch(Packs::contain)
+          : QueryLocation.of(this).stream().allMatch(query -> Packs.contain(query.place()));
+    }
 
     /** Returns whether it is written as a counter and limits. */
     public boolean isRequestCheck() {

@@ -1,152 +1,123 @@
 package dev.panopticon.rules.internal.probe;
 
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Question.Input;
+import dev.panopticon.core.promql.PromqlException;
+import dev.panopticon.core.promql.PromqlExpression;
+import dev.panopticon.core.promql.PromqlExpression.Binary;
+import dev.panopticon.core.promql.PromqlExpression.Call;
 import dev.panopticon.core.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.promql.PromqlExpression.Parentheses;
 import dev.panopticon.core.promql.PromqlExpression.Selector;
+import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.sample.Answer;
-import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.text.Names;
-import dev.panopticon.rules.internal.promql.Answers;
+import dev.panopticon.core.traffic.LatencyRule;
+import dev.panopticon.core.traffic.Window;
 import dev.panopticon.rules.internal.promql.Queries;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Asks a source whether selectors have no data, and why. Each step is one batch of queries. */
+/**
+ * Finds the selectors that can match nothing, in checks that are answered all the same: by {@code
+ * absent}, or by a fallback query. A selector is dead if, for a day, its metric had no series in
+ * its job, had none with a label that it needs, or lacked its bucket or quantile. One that waits
+ * for a value such as {@code status="500"} is not dead, and neither is one with a live alternative.
+ */
 public final class NoData {
   /** Metrics that only show which instances exist. A job that pushes has no {@code up}. */
-  static final List<String> PRESENCE = List.of("up", "target_info", "push_time_seconds");
+  public static final List<String> PRESENCE = List.of("up", "target_info", "push_time_seconds");
+
+  /** Labels whose values all exist from the start. */
+  private static final Set<String> FIXED_LABELS = Set.of("le", "quantile");
+
+  /** The label that OpenTelemetry gives only to requests that fail. */
+  private static final String OF_FAILURES = "error[._]type";
 
   /**
-   * What the source has in place of the series that a selector wants.
+   * A dead selector.
    *
-   * @param series the series of its metric, with the labels in question; none for an unknown metric
-   * @param otherMetrics the metrics that may be meant, if there are no such series
+   * @param input the input of the check that it leaves without a measurement
+   * @param query the query that contains it
+   * @param selector its text
    */
-  public record Reason(List<Labels> series, List<Labels> otherMetrics) {}
+  public record Dead(Input input, Query query, String selector) {}
+
+  /** A query or a part of one. */
+  private record Part(Query query, PromqlExpression expression) {
+    Part to(PromqlExpression other) {
+      return new Part(query, other);
+    }
+
+    String text() {
+      return query.text().substring(expression.start(), expression.end());
+    }
+  }
+
+  /** Latency is rated without it, only more strictly. */
+  private static final String OPTIONAL_BUCKET =
+      Window.recent(Duration.ZERO).name(LatencyRule.QUICK);
+
+  private final Snapshot snapshot;
+  private final Predicate<String> isScope;
+
+  /** The probes for which the source has had no series for a day. */
+  private final Set<String> unseen = new HashSet<>();
+
+  private final Map<Input, List<Part>> parsed = new HashMap<>();
 
   /**
-   * Where to look for a reason.
+   * Starts from the answers to the queries of the checks.
    *
-   * @param labels the labels in question
-   * @param series the expression for the series of the metric; empty to skip that step
-   * @param otherMetrics the selector for the metrics that may be meant; empty to skip that step
+   * @param isScope whether a label besides {@code job} selects a component, as those in {@code
+   *     where} do
    */
-  public record Search(List<String> labels, String series, String otherMetrics) {
-    /** Looks at the present in all jobs, and at the metrics with the same first or last word. */
-    public static Search everywhere(String metric, Collection<String> labels) {
-      int first = metric.indexOf('_');
-      String last = metric.substring(metric.lastIndexOf('_') + 1);
-      return new Search(
-          List.copyOf(labels),
-          labels.isEmpty() ? "" : Names.selector(metric),
-          first > 0 && Names.isMetric(metric)
-              ? "{__name__=~\"%s_.*|.*_%s\"}".formatted(metric.substring(0, first), last)
-              : "");
-    }
-
-    /**
-     * Looks at a period within the jobs of a component.
-     *
-     * @param jobs the matchers of each check of {@code up}, which are known to be right
-     */
-    public static Search inJobs(Selector selector, List<List<String>> jobs, String period) {
-      List<String> scope = new ArrayList<>(Queries.matchers(selector));
-      scope.retainAll(jobs.stream().flatMap(List::stream).toList());
-      String targets = jobs.size() == 1 ? String.join(",", jobs.get(0)) : "";
-      // Without targets, only the start of the name keeps the query small.
-      String start = selector.metric().orElseThrow().replaceFirst("^([^_]*_.?.?).*", "$1");
-      return new Search(
-          selector.matchers().stream().map(Matcher::unquotedLabel).distinct().toList(),
-          recent(selector, scope, period),
-          "{%s}".formatted(targets.isEmpty() ? "__name__=~\"" + start + ".*\"" : targets));
-    }
-
-    /** Looks for the values that the other matchers of a selector allow for the label of one. */
-    public static Search ofMatcher(Selector selector, Matcher matcher) {
-      List<String> scope = new ArrayList<>(Queries.matchers(selector));
-      scope.remove(matcher.text());
-      return new Search(List.of(matcher.unquotedLabel()), recent(selector, scope, "1h"), "");
-    }
-
-    private static String recent(Selector selector, List<String> scope, String period) {
-      String metric = selector.metric().orElseThrow();
-      List<String> metrics = metric.equals("up") ? PRESENCE : List.of(metric);
-      return metrics.stream()
-          .map(
-              name -> "last_over_time(%s{%s}[%s])".formatted(name, String.join(",", scope), period))
-          .collect(Collectors.joining(" or "));
-    }
+  public NoData(Snapshot snapshot, Predicate<String> isScope) {
+    this.snapshot = snapshot;
+    this.isScope = isScope;
   }
 
-  private final SampleSource source;
-  private final boolean needsProof;
-
-  private NoData(SampleSource source, boolean needsProof) {
-    this.source = source;
-    this.needsProof = needsProof;
+  /**
+   * Asks a source about the selectors for which the snapshot does not show that they are alive.
+   * Saved samples cannot answer, so nothing is dead for them.
+   *
+   * @param ofUsers the checks that will be passed to {@link #in}
+   * @param ofPacks the checks that will be passed to {@link #blinding}
+   */
+  public void ask(SampleSource source, Collection<Check> ofUsers, Collection<Check> ofPacks) {
+    List<Input> inputs = new ArrayList<>();
+    ofUsers.forEach(check -> inputs.addAll(measuring(check)));
+    ofPacks.forEach(check -> inputs.addAll(suspects(check)));
+    Stream<String> probes =
+        inputs.stream().filter(this::isDoubtful).flatMap(this::selectors).map(this::probe);
+    // A day is expensive to read for a metric that has series, and the present shows most of those.
+    unseen.addAll(unseen(source, unseen(source, probes, "5m").stream(), "1d"));
   }
 
-  /** For selectors that may be right: only a complete answer shows that a series is missing. */
-  public static NoData suspected(SampleSource source) {
-    return new NoData(source, true);
-  }
-
-  /** For queries that are known to be empty: partial answers and saved samples give hints too. */
-  public static NoData known(SampleSource source) {
-    return new NoData(source, false);
-  }
-
-  /** Returns the selectors that had no series for a period. Saved samples cannot tell that. */
-  public Set<String> unseen(Stream<String> selectors, String period) {
+  /** Returns the selectors for which a complete answer shows no series in a period. */
+  public static Set<String> unseen(SampleSource source, Stream<String> selectors, String period) {
     Map<String, Answer> answers =
-        fetch(selectors, one -> "group(last_over_time(%s[%s]))".formatted(one, period));
-    answers.values().removeIf(one -> !isUsable(one) || !Answers.isEmpty(one));
+        fetch(source, selectors, one -> "group(last_over_time(%s[%s]))".formatted(one, period));
+    answers.values().removeIf(one -> !isEmpty(one));
     return answers.keySet();
   }
 
-  /** Returns the reason for each search, except where a needed proof is missing. */
-  public Map<Search, Reason> reasons(List<Search> searches) {
-    Map<Search, Answer> own = groups(searches.stream(), Search::labels, Search::series);
-    List<Search> answered =
-        searches.stream()
-            .filter(one -> !needsProof || isUsable(own.getOrDefault(one, Answer.of())))
-            .toList();
-    Map<Search, Answer> others =
-        groups(
-            answered.stream().filter(one -> series(own, one).isEmpty()),
-            one -> List.of(Labels.NAME),
-            Search::otherMetrics);
-    Map<Search, Reason> reasons = new LinkedHashMap<>();
-    answered.forEach(one -> reasons.put(one, new Reason(series(own, one), series(others, one))));
-    return reasons;
-  }
-
-  private Map<Search, Answer> groups(
-      Stream<Search> searches, Function<Search, List<String>> by, Function<Search, String> of) {
-    Map<Search, Answer> answers =
-        fetch(
-            searches.filter(one -> !of.apply(one).isEmpty()),
-            one -> "group by (%s) (%s)".formatted(Names.labels(by.apply(one)), of.apply(one)));
-    if (!needsProof) {
-      // Saved samples answer a plain selector, but no more.
-      Stream<Search> refused =
-          answers.keySet().stream().filter(one -> answers.get(one) instanceof Answer.Failed);
-      answers.putAll(fetch(refused, of));
-    }
-    return answers;
-  }
-
-  private <T> Map<T, Answer> fetch(Stream<T> subjects, Function<T, String> text) {
+  /** Sends a query for each subject, all in one fetch. */
+  public static <T> Map<T, Answer> fetch(
+      SampleSource source, Stream<T> subjects, Function<T, String> text) {
     Map<T, Query> queries = new LinkedHashMap<>();
     subjects.forEach(one -> queries.put(one, Query.of(text.apply(one))));
     Map<T, Answer> answers = new LinkedHashMap<>();
@@ -164,12 +135,156 @@ public final class NoData {
         : answer;
   }
 
-  private boolean isUsable(Answer answer) {
-    return answer instanceof Answer.Samples found && !(needsProof && found.isPartial());
+  /** Returns the inputs that {@link #blinding} may report. */
+  private List<Input> suspects(Check check) {
+    List<Input> inputs = measuring(check);
+    return inputs.stream().allMatch(this::isDoubtful)
+        ? inputs
+        : inputs.stream().filter(this::hasFixedLabel).toList();
   }
 
-  private static List<Labels> series(Map<Search, Answer> answers, Search search) {
-    Answer answer = answers.getOrDefault(search, Answer.of());
-    return Answers.samples(answer).stream().map(Sample::labels).toList();
+  /** Returns one dead selector for each input of a check that measures nothing. */
+  public List<Dead> in(Check check) {
+    return measuring(check).stream()
+        .filter(this::isDoubtful)
+        .flatMap(
+            input ->
+                deadInAll(alternatives(input)).stream()
+                    .limit(1)
+                    .map(part -> new Dead(input, part.query(), part.text())))
+        .toList();
+  }
+
+  /**
+   * Returns the first dead selector of a check if none of its inputs measures anything, or if a
+   * bucket is missing. A check that suits many programs has inputs that only some of them fill.
+   */
+  public List<Dead> blinding(Check check) {
+    List<Dead> dead = suspects(check).isEmpty() ? List.of() : in(check);
+    boolean isBlind = dead.size() == measuring(check).size();
+    return dead.stream().filter(one -> isBlind || hasFixedLabel(one.input())).limit(1).toList();
+  }
+
+  private List<Input> measuring(Check check) {
+    return check.question().inputs().stream()
+        .filter(input -> !alternatives(input).isEmpty())
+        .filter(input -> !input.name().equals(OPTIONAL_BUCKET))
+        .toList();
+  }
+
+  /** Returns the queries of an input, without the fallbacks. */
+  private List<Part> alternatives(Input input) {
+    return parsed.computeIfAbsent(input, NoData::parse);
+  }
+
+  private static List<Part> parse(Input input) {
+    try {
+      return input.alternatives().stream()
+          .map(query -> new Part(query, PromqlParser.parse(query.text())))
+          .filter(part -> !isFallback(part))
+          .toList();
+    } catch (PromqlException unreadable) {
+      return List.of(); // the dialect of another engine
+    }
+  }
+
+  /** Returns whether an expression has the same value whatever happens. */
+  private static boolean isFallback(Part part) {
+    if (part.expression() instanceof Parentheses parentheses) {
+      return isFallback(part.to(parentheses.operand()));
+    }
+    if (part.expression() instanceof Binary binary) {
+      String left = part.to(binary.left()).text();
+      String right = part.to(binary.right()).text();
+      if ((binary.operator().equals("*") && (left.equals("0") || right.equals("0")))
+          || (binary.isBool() && right.equals("+Inf"))) {
+        return true;
+      }
+      return isFallback(part.to(binary.left())) && isFallback(part.to(binary.right()));
+    }
+    return Queries.selectors(part.expression()).stream()
+        .allMatch(selector -> PRESENCE.contains(selector.name().orElse("")));
+  }
+
+  /** Returns whether an input has no samples now, or has some that may come from a fallback. */
+  private boolean isDoubtful(Input input) {
+    return alternatives(input).stream()
+        .allMatch(part -> isEmpty(snapshot.answer(part.query())) || containsFallback(part));
+  }
+
+  private static boolean containsFallback(Part query) {
+    return query.expression().all().stream()
+        .anyMatch(
+            part ->
+                part instanceof Binary binary
+                    && binary.operator().equals("or")
+                    && isFallback(query.to(binary.right())));
+  }
+
+  private static boolean isEmpty(Answer answer) {
+    return asEmpty(answer) instanceof Answer.Samples found
+        && found.samples().isEmpty()
+        && !found.isPartial();
+  }
+
+  private Stream<Part> selectors(Input input) {
+    return alternatives(input).stream()
+        .flatMap(query -> Queries.selectors(query.expression()).stream().map(query::to));
+  }
+
+  private boolean hasFixedLabel(Input input) {
+    return selectors(input)
+        .flatMap(part -> ((Selector) part.expression()).matchers().stream())
+        .anyMatch(matcher -> FIXED_LABELS.contains(matcher.unquotedLabel()));
+  }
+
+  /** Returns the dead selectors of some alternatives, or none if one alternative is alive. */
+  private List<Part> deadInAll(List<Part> alternatives) {
+    List<List<Part>> dead = alternatives.stream().map(this::deadIn).toList();
+    return dead.contains(List.of()) ? List.of() : dead.stream().flatMap(List::stream).toList();
+  }
+
+  private List<Part> deadIn(Part part) {
+    PromqlExpression expression = part.expression();
+    if (isFallback(part) || (expression instanceof Call call && call.name().startsWith("absent"))) {
+      return List.of();
+    }
+    if (expression instanceof Selector) {
+      return unseen.contains(probe(part)) ? List.of(part) : List.of();
+    }
+    List<Part> operands = expression.operands().stream().map(part::to).toList();
+    String operator = expression instanceof Binary binary ? binary.operator() : "";
+    return switch (operator) {
+      case "or" -> deadInAll(operands.stream().filter(one -> !isFallback(one)).toList());
+      case "unless" -> deadIn(operands.get(0));
+      default -> operands.stream().flatMap(operand -> deadIn(operand).stream()).toList();
+    };
+  }
+
+  /** Returns a wider selector that has series if the given one has matched or could match some. */
+  private String probe(Part part) {
+    Selector selector = (Selector) part.expression();
+    List<String> matchers = new ArrayList<>();
+    for (Matcher matcher : selector.matchers()) {
+      String label = matcher.unquotedLabel();
+      if (matcher.isMetricName()
+          || label.matches("__name__|job")
+          || FIXED_LABELS.contains(label)
+          || isScope.test(label)) {
+        matchers.add(part.query().text().substring(matcher.start(), matcher.end()));
+      } else if (needsLabel(matcher) && !label.matches(OF_FAILURES)) {
+        matchers.add(Names.label(label) + "!=\"\"");
+      }
+    }
+    return "%s{%s}".formatted(selector.metric().orElse(""), String.join(",", matchers));
+  }
+
+  private static boolean needsLabel(Matcher matcher) {
+    String value = matcher.unquotedValue();
+    return switch (matcher.operator()) {
+      case "=" -> !value.isEmpty();
+      case "=~" -> !value.matches("|\\|.*|.*[|*?)]");
+      default -> value.isEmpty();
+    };
   }
 }

@@ -62,7 +62,7 @@ final class GateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Gate opened = options.open();
+    Gate opened = options.open(shell);
     if (nodes.isEmpty()) {
       throw CommandException.usage("no node is given", "Add --without NODE.");
     }

@@ -3,7 +3,6 @@ package dev.panopticon.samples.cli;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.rules.RuleWatch;
 import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.rules.problem.ProblemText;
@@ -45,7 +44,7 @@ final class ReloadedRules implements AutoCloseable {
 
   /** Looks for the mistakes that only a server can reveal, once for each version of the rules. */
   void compare(Collection<ClusterStatus> statuses, SampleSource source) {
-    if (source instanceof PrometheusSource && !clusters.equals(compared)) {
+    if (!clusters.equals(compared)) {
       compared = clusters;
       ofSource =
           watches.stream()

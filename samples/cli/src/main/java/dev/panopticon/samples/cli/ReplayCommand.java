@@ -1,7 +1,9 @@
 package dev.panopticon.samples.cli;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.prometheus.alerting.NotificationCount;
@@ -14,10 +16,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -114,9 +119,12 @@ final class ReplayCommand implements Callable<Integer> {
     requireFewSteps(Duration.between(first, last));
     PrometheusSource prometheus = server.openPrometheus();
     List<ClusterTimeline> timelines = new ArrayList<>();
-    for (Cluster cluster : rules.load()) {
+    ReloadedRules files = rules.loadWithWarnings();
+    Map<String, ClusterStatus> latest = new HashMap<>();
+    for (Cluster cluster : files.clusters()) {
       NotificationCount pager = new NotificationCount();
-      Timeline timeline = replay(cluster, prometheus, first, last, pager);
+      Consumer<Round> listener = pager.andThen(round -> latest.put(cluster.id(), round.status()));
+      Timeline timeline = replay(cluster, prometheus, first, last, listener);
       timelines.add(new ClusterTimeline(cluster, timeline, pager.rows()));
     }
     // Reading the rules again is only needed to name the parameters.
@@ -135,6 +143,15 @@ final class ReplayCommand implements Callable<Integer> {
                             ? Map.of()
                             : CheckSetting.of(explained.get(timelines.indexOf(one)))),
                 one -> TimelineJson.print(one.cluster(), one.timeline(), one.pager())));
+    // The server may have other series today than at the end of the period.
+    files.compare(
+        latest.values(),
+        queries ->
+            prometheus
+                .history(Set.copyOf(queries), last, last, step)
+                .findFirst()
+                .orElseGet(() -> new Snapshot(last, Map.of())));
+    files.warnings().forEach(shell.err()::println);
     if (isAnswered.get()) {
       return ExitCode.HEALTHY.number();
     }
@@ -166,7 +183,7 @@ final class ReplayCommand implements Callable<Integer> {
       PrometheusSource prometheus,
       Instant first,
       Instant last,
-      NotificationCount pager) {
+      Consumer<Round> listener) {
     try (ProgressBar progress = ProgressBar.of(shell, first, last)) {
       progress.reach(first);
       return Timeline.discovering(
@@ -177,7 +194,7 @@ final class ReplayCommand implements Callable<Integer> {
                   .snapshots(queries)
                   .peek(snapshot -> note(snapshot, progress)),
           step,
-          pager);
+          listener);
     }
   }
 

@@ -52,6 +52,13 @@ final class RuleOptions {
         each((file, values) -> RuleWatch.builder(file).parameters(values).start()));
   }
 
+  /** Loads all clusters once, with their warnings. */
+  ReloadedRules loadWithWarnings() {
+    try (ReloadedRules loaded = follow()) {
+      return loaded;
+    }
+  }
+
   /** Returns the effective rules of all clusters. */
   List<EffectiveRules> explain() {
     return each(RuleFiles::explain);

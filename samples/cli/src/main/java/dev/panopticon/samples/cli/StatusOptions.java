@@ -187,10 +187,9 @@ final class StatusOptions {
   }
 
   private ReloadedRules loadOnce() {
-    try (ReloadedRules files = rules.follow()) {
-      warnings = files.warnings();
-      return files;
-    }
+    ReloadedRules files = rules.loadWithWarnings();
+    warnings = files.warnings();
+    return files;
   }
 
   /** Reads the recorded verdicts of all clusters with a single fetch. */

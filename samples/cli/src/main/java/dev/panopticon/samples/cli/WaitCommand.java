@@ -70,7 +70,7 @@ final class WaitCommand implements Callable<Integer> {
               .formatted(Durations.printSetting(timeout), Durations.printSetting(stableFor)),
           "Allow for the restart, the stable time and two scrape intervals.");
     }
-    Gate gate = options.open().withStableFor(stableFor);
+    Gate gate = options.open(shell).withStableFor(stableFor);
     try {
       ClusterStatus status =
           ProgressLine.during(shell, "waiting until healthy", () -> gate.awaitHealthy(timeout));

@@ -1,6 +1,7 @@
 package dev.panopticon.samples.cli;
 
 import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.samples.options.DurationConverter;
 import dev.panopticon.samples.options.MaintenanceFile;
 import java.time.Duration;
@@ -118,7 +119,9 @@ final class WatchCommand implements Callable<Integer> {
     SampleSource source = options.openLive(shell.clock());
     return rules -> {
       WatchedClusters.Result seen = watched.fetch(rules.clusters(), source);
-      rules.compare(seen.statuses(), source);
+      if (source instanceof PrometheusSource) {
+        rules.compare(seen.statuses(), source);
+      }
       return seen;
     };
   }

@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Gives the same mistaken rules to plain Java, the starter, {@code status} and {@code serve}. */
+/** Gives the same mistaken rules to plain Java, the starter and the commands. */
 class SameWarningsIT {
   private static final Path SAMPLES = Path.of("../../samples").toAbsolutePath().normalize();
   private static final String COMMAND = SAMPLES + "/cli/target/panopticon.jar";
@@ -35,7 +35,7 @@ class SameWarningsIT {
             disk: { query: disk_ratio, healthy: value < 90 }
             hidden: { query: mail_backlgo, voters: 0, healthy: value < 9 }
             failing: { query: mail_baklog, healthy: value < 9 }
-        other: { jobs: shopweb, voters: 1 }
+        other: { jobs: shopapi, voters: 1 }
       """;
 
   private static final String HOST =
@@ -67,6 +67,7 @@ class SameWarningsIT {
       for (String metric : List.of("up", "disk_ratio", "mail_backlog")) {
         samples.add(metric, Map.of("job", "shop-web", "instance", "a"), 900, 0, age -> 1);
       }
+      samples.add("up", Map.of("job", "shop-api", "instance", "b"), 900, 0, age -> 1);
       samples.sendTo(server.uri());
       String url = server.uri().toString();
 
@@ -78,7 +79,23 @@ class SameWarningsIT {
               line -> assertThat(line).contains("so write 0.9"),
               line -> assertThat(line).contains("mail_backlgo", "did you mean 'mail_backlog'"),
               line -> assertThat(line).contains("mail_baklog", "did you mean 'mail_backlog'"),
-              line -> assertThat(line).contains("shopweb", "shop-web"));
+              line -> assertThat(line).contains("shopapi", "shop-api"));
+      Map<String, String> options =
+          Map.of("gate", "--without=a", "wait", "--timeout=1m", "replay", "--from=2m");
+      for (Map.Entry<String, String> one : options.entrySet()) {
+        assertThat(
+                warnings(
+                    "-jar",
+                    COMMAND,
+                    one.getKey(),
+                    "shop.yaml",
+                    one.getValue(),
+                    "--prometheus",
+                    url,
+                    "--deadline=1m"))
+            .as(one.getKey())
+            .isEqualTo(ofStatus);
+      }
       assertThat(warnings("-cp", COMMAND, "Host.java", url)).isEqualTo(ofStatus);
       assertThat(
               warnings(
