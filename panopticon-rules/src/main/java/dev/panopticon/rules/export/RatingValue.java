@@ -30,11 +30,6 @@ final class RatingValue {
     return aggregate("max", ratings, by);
   }
 
-  /** Returns the best of the ratings that have a sample. Each has one at most, without labels. */
-  static Promql best(List<Promql> ratings) {
-    return best(ratings, List.of());
-  }
-
   /** Returns the best rating for each value of the labels, which are all that the ratings have. */
   static Promql best(List<Promql> ratings, List<String> by) {
     return aggregate("min", ratings, by);

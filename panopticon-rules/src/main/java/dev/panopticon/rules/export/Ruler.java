@@ -8,7 +8,6 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.promql.StoredForms;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.rules.export.ExportOptions.Engine;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
@@ -46,22 +45,13 @@ record Ruler(String cluster, ExportOptions options) {
         : StoredForms.extend(query, form -> form.kind() == StoredForms.Kind.NATIVE);
   }
 
-  /** Returns whether an expression is too long for the strictest engine. */
-  static boolean isLong(Promql expression) {
-    return bytes(PromqlPrinter.oneLine(expression)) > VICTORIA_MAX_BYTES;
-  }
-
-  private static int bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8).length;
-  }
-
   /** Returns a rule, or refuses one that is too long for the engine. */
   RecordingRule rule(Series result, Promql expression) {
     if (options.engine() != Engine.VICTORIA) {
       return new RecordingRule(result, PromqlPrinter.wrapped(expression));
     }
     String line = PromqlPrinter.oneLine(expression);
-    int bytes = bytes(line);
+    int bytes = RuleGroups.bytes(line);
     if (bytes > VICTORIA_MAX_BYTES) {
       throw new NotExportableException(
           String.format(

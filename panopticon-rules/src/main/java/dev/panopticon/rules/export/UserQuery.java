@@ -11,6 +11,7 @@ import dev.panopticon.core.promql.PromqlExpression.Selector;
 import dev.panopticon.core.promql.PromqlExpression.Signed;
 import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.promql.TotalQuery;
+import dev.panopticon.rules.internal.promql.Queries;
 import java.util.List;
 import java.util.Set;
 
@@ -65,10 +66,7 @@ record UserQuery(String text, PromqlExpression parsed) {
   }
 
   List<Selector> selectors() {
-    return parsed.all().stream()
-        .filter(Selector.class::isInstance)
-        .map(Selector.class::cast)
-        .toList();
+    return Queries.selectors(parsed);
   }
 
   boolean isTotal() {

@@ -9,6 +9,7 @@ import dev.panopticon.core.promql.PromqlExpression.Call;
 import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.rules.alert.AlertAdvice;
 import dev.panopticon.rules.internal.loader.QueryLocation;
+import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
 import java.util.LinkedHashMap;
@@ -64,21 +65,17 @@ final class AlertQueryLint implements CheckLint {
 
   /** Returns whether a query filters in the direction of its condition, and so is no alert. */
   static boolean keepsHealthySamples(String query, String healthy) {
-    try {
-      if (!(bare(PromqlParser.parse(query)) instanceof Binary filter)
-          || !isFilter(filter)
-          || filter.left().isScalar()) {
-        return false;
-      }
-      String condition = healthy.replace(" ", "");
-      String limit = query.substring(filter.right().start(), filter.right().end()).replace(" ", "");
-      return switch (filter.operator()) {
-        case "<", "<=", ">", ">=" -> condition.startsWith("value" + filter.operator().charAt(0));
-        default -> condition.equals("value" + filter.operator() + limit);
-      };
-    } catch (PromqlException unknown) {
+    if (!(Queries.parse(query).map(Queries::bare).orElse(null) instanceof Binary filter)
+        || !isFilter(filter)
+        || filter.left().isScalar()) {
       return false;
     }
+    String condition = healthy.replace(" ", "");
+    String limit = query.substring(filter.right().start(), filter.right().end()).replace(" ", "");
+    return switch (filter.operator()) {
+      case "<", "<=", ">", ">=" -> condition.startsWith("value" + filter.operator().charAt(0));
+      default -> condition.equals("value" + filter.operator() + limit);
+    };
   }
 
   private static boolean isAlert(PromqlExpression expression) {

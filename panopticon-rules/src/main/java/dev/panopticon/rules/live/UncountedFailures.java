@@ -1,6 +1,7 @@
 package dev.panopticon.rules.live;
 
 import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -105,7 +106,7 @@ final class UncountedFailures {
               List<String> scope =
                   selector.matchers().stream()
                       .filter(one -> !OF_REQUEST.matcher(one.label()).matches())
-                      .map(Queries::text)
+                      .map(Matcher::text)
                       .toList();
               String all = metric + "{" + String.join(",", scope) + "}";
               String failed =
@@ -171,7 +172,7 @@ final class UncountedFailures {
               .limit(1)
               .flatMap(selection -> Queries.selectors(selection.counter()).stream())
               .flatMap(selector -> NearMisses.unmet(selector, List.of(most)))
-              .map(Queries::text)
+              .map(Matcher::text)
               .findFirst();
       Optional<Place> counter =
           matcher

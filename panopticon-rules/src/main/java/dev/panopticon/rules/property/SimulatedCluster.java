@@ -2,9 +2,9 @@ package dev.panopticon.rules.property;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Votes;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.series.RatingSeries;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,7 +72,9 @@ final class SimulatedCluster {
     try {
       CheckStatus status = check.rate(series);
       Votes votes = status.votes().orElse(new Votes(0, 0, 0, 0, 0));
-      return votes.expected() - votes.healthy() + RATING_WEIGHT * badness(status.rating());
+      return votes.expected()
+          - votes.healthy()
+          + RATING_WEIGHT * RatingSeries.code(status.rating());
     } catch (RuntimeException wrongCondition) { // the properties find it
       return WORST;
     }
@@ -81,14 +83,5 @@ final class SimulatedCluster {
   /** Returns whether a check is healthy that is this bad, though perhaps not all its voters. */
   static boolean isHealthy(int badness) {
     return badness < RATING_WEIGHT;
-  }
-
-  private static int badness(Rating rating) {
-    return switch (rating) {
-      case HEALTHY -> 0;
-      case WARNING -> 1;
-      case UNKNOWN -> 2;
-      case CRITICAL -> 3;
-    };
   }
 }

@@ -40,10 +40,6 @@ record ChangedParts(List<ChangedCheck> checks, Map<String, Component> components
     return new ChangedParts(List.of(), Map.of());
   }
 
-  boolean isEmpty() {
-    return checks.isEmpty() && components.isEmpty();
-  }
-
   /** Returns the components in which something changes. */
   Set<String> ids() {
     Set<String> ids = new LinkedHashSet<>(components.keySet());

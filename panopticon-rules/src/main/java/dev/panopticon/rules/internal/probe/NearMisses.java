@@ -102,7 +102,7 @@ public final class NearMisses {
   }
 
   private static boolean matchesAny(Matcher matcher, Stream<String> values) {
-    return Queries.plain(Query.of("m{%s}".formatted(Queries.text(matcher))))
+    return Queries.plain(Query.of("m{%s}".formatted(matcher.text())))
         .map(
             plain ->
                 values.anyMatch(

@@ -63,14 +63,9 @@ public final class Queries {
         + query.substring(selector.end(), part.end());
   }
 
-  /** Returns a matcher as PromQL without spaces. */
-  public static String text(PromqlExpression.Matcher matcher) {
-    return matcher.text();
-  }
-
   /** Returns the matchers of a selector as PromQL without spaces. */
   public static List<String> matchers(PromqlExpression.Selector selector) {
-    return selector.matchers().stream().map(Queries::text).toList();
+    return selector.matchers().stream().map(PromqlExpression.Matcher::text).toList();
   }
 
   /** Returns whether an expression has a part of some kind. */
