@@ -58,6 +58,9 @@ final class RangeServer implements AutoCloseable {
   }
 
   private static String reply(Map<String, String> form) {
+    if (form.getOrDefault("query", "").contains("__type__")) {
+      return "{\"status\":\"success\",\"data\":{\"resultType\":\"matrix\",\"result\":[]}}";
+    }
     double first = Double.parseDouble(form.get("start"));
     double last = Double.parseDouble(form.get("end"));
     double step = Double.parseDouble(form.get("step").replace("ms", "")) / 1_000;
