@@ -11,7 +11,6 @@ import dev.panopticon.core.promql.PromqlExpression.Selector;
 import dev.panopticon.core.promql.PromqlExpression.Signed;
 import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.promql.TotalQuery;
-import dev.panopticon.rules.internal.promql.Queries;
 import java.util.List;
 import java.util.Set;
 
@@ -66,7 +65,10 @@ record UserQuery(String text, PromqlExpression parsed) {
   }
 
   List<Selector> selectors() {
-    return Queries.selectors(parsed);
+    return parsed.all().stream()
+        .filter(Selector.class::isInstance)
+        .map(Selector.class::cast)
+        .toList();
   }
 
   boolean isTotal() {
