@@ -12,6 +12,7 @@ import dev.panopticon.prometheus.access.ClientFile;
 import dev.panopticon.prometheus.adapt.FetchSteps;
 import dev.panopticon.prometheus.adapt.KeptAnswers;
 import dev.panopticon.prometheus.exchange.FailureMessages;
+import dev.panopticon.prometheus.query.AnswerMaps;
 import dev.panopticon.prometheus.query.DataHistory;
 import dev.panopticon.prometheus.query.FailoverFetch;
 import dev.panopticon.prometheus.query.FailoverFetch.Upstream;
@@ -29,10 +30,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -343,14 +342,11 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
         steps.complete(ask(QueryRequests::at, steps::live, distinct, endNanos), distinct);
     Function<Set<Query>, Snapshot> ask =
         asked -> ask(QueryRequests::at, steps::further, asked, endNanos);
-    List<Snapshot> each = queriesOfEachCluster.stream().map(own -> only(own, all)).toList();
+    List<Snapshot> each =
+        queriesOfEachCluster.stream()
+            .map(own -> all.with(AnswerMaps.of(own, all::answer)))
+            .toList();
     return new DataHistory(ask.andThen(old -> Collections.nCopies(each.size(), old))).explain(each);
-  }
-
-  private static Snapshot only(Collection<Query> queries, Snapshot all) {
-    Map<Query, Answer> answers = new LinkedHashMap<>();
-    queries.forEach(query -> answers.put(query, all.answer(query)));
-    return all.with(answers);
   }
 
   /**
@@ -382,13 +378,8 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
     FetchSteps fetch = new FetchSteps(List.of(), options.replicaLabels(), cache);
     return new Replay(
         steps,
-        (part, queries) ->
-            ask(
-                (server, at, limit) -> QueryRequests.range(server, part, limit),
-                fetch::replayed,
-                queries,
-                endNanos.getAsLong()),
-        fetch::merge);
+        fetch,
+        (requests, plan, queries) -> ask(requests, plan, queries, endNanos.getAsLong()));
   }
 
   /**
@@ -502,9 +493,9 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
   }
 
   private Snapshot failed(Set<Query> queries, String cause) {
-    Map<Query, Answer> answers = new LinkedHashMap<>();
-    queries.forEach(query -> answers.put(query, Answer.failed(cause)));
-    return new Snapshot(options.clock().instant().truncatedTo(ChronoUnit.MILLIS), answers);
+    return new Snapshot(
+        options.clock().instant().truncatedTo(ChronoUnit.MILLIS),
+        AnswerMaps.of(queries, query -> Answer.failed(cause)));
   }
 
   private static String names(List<Upstream> servers) {

@@ -4,7 +4,11 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.prometheus.adapt.FetchSteps;
 import dev.panopticon.prometheus.query.DataHistory;
+import dev.panopticon.prometheus.query.FailoverFetch;
+import dev.panopticon.prometheus.query.QueryRequests;
+import dev.panopticon.prometheus.query.ReplayedGaps;
 import dev.panopticon.prometheus.query.Steps;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,17 +18,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Replays a past period as a series of snapshots, each with the query results of one instant. The
  * data comes from Prometheus range queries. Get one from {@link PrometheusSource#range}.
  *
- * <p>A replay cannot show that Prometheus itself was down. During such an outage, the last samples
- * are repeated for the server's lookback period (5 minutes by default). After that the query
- * results are empty, so all instances appear to be missing. Live polling would have seen failed
- * queries instead, and rated the cluster unknown.
+ * <p>Where the server missed scrapes, for example because it was down, the queries have {@linkplain
+ * Answer.Trouble#NO_DATA no data} until their ranges have filled again. The source is then the
+ * cause, as in a watch.
  *
  * <p>Immutable and thread-safe. It holds no samples.
  */
@@ -33,16 +36,18 @@ public final class Replay {
   static final int STEPS_A_REQUEST = 240;
 
   private final Steps steps;
-  private final BiFunction<Steps, Set<Query>, Snapshot> ask;
-  private final BiFunction<Snapshot, Set<Query>, Snapshot> merge;
+  private final FetchSteps fetch;
+  private final Servers servers;
 
-  Replay(
-      Steps steps,
-      BiFunction<Steps, Set<Query>, Snapshot> ask,
-      BiFunction<Snapshot, Set<Query>, Snapshot> merge) {
+  /** Sends queries to the servers of a source, within one deadline. */
+  interface Servers {
+    Snapshot ask(QueryRequests.Factory requests, FailoverFetch.Plan plan, Set<Query> queries);
+  }
+
+  Replay(Steps steps, FetchSteps fetch, Servers servers) {
     this.steps = steps;
-    this.ask = ask;
-    this.merge = merge;
+    this.fetch = fetch;
+    this.servers = servers;
   }
 
   /**
@@ -69,22 +74,35 @@ public final class Replay {
   }
 
   private List<Snapshot> snapshots(Steps part, Set<Query> queries) {
-    return new DataHistory(asked -> split(part, ask.apply(part, asked)))
-        .explain(merged(part, queries));
+    ReplayedGaps gaps =
+        new ReplayedGaps(
+            asked -> range(part, Function::apply, asked),
+            (time, asked) -> at(time, Function::apply, asked).answers(),
+            (time, asked) -> fetch.merge(at(time, fetch::replayed, asked), asked).answers());
+    return new DataHistory(asked -> range(part, fetch::replayed, asked))
+        .explain(gaps.revise(merged(part, queries), queries));
   }
 
-  /** Returns the snapshots without the day-long queries that explain empty answers. */
+  private Snapshot at(Instant time, FailoverFetch.Plan plan, Set<Query> queries) {
+    return servers.ask(
+        (server, now, limit) -> QueryRequests.at(server, time, limit), plan, queries);
+  }
+
+  /** Returns the snapshots without the queries that explain gaps and empty answers. */
   Stream<Snapshot> plainSnapshots(Set<Query> queries) {
     return steps.parts(STEPS_A_REQUEST).flatMap(part -> merged(part, queries).stream());
   }
 
   private List<Snapshot> merged(Steps part, Set<Query> queries) {
-    return split(part, ask.apply(part, queries)).stream()
-        .map(snapshot -> merge.apply(snapshot, queries))
+    return range(part, fetch::replayed, queries).stream()
+        .map(snapshot -> fetch.merge(snapshot, queries))
         .toList();
   }
 
-  private static List<Snapshot> split(Steps part, Snapshot range) {
+  private List<Snapshot> range(Steps part, FailoverFetch.Plan plan, Set<Query> queries) {
+    Snapshot range =
+        servers.ask(
+            (server, now, limit) -> QueryRequests.range(server, part, limit), plan, queries);
     List<Instant> instants = answered(part, range.answers().values());
     Map<Query, List<Answer>> byInstant = new LinkedHashMap<>();
     range.answers().forEach((query, answer) -> byInstant.put(query, split(answer, part)));

@@ -12,13 +12,10 @@ public final class ComputedQueries {
    * the error.
    */
   public static String reason(String query, IllegalArgumentException error) {
-    try {
-      if (!(PromqlParser.parse(query) instanceof PromqlExpression.Selector)) {
-        return REASON;
-      }
-    } catch (PromqlException invalid) {
-      // The error has the position of the mistake.
-    }
-    return String.valueOf(error.getMessage());
+    return PromqlParser.tryParse(query)
+            .map(PromqlExpression.Selector.class::isInstance)
+            .orElse(true)
+        ? String.valueOf(error.getMessage())
+        : REASON;
   }
 }

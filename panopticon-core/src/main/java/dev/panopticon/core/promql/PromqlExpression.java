@@ -20,11 +20,18 @@ public sealed interface PromqlExpression {
   int end();
 
   /** Returns the expressions that it consists of, in the order of the text. */
-  List<PromqlExpression> operands();
+  default List<PromqlExpression> operands() {
+    return List.of();
+  }
 
   /** Returns this expression and everything in it, in the order of the text. */
   default List<PromqlExpression> all() {
     return walk(/* isIntoArguments= */ true);
+  }
+
+  /** Returns the selectors in this expression, in the order of the text. */
+  default List<Selector> selectors() {
+    return all().stream().filter(Selector.class::isInstance).map(Selector.class::cast).toList();
   }
 
   /** Returns whether the result is a scalar: one number without labels. */
@@ -66,20 +73,10 @@ public sealed interface PromqlExpression {
   }
 
   /** A number, or a duration that stands for its seconds. */
-  record NumberLiteral(int start, int end) implements PromqlExpression {
-    @Override
-    public List<PromqlExpression> operands() {
-      return List.of();
-    }
-  }
+  record NumberLiteral(int start, int end) implements PromqlExpression {}
 
   /** A string in quotes. */
-  record Text(int start, int end) implements PromqlExpression {
-    @Override
-    public List<PromqlExpression> operands() {
-      return List.of();
-    }
-  }
+  record Text(int start, int end) implements PromqlExpression {}
 
   /**
    * A selector of series: {@code up}, {@code up{job="a"}} or <code>{job="a"}</code>.
@@ -115,11 +112,6 @@ public sealed interface PromqlExpression {
     /** Returns the matchers in the braces, or an empty list if there are no braces. */
     public List<Matcher> matchers() {
       return braces.isPresent() ? braces.get().matchers() : List.of();
-    }
-
-    @Override
-    public List<PromqlExpression> operands() {
-      return List.of();
     }
   }
 

@@ -72,6 +72,17 @@ public final class PromqlParser {
   }
 
   /**
+   * Parses a query that may be in the dialect of another engine. Returns empty if it is not PromQL.
+   */
+  public static Optional<PromqlExpression> tryParse(String query) {
+    try {
+      return Optional.of(parse(query));
+    } catch (PromqlException otherDialect) {
+      return Optional.empty();
+    }
+  }
+
+  /**
    * Parses a query that must be a plain selector: a metric name, matchers in braces, or both. Since
    * nothing else can follow, keywords such as {@code on} and {@code inf} are metric names here.
    *

@@ -55,13 +55,9 @@ public final class RangeDurations {
   }
 
   private static Optional<Duration> duration(String text) {
-    try {
-      double seconds = Constants.value(PromqlParser.parse(text), text).orElse(0);
-      return seconds > 0 && seconds < MAX_SECONDS
-          ? Optional.of(Duration.ofMillis(Math.round(seconds * 1000)))
-          : Optional.empty();
-    } catch (PromqlException unreadable) {
-      return Optional.empty();
-    }
+    return PromqlParser.tryParse(text)
+        .map(whole -> Constants.value(whole, text).orElse(0))
+        .filter(seconds -> seconds > 0 && seconds < MAX_SECONDS)
+        .map(seconds -> Duration.ofMillis(Math.round(seconds * 1000)));
   }
 }

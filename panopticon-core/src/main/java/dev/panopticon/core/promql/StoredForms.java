@@ -119,13 +119,10 @@ public final class StoredForms {
     if (!query.contains("_count") && !query.contains("_sum") && !query.contains("_bucket")) {
       return List.of();
     }
-    try {
-      return PromqlParser.parse(query).all().stream()
-          .flatMap(part -> Reading.of(query, part).stream())
-          .toList();
-    } catch (PromqlException unreadable) {
-      return List.of();
-    }
+    return PromqlParser.tryParse(query).stream()
+        .flatMap(whole -> whole.all().stream())
+        .flatMap(part -> Reading.of(query, part).stream())
+        .toList();
   }
 
   private record Alternative(Form form, String expression) {}

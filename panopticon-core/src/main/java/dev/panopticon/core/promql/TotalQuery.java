@@ -19,11 +19,8 @@ public final class TotalQuery {
 
   /** Returns whether a query returns a single sample without labels by design. */
   public static boolean isTotal(String query) {
-    try {
-      return isTotal(PromqlParser.parse(query));
-    } catch (PromqlException unreadable) {
-      return false; // then its sample counts for no voter, which is safe
-    }
+    // The sample of an unreadable query counts for no voter, which is safe.
+    return PromqlParser.tryParse(query).filter(whole -> isTotal(whole)).isPresent();
   }
 
   private static boolean isTotal(PromqlExpression expression) {

@@ -1,7 +1,5 @@
 package dev.panopticon.core.sample;
 
-import dev.panopticon.core.promql.PromqlException;
-import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
 import java.time.Instant;
 import java.util.Collections;
@@ -92,12 +90,7 @@ public record Snapshot(
   }
 
   private static boolean mayReadSeries(Query query) {
-    try {
-      return PromqlParser.parse(query.text()).all().stream()
-          .anyMatch(PromqlExpression.Selector.class::isInstance);
-    } catch (PromqlException otherLanguage) {
-      return true;
-    }
+    return PromqlParser.tryParse(query.text()).map(all -> !all.selectors().isEmpty()).orElse(true);
   }
 
   /**

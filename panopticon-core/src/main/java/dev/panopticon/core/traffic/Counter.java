@@ -109,14 +109,7 @@ public record Counter(String text) {
   }
 
   List<Selector> selectors() {
-    return SELECTORS.get(this, Counter::parseSelectors);
-  }
-
-  private List<Selector> parseSelectors() {
-    return PromqlParser.parse(text).all().stream()
-        .filter(Selector.class::isInstance)
-        .map(Selector.class::cast)
-        .toList();
+    return SELECTORS.get(this, key -> PromqlParser.parse(text).selectors());
   }
 
   private String eachSelector(UnaryOperator<String> change) {

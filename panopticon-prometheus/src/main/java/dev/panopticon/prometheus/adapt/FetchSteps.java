@@ -8,9 +8,12 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.query.LateSamples;
 import dev.panopticon.prometheus.query.MeasuredTimes;
 import dev.panopticon.prometheus.query.ReplicaQueries;
+import dev.panopticon.prometheus.query.ScrapedJobs;
 import dev.panopticon.prometheus.query.Sender;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -73,7 +76,10 @@ public final class FetchSteps {
         .apply(queries);
   }
 
-  /** Asks the range queries of a replay, of which none is skipped or kept. */
+  /**
+   * Asks the range queries of a replay, of which none is skipped or kept. {@code ReplayedGaps}
+   * requires samples afterwards, for each instant by itself.
+   */
   public Map<Query, Answer> replayed(Sender server, Set<Query> queries) {
     return chain(List.copyOf(EnumSet.range(Step.SPLIT_REPLICAS, Step.READ_STORED_FORMS)), server)
         .apply(queries);
@@ -89,8 +95,16 @@ public final class FetchSteps {
       case SKIP_UNNEEDED ->
           queries ->
               staged.ask(next, answers -> read(new Snapshot(server.time(), answers), queries));
-      case REQUIRE_SAMPLES ->
-          new LateSamples(server, queriesOfEachCluster, next, earlier -> chain(rest, earlier));
+      case REQUIRE_SAMPLES -> {
+        Map<Instant, Function<Set<Query>, Map<Query, Answer>>> byTime =
+            new HashMap<>(Map.of(server.time(), next));
+        yield new LateSamples(
+            server.time(),
+            queriesOfEachCluster.stream().map(ScrapedJobs::new).toList(),
+            (time, queries) -> server.at(time).apply(queries),
+            (time, queries) ->
+                byTime.computeIfAbsent(time, first -> chain(rest, server.at(time))).apply(queries));
+      }
       case SPLIT_REPLICAS -> {
         ReplicaQueries ofReplicas = new ReplicaQueries(replicas);
         yield queries -> ofReplicas.ask(next, queries);

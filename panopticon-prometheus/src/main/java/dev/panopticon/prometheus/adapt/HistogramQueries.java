@@ -6,6 +6,7 @@ import dev.panopticon.core.promql.StoredForms;
 import dev.panopticon.core.promql.StoredForms.Form;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.prometheus.query.AnswerMaps;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -91,7 +92,7 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
                 .withAge(query.purpose().age()));
       }
     }
-    Replacements.ask(send, extended)
+    AnswerMaps.ask(send, extended)
         .forEach(
             (query, answer) -> {
               if (!lacksNativeHistograms(answer)) {

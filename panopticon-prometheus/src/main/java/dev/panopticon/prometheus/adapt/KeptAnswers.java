@@ -3,6 +3,7 @@ package dev.panopticon.prometheus.adapt;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.prometheus.query.AnswerMaps;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -89,7 +90,7 @@ public final class KeptAnswers {
       if (!lenient.isEmpty()) {
         // A server that answers nothing must not seem to answer in part.
         answers.putAll(
-            Replacements.failLike(answers, lenient)
+            AnswerMaps.failLike(answers, lenient)
                 .orElseGet(() -> read(server, lenient, now, fresh)));
       }
       return answers;
@@ -173,7 +174,7 @@ public final class KeptAnswers {
       last =
           last.thenCompose(
               before ->
-                  Replacements.failLike(before, batch)
+                  AnswerMaps.failLike(before, batch)
                       .map(CompletableFuture::completedFuture)
                       .orElseGet(() -> server.start().apply(batch)));
       batches.put(batch, last);

@@ -1,7 +1,9 @@
 package dev.panopticon.prometheus.adapt;
 
+import static dev.panopticon.prometheus.query.ScrapedJobs.job;
+import static dev.panopticon.prometheus.query.ScrapedJobs.matchers;
+
 import dev.panopticon.core.promql.ExcusedTargets;
-import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlExpression.Range;
 import dev.panopticon.core.promql.PromqlExpression.Selector;
@@ -11,6 +13,8 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.text.Text;
+import dev.panopticon.prometheus.query.AnswerMaps;
+import dev.panopticon.prometheus.query.ScrapedJobs;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -47,10 +51,10 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
   private final Map<List<String>, Presence> pushed = new LinkedHashMap<>();
 
   /** The keys of {@link #pushed}, by their matcher on the job. */
-  private final Map<Optional<String>, List<List<String>>> pushedByJob = new HashMap<>();
+  private final Map<String, List<List<String>>> pushedByJob = new HashMap<>();
 
   /** The jobs that have an instance without a name. */
-  private final Set<Optional<String>> unnamed = new HashSet<>();
+  private final Set<String> unnamed = new HashSet<>();
 
   /** Wraps a function that sends queries to one server, all for the same time. */
   public PushedJobs(Function<Set<Query>, Map<Query, Answer>> send) {
@@ -75,7 +79,7 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
         replaced.put(query, Query.of(text).withAge(query.purpose().age()));
       }
     }
-    answers.putAll(Replacements.ask(send, replaced));
+    answers.putAll(AnswerMaps.ask(send, replaced));
     nameStopped(missing, answers);
     nameUnnamed(missing, answers);
     return answers;
@@ -86,15 +90,13 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
       Set<Query> queries, Map<Query, Answer> answers) {
     Map<Query, List<String>> missing = new LinkedHashMap<>();
     for (Query query : queries) {
-      if (query.text().startsWith(UP + "{")
-          && !query.isTimed()
+      if (!query.isTimed()
           && answers.get(query) instanceof Answer.Samples found
           && found.samples().isEmpty()
-          && !found.isPartial()
-          && parts(ExcusedTargets.withoutFilter(query.text())).stream().findFirst().orElse(null)
-              instanceof Selector up
-          && job(matchers(up)).isPresent()) {
-        missing.put(query, matchers(up));
+          && !found.isPartial()) {
+        ScrapedJobs.ofUp(query)
+            .filter(up -> !job(up).isEmpty())
+            .ifPresent(up -> missing.put(query, up));
       }
     }
     return missing;
@@ -102,21 +104,19 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
 
   /** A job stays without {@code up} if this fails, which never makes its rating better. */
   private void findPushed(Map<Query, List<String>> missing, Set<Query> queries) {
-    Map<Optional<String>, List<Selector>> selectors =
+    Map<String, List<Selector>> selectors =
         queries.stream()
-            .flatMap(query -> parts(query.text()).stream())
-            .filter(Selector.class::isInstance)
-            .map(Selector.class::cast)
+            .flatMap(query -> ScrapedJobs.selectors(query).stream())
             .collect(Collectors.groupingBy(selector -> job(matchers(selector))));
     Map<List<String>, Query> probes = new LinkedHashMap<>();
-    Map<Optional<String>, List<String>> metrics = new HashMap<>();
+    Map<String, List<String>> metrics = new HashMap<>();
     for (List<String> up : missing.values()) {
       List<String> own =
           metrics.computeIfAbsent(
               job(up), job -> ownMetrics(selectors.getOrDefault(job, List.of())));
       probes.put(up, probe(up, own));
     }
-    Replacements.ask(send, probes)
+    AnswerMaps.ask(send, probes)
         .forEach((up, answer) -> presence(answer).ifPresent(found -> add(up, found)));
   }
 
@@ -184,8 +184,7 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
         List<String> matchers = matchers(up);
         Optional<Presence> presence =
             matchers.stream()
-                .flatMap(
-                    matcher -> pushedByJob.getOrDefault(Optional.of(matcher), List.of()).stream())
+                .flatMap(matcher -> pushedByJob.getOrDefault(matcher, List.of()).stream())
                 .filter(matchers::containsAll)
                 .map(pushed::get)
                 .findFirst();
@@ -214,7 +213,7 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
     answers.replaceAll(
         (query, answer) -> {
           List<PromqlExpression> parts = parts(ExcusedTargets.withoutFilter(query.text()));
-          List<Optional<String>> selected =
+          List<String> selected =
               parts.stream()
                   .filter(Selector.class::isInstance)
                   .map(part -> job(matchers((Selector) part)))
@@ -268,7 +267,7 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
             queries.put(query, Query.of(question.apply(presence, String.join(",", up))));
           }
         });
-    return Replacements.ask(send, queries);
+    return AnswerMaps.ask(send, queries);
   }
 
   /** Returns the instances that are no longer present, the most recent first. */
@@ -290,20 +289,8 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
     return sample.labels().value("instance");
   }
 
-  private static List<String> matchers(Selector selector) {
-    return selector.matchers().stream().map(PromqlExpression.Matcher::text).toList();
-  }
-
-  private static Optional<String> job(List<String> matchers) {
-    return matchers.stream().filter(matcher -> matcher.startsWith("job=")).findFirst();
-  }
-
   /** Returns the whole query first, and then its parts; nothing if it cannot be parsed. */
   private static List<PromqlExpression> parts(String query) {
-    try {
-      return PromqlParser.parse(query).all();
-    } catch (PromqlException unreadable) {
-      return List.of();
-    }
+    return PromqlParser.tryParse(query).map(PromqlExpression::all).orElse(List.of());
   }
 }

@@ -6,6 +6,7 @@ import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.prometheus.query.AnswerMaps;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -39,7 +40,7 @@ public record StagedQueries(QueryPlan plan) {
                 }
               });
       if (!due.isEmpty()) {
-        answers.putAll(Replacements.failLike(answers, due).orElseGet(() -> send.apply(due)));
+        answers.putAll(AnswerMaps.failLike(answers, due).orElseGet(() -> send.apply(due)));
         current = read.apply(answers);
       }
     }

@@ -1,7 +1,6 @@
 package dev.panopticon.prometheus.merge;
 
 import dev.panopticon.core.lazy.WeakCache;
-import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.sample.Query;
@@ -72,11 +71,7 @@ record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean i
   }
 
   static Optional<PromqlExpression> parse(String query) {
-    try {
-      return Optional.of(PromqlParser.parse(query)).filter(one -> one.all().size() <= MAX_PARTS);
-    } catch (PromqlException unreadable) {
-      return Optional.empty();
-    }
+    return PromqlParser.tryParse(query).filter(one -> one.all().size() <= MAX_PARTS);
   }
 
   private static QueryTemplate of(

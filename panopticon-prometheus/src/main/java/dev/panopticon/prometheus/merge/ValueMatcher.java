@@ -44,11 +44,9 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
   static List<ValueMatcher> in(PromqlExpression query) {
     List<ValueMatcher> found = new ArrayList<>();
     int index = 0;
-    for (PromqlExpression part : query.all()) {
-      if (part instanceof Selector selector) {
-        for (Matcher matcher : selector.matchers()) {
-          of(index++, matcher, selector).filter(ValueMatcher::isSafe).ifPresent(found::add);
-        }
+    for (Selector selector : query.selectors()) {
+      for (Matcher matcher : selector.matchers()) {
+        of(index++, matcher, selector).filter(ValueMatcher::isSafe).ifPresent(found::add);
       }
     }
     return found;

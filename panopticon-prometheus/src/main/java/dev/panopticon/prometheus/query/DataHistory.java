@@ -124,13 +124,11 @@ public final class DataHistory {
     Set<String> selectors = new LinkedHashSet<>();
     for (Query query : queries) {
       try {
-        for (PromqlExpression part : PromqlParser.parse(query.text()).all()) {
-          if (part instanceof PromqlExpression.Selector selector) {
-            String text = query.text().substring(selector.start(), selector.end());
-            selectors.add(text);
-            if (text.startsWith("up{")) {
-              OF_PUSHED_JOBS.forEach(metric -> selectors.add(metric + text.substring(2)));
-            }
+        for (PromqlExpression.Selector selector : PromqlParser.parse(query.text()).selectors()) {
+          String text = query.text().substring(selector.start(), selector.end());
+          selectors.add(text);
+          if (text.startsWith("up{")) {
+            OF_PUSHED_JOBS.forEach(metric -> selectors.add(metric + text.substring(2)));
           }
         }
       } catch (PromqlException unknown) {

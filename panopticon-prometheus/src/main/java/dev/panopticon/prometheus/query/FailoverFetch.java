@@ -214,9 +214,8 @@ public final class FailoverFetch {
     if (pass != Breaker.Pass.ASK) {
       Answer probe = send.apply(Set.of(PROBE)).values().iterator().next();
       if (isMissing(probe)) {
-        Map<Query, Answer> answers = new LinkedHashMap<>();
-        queries.forEach(query -> answers.put(query, probe));
-        return new Attempt(server, at, answers, /* isStale= */ false);
+        return new Attempt(
+            server, at, AnswerMaps.of(queries, query -> probe), /* isStale= */ false);
       }
     }
     return new Attempt(server, at, plan.ask(send, queries), /* isStale= */ false);

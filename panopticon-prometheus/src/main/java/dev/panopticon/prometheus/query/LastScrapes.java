@@ -38,19 +38,38 @@ final class LastScrapes {
 
   private static final Duration MAX_AGE = Duration.ofHours(25);
 
-  private final Sender server;
+  private final Instant now;
+  private final LateSamples.Store server;
   private final Map<Query, Answer> answers = new LinkedHashMap<>();
 
   /** The end of a gap in the samples of a job, and the scrape interval before it. */
   record Gap(Instant end, Duration interval) {}
 
-  LastScrapes(Sender server) {
+  LastScrapes(Instant now, LateSamples.Store server) {
+    this.now = now;
     this.server = server;
   }
 
   /** Returns the time of the newest sample of each job that is visible at present. */
   Map<String, Instant> visible(Collection<String> jobs) {
-    return times(NEWEST, jobs, job -> server.time());
+    return times(NEWEST, jobs, job -> now);
+  }
+
+  /**
+   * Returns whether some jobs are visible, and none of them misses a scrape or has just resumed.
+   */
+  boolean areRegular(Collection<String> jobs) {
+    Map<String, Instant> newest = visible(jobs);
+    // An interval is estimated from a few samples, and can be a quarter longer.
+    return !newest.isEmpty()
+        && times(RESUMED, jobs, job -> now).isEmpty()
+        && millis(INTERVAL, jobs, job -> now).entrySet().stream()
+            .noneMatch(
+                interval ->
+                    newest
+                        .getOrDefault(interval.getKey(), now)
+                        .plusMillis(interval.getValue() * 5 / 4)
+                        .isBefore(now));
   }
 
   /** Returns whether the server has said that a job is not {@linkplain #visible visible}. */
@@ -65,12 +84,12 @@ final class LastScrapes {
    * with staleness markers: then the scraper was working, and the targets are really gone.
    */
   Optional<Instant> brokenOff(Collection<String> jobs) {
-    Map<String, Instant> last = lastBefore(jobs, job -> server.time());
+    Map<String, Instant> last = lastBefore(jobs, job -> now);
     return last.values().stream()
         .max(Instant::compareTo)
         .filter(
             end ->
-                end.plus(UNMARKED).isBefore(server.time())
+                end.plus(UNMARKED).isBefore(now)
                     && !times(NEWEST, last.keySet(), job -> end.plus(UNMARKED)).isEmpty());
   }
 
@@ -79,7 +98,7 @@ final class LastScrapes {
    * plus a limit. A job has no gap if it is new, or if its targets had been removed.
    */
   Map<String, Gap> gaps(Collection<String> jobs, Duration limit) {
-    Map<String, Instant> ends = times(RESUMED, jobs, job -> server.time());
+    Map<String, Instant> ends = times(RESUMED, jobs, job -> now);
     Function<String, Instant> within = job -> minute(of(job, ends).minusSeconds(20));
     Map<String, Instant> starts = lastBefore(ends.keySet(), within);
     Map<String, Gap> gaps = new HashMap<>();
@@ -128,7 +147,7 @@ final class LastScrapes {
       String query, Collection<String> jobs, Function<String, Instant> at) {
     Map<String, Instant> times = new HashMap<>();
     millis(query, jobs, at).forEach((job, millis) -> times.put(job, Instant.ofEpochMilli(millis)));
-    times.values().removeIf(time -> time.isBefore(server.time().minus(MAX_AGE)));
+    times.values().removeIf(time -> time.isBefore(now.minus(MAX_AGE)));
     return times;
   }
 
@@ -143,7 +162,7 @@ final class LastScrapes {
     }
     Map<String, Long> values = new HashMap<>();
     for (Map.Entry<Instant, Map<Query, String>> asked : byTime.entrySet()) {
-      Map<Query, Answer> found = server.at(asked.getKey()).apply(asked.getValue().keySet());
+      Map<Query, Answer> found = server.ask(asked.getKey(), asked.getValue().keySet());
       asked
           .getValue()
           .forEach(

@@ -47,8 +47,8 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
   private static final String REFILLING =
       "samples are late: they have resumed after a gap, and are still too few to be rated";
 
-  private final Sender server;
-  private final Function<Sender, Function<Set<Query>, Map<Query, Answer>>> next;
+  private final Instant now;
+  private final Store next;
   private final List<ScrapedJobs> clusters;
   private final LastScrapes scrapes;
 
@@ -65,24 +65,23 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
   /** The job whose age counts for each query. */
   private final Map<Query, String> deciding = new HashMap<>();
 
-  private final Map<Instant, Function<Set<Query>, Map<Query, Answer>>> senders = new HashMap<>();
+  /** Evaluates queries for any time. */
+  public interface Store {
+    /** Returns an answer for each query. */
+    Map<Query, Answer> ask(Instant time, Set<Query> queries);
+  }
 
   /**
    * Prepares a fetch of the queries of some clusters.
    *
-   * @param present sends queries for the time of the server
-   * @param next returns the same for an earlier time
+   * @param server gets the queries about scrapes
+   * @param next gets the queries of the clusters
    */
-  public LateSamples(
-      Sender server,
-      List<? extends Collection<Query>> queriesOfEachCluster,
-      Function<Set<Query>, Map<Query, Answer>> present,
-      Function<Sender, Function<Set<Query>, Map<Query, Answer>>> next) {
-    this.server = server;
+  public LateSamples(Instant now, List<ScrapedJobs> clusters, Store server, Store next) {
+    this.now = now;
     this.next = next;
-    this.clusters = queriesOfEachCluster.stream().map(ScrapedJobs::new).toList();
-    this.scrapes = new LastScrapes(server);
-    senders.put(server.time(), present);
+    this.clusters = clusters;
+    this.scrapes = new LastScrapes(now, server);
   }
 
   /** The first call must have the queries of {@code up}, and can fail those of later calls too. */
@@ -113,7 +112,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
     Map<Instant, Set<Query>> byTime = new TreeMap<>();
     for (Query query : queries) {
       String job = deciding.getOrDefault(query, "");
-      Instant time = earlier.getOrDefault(job, server.time());
+      Instant time = earlier.getOrDefault(job, now);
       if (overdue.contains(job)) {
         answers.put(query, failure(time));
       } else if (!isFilled(query, job)) {
@@ -124,9 +123,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
     }
     byTime.forEach(
         (time, own) ->
-            senders
-                .computeIfAbsent(time, first -> next.apply(server.at(time)))
-                .apply(own)
+            next.ask(time, own)
                 .forEach((query, answer) -> answers.put(query, remarked(query, answer, time))));
     return answers;
   }
@@ -177,7 +174,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
   private void findLate() {
     Map<String, Duration> windows = endangeredWindows();
     Map<Instant, List<String>> old = new HashMap<>();
-    Instant shared = server.time();
+    Instant shared = now;
     for (String job : windows.keySet().stream().sorted(Comparator.comparing(this::age)).toList()) {
       Duration window = windows.getOrDefault(job, Duration.ZERO);
       if (isLate(age(job), window)) {
@@ -265,7 +262,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
       stopped.retainAll(overdue);
     }
     for (Query query : cluster.queries()) {
-      if (isUp(query)
+      if (ScrapedJobs.mayBeUp(query)
           && answers.get(query) instanceof Answer.Samples pushed
           && !pushed.samples().isEmpty()) {
         stopped.removeAll(cluster.of(query));
@@ -288,7 +285,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
   /** Returns whether a scraper that has resumed would have reached these jobs by now. */
   private boolean hadTheirTurn(Set<String> jobs, Instant last, Instant resumed) {
     return scrapes.intervals(jobs, job -> last.plusMillis(1)).values().stream()
-        .allMatch(interval -> resumed.plus(interval).plus(SCRAPE_TIME).isBefore(server.time()));
+        .allMatch(interval -> resumed.plus(interval).plus(SCRAPE_TIME).isBefore(now));
   }
 
   private boolean isSharedWithPunctual(Query query, ScrapedJobs cluster) {
@@ -302,8 +299,8 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
         && answer instanceof Answer.Samples some) {
       return new Answer.Samples(some.samples(), List.of(REFILLING), /* isPartial= */ true);
     }
-    if (!isUp(query)
-        || time.isAfter(server.time().minus(USUAL_AGE))
+    if (!ScrapedJobs.mayBeUp(query)
+        || time.isAfter(now.minus(USUAL_AGE))
         || !(answer instanceof Answer.Samples found)) {
       return answer;
     }
@@ -320,11 +317,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
 
   /** Whole minutes keep the text the same for several jobs and rounds. */
   private String minutesSince(Instant time) {
-    return Durations.print(Duration.between(time, server.time()).truncatedTo(ChronoUnit.MINUTES));
-  }
-
-  private static boolean isUp(Query query) {
-    return query.text().startsWith("up{");
+    return Durations.print(Duration.between(time, now).truncatedTo(ChronoUnit.MINUTES));
   }
 
   private Optional<String> freshest(Set<String> jobs) {
@@ -339,10 +332,10 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
   }
 
   private Instant newest(String job) {
-    return newest.getOrDefault(job, server.time());
+    return newest.getOrDefault(job, now);
   }
 
   private Duration age(String job) {
-    return Duration.between(newest(job), server.time());
+    return Duration.between(newest(job), now);
   }
 }

@@ -4,7 +4,6 @@ import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.promql.PromqlException;
-import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlExpression.Selector;
 import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.sample.Answer;
@@ -141,13 +140,9 @@ public final class ReplicaQueries {
   }
 
   private static boolean computes(String query) {
-    try {
-      PromqlExpression whole = PromqlParser.parse(query);
-      return !(whole instanceof Selector)
-          && whole.all().stream().anyMatch(Selector.class::isInstance);
-    } catch (PromqlException unreadable) {
-      return true;
-    }
+    return PromqlParser.tryParse(query)
+        .map(whole -> !(whole instanceof Selector) && !whole.selectors().isEmpty())
+        .orElse(true);
   }
 
   private boolean hasLabel(Answer answer) {

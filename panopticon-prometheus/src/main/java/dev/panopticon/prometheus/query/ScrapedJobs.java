@@ -2,12 +2,11 @@ package dev.panopticon.prometheus.query;
 
 import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.promql.ExcusedTargets;
-import dev.panopticon.core.promql.PromqlException;
+import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlExpression.Selector;
 import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.text.Names;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,8 +21,11 @@ import java.util.regex.Pattern;
 /**
  * The jobs that the queries of one cluster read. A job is identified by the selector of its {@code
  * up} series.
+ *
+ * <p>In a fetch, only this class tells jobs from selectors. Rules name a job nowhere else: it is a
+ * matcher in a query or a counter that an author wrote, or comes from a parameter or {@code where}.
  */
-final class ScrapedJobs {
+public final class ScrapedJobs {
   static final Duration MAX_WINDOW = Duration.ofMinutes(5);
   private static final Pattern RATE = Pattern.compile("\\b(rate|increase)\\(");
   private static final WeakCache<String, Optional<Duration>> WINDOWS = new WeakCache<>();
@@ -37,18 +39,27 @@ final class ScrapedJobs {
   private final Map<Query, Set<String>> byQuery = new HashMap<>();
   private final boolean hasUpQueries;
 
-  ScrapedJobs(Collection<Query> queries) {
+  /** Finds the jobs of these queries. */
+  public ScrapedJobs(Collection<Query> queries) {
     this.queries = queries;
-    for (Query query : queries) {
-      if (query.text().startsWith("up{")) {
-        Query plain = Query.of(ExcusedTargets.withoutFilter(query.text()));
-        selectors(plain).stream().filter(up -> isWhole(up, plain)).forEach(up -> add(matchers(up)));
-      }
-    }
+    queries.forEach(query -> ofUp(query).ifPresent(this::add));
     hasUpQueries = !all.isEmpty();
     if (!hasUpQueries) {
       queries.forEach(this::addNamedJobs);
     }
+  }
+
+  /** Returns the matchers of a query that lists targets, such as <code>up{job="a"}</code>. */
+  public static Optional<List<String>> ofUp(Query query) {
+    return mayBeUp(query)
+            && PromqlParser.tryParse(ExcusedTargets.withoutFilter(query.text())).orElse(null)
+                instanceof Selector up
+        ? Optional.of(matchers(up))
+        : Optional.empty();
+  }
+
+  static boolean mayBeUp(Query query) {
+    return query.text().startsWith("up{");
   }
 
   /** Skips other computed queries, such as those of discovery, which must work on old samples. */
@@ -110,24 +121,18 @@ final class ScrapedJobs {
     return selector.end() - selector.start() == query.text().strip().length();
   }
 
-  private static String job(List<String> matchers) {
+  /** Returns the matcher on the label {@code job}, or the empty string. */
+  public static String job(List<String> matchers) {
     return matchers.stream().filter(matcher -> matcher.startsWith("job=")).findFirst().orElse("");
   }
 
-  private static List<String> matchers(Selector selector) {
-    return selector.matchers().stream()
-        .map(matcher -> Names.label(matcher.label()) + matcher.operator() + matcher.value())
-        .toList();
+  /** Returns the matchers of a selector as PromQL. */
+  public static List<String> matchers(Selector selector) {
+    return selector.matchers().stream().map(PromqlExpression.Matcher::text).toList();
   }
 
-  private static List<Selector> selectors(Query query) {
-    try {
-      return PromqlParser.parse(query.text()).all().stream()
-          .filter(Selector.class::isInstance)
-          .map(Selector.class::cast)
-          .toList();
-    } catch (PromqlException otherDialect) {
-      return List.of();
-    }
+  /** Returns the selectors of a query, or none if it is not PromQL. */
+  public static List<Selector> selectors(Query query) {
+    return PromqlParser.tryParse(query.text()).map(PromqlExpression::selectors).orElse(List.of());
   }
 }

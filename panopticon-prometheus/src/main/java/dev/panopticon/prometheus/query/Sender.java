@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Sends queries to one server, all for the same time. */
 public final class Sender implements Function<Set<Query>, Map<Query, Answer>> {
@@ -32,7 +31,8 @@ public final class Sender implements Function<Set<Query>, Map<Query, Answer>> {
     return time;
   }
 
-  Sender at(Instant other) {
+  /** Returns a sender for another time. */
+  public Sender at(Instant other) {
     return new Sender(fetch, requests, other);
   }
 
@@ -51,10 +51,9 @@ public final class Sender implements Function<Set<Query>, Map<Query, Answer>> {
     Sender background = new Sender(fetch.inBackground(), requests, time);
     return CompletableFuture.supplyAsync(() -> background.apply(queries), Sender::startThread)
         .exceptionally(
-            error -> {
-              Answer failure = Answer.failed("the answer could not be read: " + error);
-              return queries.stream().collect(Collectors.toMap(query -> query, query -> failure));
-            });
+            error ->
+                AnswerMaps.of(
+                    queries, query -> Answer.failed("the answer could not be read: " + error)));
   }
 
   private static void startThread(Runnable task) {

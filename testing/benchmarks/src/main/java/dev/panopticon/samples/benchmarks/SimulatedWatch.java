@@ -38,13 +38,16 @@ final class SimulatedWatch implements AutoCloseable {
 
   /** Lets this many intervals pass, and runs a round. */
   ClusterStatus round(int intervals) {
+    return track(intervals).status();
+  }
+
+  /** Does the same, and returns what a listener would get. */
+  Round track(int intervals) {
     now.updateAndGet(time -> time.plus(INTERVAL.multipliedBy(intervals)));
     discovered = rules.discover(source, discovered);
     Round round = tracker.track(discovered, source.fetch(discovered.queries())).orElseThrow();
     long endNanos = System.nanoTime() + LOOKUP_TIME.toNanos();
-    Round explained = tracker.lookUpChanges(round, source, () -> System.nanoTime() - endNanos > 0);
-
-    return explained.status();
+    return tracker.lookUpChanges(round, source, () -> System.nanoTime() - endNanos > 0);
   }
 
   @Override

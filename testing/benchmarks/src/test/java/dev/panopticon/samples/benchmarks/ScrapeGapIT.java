@@ -2,15 +2,23 @@ package dev.panopticon.samples.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.Timeline;
+import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.prometheus.Replay;
+import dev.panopticon.prometheus.alerting.NotificationCount;
+import dev.panopticon.prometheus.alerting.NotificationCount.Row;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Backfill;
 import dev.panopticon.testing.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -26,7 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Watches on a real Prometheus that has not scraped for a while. Second 0 is the end of the gap.
+ * Watches and replays on a real Prometheus that has not scraped for a while. Second 0 is the end of
+ * the gap.
  */
 class ScrapeGapIT {
   private static final String RULES =
@@ -37,6 +46,9 @@ class ScrapeGapIT {
       components:
         services: { extends: classpath:spring-services.yaml }
       """;
+
+  /** The alert of the source has the severity unknown, which is counted with the warnings. */
+  private static final Row SOURCE_ONCE = new Row(RootCause.SOURCE, 0, 1);
 
   private final Instant end = Instant.now().minusSeconds(3600).truncatedTo(ChronoUnit.HOURS);
   private final List<String> samples = new ArrayList<>();
@@ -56,7 +68,32 @@ class ScrapeGapIT {
     add("failing", interval, 1, scraped, second -> Math.max(0, second + 60));
     add("died", interval, 2, second -> second < -gap, second -> 0);
 
-    Map<Integer, ClusterStatus> rounds = watch(interval, -gap - 30, 480);
+    try (ServerProcess server = start()) {
+      Cluster rules = rules(interval);
+      for (List<Round> rounds :
+          List.of(watch(rules, server, -gap - 30, 480), replay(rules, server, -gap - 30, 480))) {
+        assertCauses(statuses(rounds), interval);
+        assertThat(notified(rounds, 0)).containsExactly(SOURCE_ONCE);
+        // The dead service is unknown until its hold time is over.
+        assertThat(notified(rounds, 480))
+            .containsExactlyInAnyOrder(
+                SOURCE_ONCE,
+                new Row("failing/requests", 1, 0),
+                new Row("died/requests", 0, 1),
+                new Row("died/up", 1, 0));
+      }
+      for (int second : List.of(5, interval + 5, 2 * interval + 5)) {
+        // A new source remembers as little as a single status does.
+        ClusterStatus once = watch(rules, server, second, second).get(0).status().measured();
+        assertThat(causes(once))
+            .as(once.explain())
+            .contains(RootCause.SOURCE)
+            .doesNotContain("calm", "repaired");
+      }
+    }
+  }
+
+  private static void assertCauses(Map<Integer, ClusterStatus> rounds, int interval) {
 
     rounds.forEach(
         (second, status) -> {
@@ -82,7 +119,13 @@ class ScrapeGapIT {
     add("new", 15, 1, second -> second >= 0, second -> 0);
     add("removed", 15, 2, second -> second < 0, second -> 0);
 
-    Map<Integer, ClusterStatus> rounds = watch(15, 120, 420);
+    try (ServerProcess server = start()) {
+      assertRemoval(statuses(watch(rules(15), server, 120, 420)));
+      assertRemoval(statuses(replay(rules(15), server, 120, 420)));
+    }
+  }
+
+  private static void assertRemoval(Map<Integer, ClusterStatus> rounds) {
 
     assertThat(rounds.values())
         .allSatisfy(
@@ -95,17 +138,53 @@ class ScrapeGapIT {
     return status.rootCauses().stream().map(RootCause::id).toList();
   }
 
-  private Map<Integer, ClusterStatus> watch(int interval, int from, int to) throws Exception {
+  /** Returns the notifications that the alerts cause up to a second. */
+  private List<Row> notified(List<Round> rounds, int to) {
+    NotificationCount pager = new NotificationCount();
+    rounds.stream().filter(round -> second(round) <= to).forEach(pager);
+    return pager.rows();
+  }
+
+  private Map<Integer, ClusterStatus> statuses(List<Round> rounds) {
+    Map<Integer, ClusterStatus> statuses = new TreeMap<>();
+    rounds.forEach(round -> statuses.put(second(round), round.status()));
+    return statuses;
+  }
+
+  private int second(Round round) {
+    return (int) Duration.between(end, round.status().at()).toSeconds();
+  }
+
+  private ServerProcess start() throws Exception {
     Path program = Programs.require("prometheus", "prometheus");
     Backfill.write(samples, folder);
-    Path rules = Files.writeString(folder.resolve("site.yaml"), RULES.formatted(3 * interval));
-    Map<Integer, ClusterStatus> rounds = new TreeMap<>();
-    try (ServerProcess server = ServerProcess.startPrometheus(program, "", folder);
-        SimulatedWatch watch =
-            new SimulatedWatch(RuleFiles.load(rules), server.uri(), end.plusSeconds(from - 30L))) {
+    return ServerProcess.startPrometheus(program, "", folder);
+  }
+
+  private Cluster rules(int interval) throws Exception {
+    return RuleFiles.load(
+        Files.writeString(folder.resolve("site.yaml"), RULES.formatted(3 * interval)));
+  }
+
+  private List<Round> watch(Cluster rules, ServerProcess server, int from, int to)
+      throws Exception {
+    List<Round> rounds = new ArrayList<>();
+    try (SimulatedWatch watch =
+        new SimulatedWatch(rules, server.uri(), end.plusSeconds(from - 30L))) {
       for (int second = from; second <= to; second += 30) {
-        rounds.put(second, watch.round(2));
+        rounds.add(watch.track(2));
       }
+    }
+    return rounds;
+  }
+
+  private List<Round> replay(Cluster rules, ServerProcess server, int from, int to) {
+    List<Round> rounds = new ArrayList<>();
+    Duration step = Duration.ofSeconds(30);
+    try (PrometheusSource source =
+        PrometheusSource.at(server.uri()).withDeadline(ExportCost.PATIENCE)) {
+      Replay past = source.range(end.plusSeconds(from), end.plusSeconds(to), step);
+      Timeline unused = Timeline.discovering(rules, past::snapshots, step, rounds::add);
     }
     return rounds;
   }
