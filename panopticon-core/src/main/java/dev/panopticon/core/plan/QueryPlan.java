@@ -28,6 +28,7 @@ public final class QueryPlan {
   private static final Answer UNREAD = new Answer.Samples(List.of(), List.of(SteadyRule.UNREAD));
 
   private final Map<Stage, List<Query>> unconditional = new EnumMap<>(Stage.class);
+  private final Map<Query, Age> unconditionalAges = new HashMap<>();
   private final List<RequestPlan> requests = new ArrayList<>();
   private final Map<Query, Query> substitutes = new HashMap<>();
 
@@ -41,7 +42,10 @@ public final class QueryPlan {
     for (Check check : checks) {
       List<Purpose.Reader> readers =
           RequestPlan.of(check).map(List::<Purpose.Reader>of).orElse(List.of());
-      for (Query query : check.queries()) {
+      List<Query> own = new ArrayList<>(check.queries());
+      // That list has only one of two equal queries, whose ages may differ.
+      check.question().inputs().forEach(input -> own.addAll(input.alternatives()));
+      for (Query query : own) {
         purposes.merge(query, new Purpose(query.purpose().age(), readers), Purpose::and);
       }
     }
@@ -70,6 +74,7 @@ public final class QueryPlan {
       }
       if (readers.isEmpty() || !followed.containsAll(readers)) {
         unconditional(stage(query)).add(query);
+        unconditionalAges.merge(query, query.purpose().age(), Age::stricter);
       }
     }
     steady().forEach(plan -> substitutes.put(plan.yesterday(), plan.bound()));
@@ -94,7 +99,11 @@ public final class QueryPlan {
     return substitutes;
   }
 
-  private static Stage stage(Query query) {
+  /**
+   * Returns the stage of a query by itself. Only the text tells what a user's query costs, but that
+   * decides no more than when it is sent.
+   */
+  static Stage stage(Query query) {
     if (query.purpose().age() != Age.NOW) {
       return Stage.PAST;
     }
@@ -127,6 +136,7 @@ public final class QueryPlan {
                 }
               });
     }
+    ages.replaceAll((query, age) -> age.stricter(unconditionalAges.getOrDefault(query, age)));
     return ages;
   }
 

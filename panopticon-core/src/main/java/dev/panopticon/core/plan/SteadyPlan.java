@@ -2,7 +2,6 @@ package dev.panopticon.core.plan;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question.Input;
-import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
@@ -47,7 +46,7 @@ record SteadyPlan(Check check, SteadyRule rule, Query yesterday, Query bound)
       case SteadyRule.USUAL, SteadyRule.EARLIER, SteadyRule.QUIET_LAST_WEEK, SteadyRule.QUIETEST ->
           Stage.LOW_TRAFFIC;
       case SteadyRule.UNLESS ->
-          input.alternatives().stream().map(Query::text).anyMatch(RangeDurations::hasLongRange)
+          input.alternatives().stream().anyMatch(query -> QueryPlan.stage(query) != Stage.PRESENT)
               ? Stage.EXCUSES
               : Stage.PRESENT;
       default -> Stage.PRESENT;

@@ -23,8 +23,11 @@ record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean i
   /** Limits the depth of the recursion, and the time for the analysis. */
   private static final int MAX_PARTS = 500;
 
-  /** A watch sends the same queries in each round, and a large site has megabytes of them. */
-  private static final WeakCache<Query, Analysis> ANALYSES = new WeakCache<>();
+  /**
+   * A watch sends the same queries in each round, and a large site has megabytes of them. The key
+   * is the text, because the rules keep that, while each round has its own copy of a query.
+   */
+  private static final WeakCache<String, Analysis> ANALYSES = new WeakCache<>();
 
   private record Analysis(QueryTemplate template, List<String> values) {}
 
@@ -37,7 +40,10 @@ record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean i
     Map<QueryTemplate, List<List<Integer>>> variablesByShape = new HashMap<>();
     Map<QueryTemplate, QueryTemplate> templates = new HashMap<>();
     for (Query query : queries) {
-      Analysis analysis = ANALYSES.get(query, key -> analyse(key, variablesByShape, templates));
+      Analysis analysis =
+          query.isTimed()
+              ? analyse(query, variablesByShape, templates)
+              : ANALYSES.get(query.text(), key -> analyse(query, variablesByShape, templates));
       groups
           .computeIfAbsent(analysis.template(), key -> new ArrayList<>())
           .add(new Member(query, analysis.values()));
@@ -85,7 +91,8 @@ record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean i
       text.add(matcher.domain());
       copied = matcher.written().end();
     }
-    text.add(query.text().substring(copied));
+    // A copy, because the whole text would keep its own entry in the cache alive.
+    text.add(new String(query.text().substring(copied)));
     return new QueryTemplate(text, variables, query.isTimed());
   }
 

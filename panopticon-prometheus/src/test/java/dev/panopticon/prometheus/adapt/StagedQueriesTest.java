@@ -11,12 +11,14 @@ import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.plan.QueryPlan;
+import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.prometheus.query.AnswerMaps;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,6 +111,53 @@ class StagedQueriesTest {
     assertThat(round(0, failing("nothing"), errors)).containsOnly(Rating.HEALTHY);
     assertThat(round(2, failing("nothing"), errors)).containsOnly(Rating.HEALTHY);
     assertThat(sent).hasSize(2);
+  }
+
+  @Test
+  void queryOfAUser_thatEqualsAKeptOne_isReadNow() {
+    Query own = Query.of("deriv(free[6h])");
+    Query kept = own.withAge(Age.LATEST);
+    Question old = errors.question();
+    List<Input> inputs = new ArrayList<>(old.inputs());
+    inputs.addAll(List.of(Input.of("kept", kept), Input.of("own", own)));
+    Question question = new Question(inputs, old.value(), old.joinOn(), old.fold(), old.absent());
+    Check both = Check.builder("both", question, errors.voters(), errors.bands()).build();
+
+    assertThat(QueryPlan.queries(List.of(both), List.of()))
+        .allMatch(query -> query.purpose().age() == Age.NOW);
+    assertThat(ages(own, List.of(Set.of(kept)))).containsOnly(Age.LATEST);
+    assertThat(ages(own, List.of(Set.of(kept), Set.of(own)))).containsOnly(Age.NOW);
+    assertThat(ages(own, List.of(QueryPlan.queries(List.of(), List.of(kept, own)))))
+        .containsOnly(Age.NOW);
+  }
+
+  @Test
+  void queryOfAUser_thatEqualsOneOfARequestCheck_isNeitherSkippedNorKept() {
+    List<Check> checks = List.of(errors, counter("traffic").steady(0.2).build());
+    Set<Query> generated = QueryPlan.queries(checks, List.of());
+
+    assertThat(generated)
+        .isNotEmpty()
+        .allSatisfy(
+            query -> {
+              Query own = Query.of(query.text());
+              assertThat(ages(own, List.of(generated, Set.of(own)))).containsOnly(Age.NOW);
+              assertThat(ages(own, List.of(QueryPlan.queries(checks, List.of(own)))))
+                  .containsOnly(Age.NOW);
+            });
+  }
+
+  /** Returns the age with which a query is passed on, each time that happens. */
+  private List<Age> ages(Query query, List<Set<Query>> clusters) {
+    List<Age> ages = new ArrayList<>();
+    new StagedQueries(new QueryPlan(clusters))
+        .ask(
+            all -> {
+              all.stream().filter(query::equals).forEach(one -> ages.add(one.purpose().age()));
+              return AnswerMaps.of(all, StagedQueriesTest::answer);
+            },
+            all -> new Snapshot(now, all));
+    return ages;
   }
 
   @Test
