@@ -3,6 +3,7 @@ package dev.panopticon.prometheus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.prometheus.query.FetchOptions;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -68,10 +69,7 @@ public final class Verdicts {
    * @throws IllegalArgumentException if the age is not between 1 millisecond and 1 day
    */
   public Verdicts withMaxAge(Duration age) {
-    if (age.compareTo(Duration.ofMillis(1)) < 0 || age.compareTo(Duration.ofDays(1)) > 0) {
-      throw new IllegalArgumentException(
-          "the maximum age must be between 1 ms and 1 day, was " + age);
-    }
+    FetchOptions.requireInRange("the maximum age", age);
     return new Verdicts(store, age);
   }
 

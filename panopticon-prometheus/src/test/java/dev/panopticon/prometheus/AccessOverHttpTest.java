@@ -4,6 +4,7 @@ import static dev.panopticon.prometheus.FakeServer.json;
 import static dev.panopticon.prometheus.FakeServer.number;
 import static dev.panopticon.prometheus.FakeServer.reply;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.panopticon.core.sample.Answer;
@@ -12,7 +13,7 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.prometheus.access.Access;
 import dev.panopticon.prometheus.access.Secret;
-import dev.panopticon.prometheus.alerting.AlertPost;
+import dev.panopticon.prometheus.alerting.AlertmanagerClient;
 import dev.panopticon.prometheus.exchange.Server;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -262,9 +263,10 @@ class AccessOverHttpTest {
   void alertmanager_withAccess_isSentCredentials() throws Exception {
     try (FakeServer server = FakeServer.replying(request -> reply("200 OK", "", ""))) {
       Access access = Access.builder().bearer(Secret.of(TOKEN)).build();
-      AlertPost post = new AlertPost(access, Server.at(server.base()), Duration.ofSeconds(10));
+      AlertmanagerClient client =
+          new AlertmanagerClient(access, Server.at(server.base()), Duration.ofSeconds(10));
 
-      assertThat(post.send(new byte[] {'[', ']'})).isEmpty();
+      assertThat(client.send("POST", "alerts", new byte[] {'[', ']'}).isSuccess()).isTrue();
       assertThat(server.requests().get(0).headers()).contains("Authorization: Bearer " + TOKEN);
     }
   }
@@ -274,8 +276,12 @@ class AccessOverHttpTest {
     Access access = Access.builder().bearer(Secret.in(folder.resolve("gone"))).build();
     Server nobody = Server.at(URI.create("http://127.0.0.1:9"));
 
-    assertThat(new AlertPost(access, nobody, Duration.ofSeconds(10)).send(new byte[0]))
-        .hasValue(
+    assertThatIOException()
+        .isThrownBy(
+            () ->
+                new AlertmanagerClient(access, nobody, Duration.ofSeconds(10))
+                    .send("POST", "alerts", new byte[0]))
+        .withMessage(
             "cannot send a request to 127.0.0.1:9: credentials of authorization %s: there is no such file"
                 .formatted(folder.resolve("gone")));
   }

@@ -1,6 +1,5 @@
 package dev.panopticon.core.check;
 
-import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
 import java.util.List;
@@ -18,10 +17,8 @@ final class UpQueries {
     if (!query.contains("up")) { // "group" contains it too
       return false;
     }
-    PromqlExpression whole;
-    try {
-      whole = PromqlParser.parse(query);
-    } catch (PromqlException notPromql) {
+    PromqlExpression whole = PromqlParser.tryParse(query).orElse(null);
+    if (whole == null) {
       return false;
     }
     if (whole instanceof PromqlExpression.Binary filter && filter.operator().equals("unless")) {
@@ -30,11 +27,9 @@ final class UpQueries {
     if (whole instanceof PromqlExpression.Call call && call.name().equals("group")) {
       return call.grouping().filter(by -> by.labels().contains("instance")).isPresent();
     }
-    List<PromqlExpression> parts = whole.all();
-    return parts.stream().noneMatch(PromqlExpression.Range.class::isInstance)
-        && parts.stream()
-            .filter(PromqlExpression.Selector.class::isInstance)
-            .map(part -> ((PromqlExpression.Selector) part).name().orElse(""))
+    return whole.all().stream().noneMatch(PromqlExpression.Range.class::isInstance)
+        && whole.selectors().stream()
+            .map(selector -> selector.name().orElse(""))
             .distinct()
             .toList()
             .equals(List.of("up"));

@@ -5,7 +5,6 @@ import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Question.Fold;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.sample.Labels;
-import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,10 +47,6 @@ record NodeCount(Check check, Input input, Optional<String> splitValue, Set<Stri
 
   boolean isSum() {
     return check.question().fold().equals(Optional.of(Fold.SUM));
-  }
-
-  boolean isIn(Query query) {
-    return input.alternatives().contains(query);
   }
 
   private boolean isOne(Sample sample) {

@@ -40,16 +40,14 @@ final class SelectedValues {
     List<Selector> parsed = new ArrayList<>();
     try {
       for (Query query : alternatives) {
-        for (PromqlExpression part : PromqlParser.parse(query.text()).all()) {
-          if (part instanceof PromqlExpression.Selector selector) {
-            String matchers =
-                selector.matchers().stream()
-                    .filter(one -> !one.isMetricName() && one.unquotedLabel().equals(label))
-                    .map(one -> one.label() + one.operator() + one.value())
-                    .collect(Collectors.joining(","));
-            if (!matchers.isEmpty()) {
-              parsed.add(Selector.parse(METRIC + "{" + matchers + "}"));
-            }
+        for (PromqlExpression.Selector selector : PromqlParser.parse(query.text()).selectors()) {
+          String matchers =
+              selector.matchers().stream()
+                  .filter(one -> !one.isMetricName() && one.unquotedLabel().equals(label))
+                  .map(PromqlExpression.Matcher::text)
+                  .collect(Collectors.joining(","));
+          if (!matchers.isEmpty()) {
+            parsed.add(Selector.parse(METRIC + "{" + matchers + "}"));
           }
         }
       }

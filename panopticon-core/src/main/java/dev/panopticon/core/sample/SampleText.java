@@ -70,36 +70,17 @@ public final class SampleText {
     boolean plain = Names.isMetric(metric);
     StringBuilder inner = new StringBuilder();
     if (!plain && !metric.isEmpty()) {
-      quote(metric, inner);
+      inner.append(Names.quoted(metric));
     }
     labels.forEach(
         (name, value) -> {
           if (!name.equals(Labels.NAME)) {
             inner.append(inner.isEmpty() ? "" : ",");
-            if (Names.isLabel(name)) {
-              inner.append(name);
-            } else {
-              quote(name, inner);
-            }
-            quote(value, inner.append('='));
+            inner.append(Names.label(name)).append('=').append(Names.quoted(value));
           }
         });
     text.append(plain ? metric : "");
     return (inner.isEmpty() && plain ? text : text.append('{').append(inner).append('}'))
         .toString();
-  }
-
-  private static void quote(String value, StringBuilder text) {
-    text.append('"');
-    for (int i = 0; i < value.length(); i++) {
-      char c = value.charAt(i);
-      switch (c) {
-        case '\\' -> text.append("\\\\");
-        case '"' -> text.append("\\\"");
-        case '\n' -> text.append("\\n");
-        default -> text.append(c);
-      }
-    }
-    text.append('"');
   }
 }

@@ -7,6 +7,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -128,16 +129,19 @@ public final class AlertSender {
       Instant now = clock.instant();
       ActiveAlerts.Notice notice = alerts.notice(now, failingSince.orElse(now));
       ActiveAlerts.Notice sent = others.filter(notice, now);
-      Optional<String> failure =
-          new AlertPost(api).send(AlertJson.of(sent, alerts.settings(), now));
-      if (failure.isEmpty()) {
-        alerts.markSent();
-        sentChanges = notice.changes();
-        sentAt = now;
-        others.accepted(sent);
-        noteAccepted(notice);
+      AlertmanagerApi.Reply reply =
+          api.send("POST", "alerts", AlertJson.of(sent, alerts.settings(), now));
+      if (!reply.isSuccess()) {
+        return Optional.of(api.rejects("the alerts", reply));
       }
-      return failure;
+      alerts.markSent();
+      sentChanges = notice.changes();
+      sentAt = now;
+      others.accepted(sent);
+      noteAccepted(notice);
+      return Optional.empty();
+    } catch (IOException failed) {
+      return Optional.of(String.valueOf(failed.getMessage()));
     } catch (RuntimeException | Error broken) {
       return Optional.of("the alerts could not be sent: " + broken);
     }
@@ -215,11 +219,6 @@ public final class AlertSender {
 
   private Duration nextRetry() {
     Duration next = retry.map(before -> before.multipliedBy(2)).orElse(FIRST_RETRY_DELAY);
-    Duration most = shorter(MAX_RETRY_DELAY, resendEvery);
-    return shorter(next, most);
-  }
-
-  private static Duration shorter(Duration one, Duration other) {
-    return one.compareTo(other) < 0 ? one : other;
+    return Collections.min(List.of(next, MAX_RETRY_DELAY, resendEvery));
   }
 }

@@ -38,7 +38,7 @@ public final class MemoryBudget {
 
   /** Stops counting all bytes that were taken through this object. */
   public void giveAllBack() {
-    giveBack(own.get());
+    left.addAndGet(own.getAndSet(0));
   }
 
   /** Returns an eighth of the memory that this process may ever have. */
@@ -68,17 +68,6 @@ public final class MemoryBudget {
     return new Counted(body);
   }
 
-  /** Returns a body likewise, whose bytes count until it is closed: nothing of them is kept. */
-  public InputStream lend(InputStream body) {
-    return new Counted(body) {
-      @Override
-      public void close() throws IOException {
-        giveBack();
-        super.close();
-      }
-    };
-  }
-
   /** Counts bytes that stay in memory after their body is closed. */
   public void take(long count) throws SpentException {
     own.addAndGet(count);
@@ -87,14 +76,7 @@ public final class MemoryBudget {
     }
   }
 
-  /** Counts bytes no longer. */
-  public void giveBack(long count) {
-    own.addAndGet(-count);
-    left.addAndGet(count);
-  }
-
-  private class Counted extends FilterInputStream {
-    private long taken;
+  private final class Counted extends FilterInputStream {
 
     private Counted(InputStream body) {
       super(body);
@@ -103,25 +85,15 @@ public final class MemoryBudget {
     @Override
     public int read() throws IOException {
       int next = super.read();
-      count(next < 0 ? 0 : 1);
+      take(next < 0 ? 0 : 1);
       return next;
     }
 
     @Override
     public int read(byte[] into, int from, int most) throws IOException {
       int count = super.read(into, from, most);
-      count(Math.max(0, count));
+      take(Math.max(0, count));
       return count;
-    }
-
-    private void count(long count) throws SpentException {
-      taken += count;
-      take(count);
-    }
-
-    void giveBack() {
-      MemoryBudget.this.giveBack(taken);
-      taken = 0;
     }
   }
 }

@@ -165,13 +165,20 @@ public final class FailoverFetch {
   private ServerFetch fetch(List<Upstream> servers, int place) {
     Upstream server = servers.get(place);
     if (servers.size() == 1) {
-      return new ServerFetch(options, client, server, endNanos, options.deadline());
+      return new ServerFetch(
+          options, client, server, endNanos, options.deadline(), /* isBackground= */ false);
     }
     long after =
         servers.subList(place + 1, servers.size()).stream().filter(s -> !isOpen(s)).count();
     long now = options.retries().nanos();
     long share = Math.max(0, endNanos - now) / (after + 1);
-    return new ServerFetch(options, client, server, now + share, rounded(Duration.ofNanos(share)));
+    return new ServerFetch(
+        options,
+        client,
+        server,
+        now + share,
+        rounded(Duration.ofNanos(share)),
+        /* isBackground= */ false);
   }
 
   /** To a tenth of a second, so that a cause is the same in every round. */

@@ -28,11 +28,12 @@ public record FetchOptions(
 
   /** Checks the limits. */
   public FetchOptions {
-    check("the deadline", deadline);
-    check("the request deadline", requestDeadline);
+    requireInRange("the deadline", deadline);
+    requireInRange("the request deadline", requestDeadline);
   }
 
-  private static void check(String name, Duration duration) {
+  /** Rejects a duration that is not between 1 millisecond and 1 day. */
+  public static void requireInRange(String name, Duration duration) {
     if (duration.compareTo(MIN_DEADLINE) < 0 || duration.compareTo(MAX_DEADLINE) > 0) {
       throw new IllegalArgumentException(name + " must be between 1 ms and 1 day, was " + duration);
     }

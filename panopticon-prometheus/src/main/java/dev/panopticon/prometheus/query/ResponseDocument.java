@@ -98,11 +98,6 @@ record ResponseDocument(
     private final Predicate<String> isSecret;
     private final ConcurrentMap<String, String> texts = new ConcurrentHashMap<>();
 
-    /** Reads documents of a server that knows no secret. */
-    Reader(QueryType type) {
-      this(type, text -> text, label -> false);
-    }
-
     /**
      * Reads documents whose samples are at one time or at several.
      *

@@ -55,10 +55,7 @@ final class ResultParser {
     while (parser.nextToken() != JsonToken.END_ARRAY) {
       if (parser.currentToken() == JsonToken.START_OBJECT && pair == null) {
         place++;
-        switch (type) {
-          case INSTANT -> element();
-          case RANGE -> series();
-        }
+        series();
       } else {
         pair = pair == null ? new TimedText() : pair;
         pair.add(parser);
@@ -70,40 +67,8 @@ final class ResultParser {
     return new Result(type, elements, elementProblem, histogramCount, pair);
   }
 
-  private void element() {
-    Labels labels = Labels.none();
-    TimedText value = null;
-    TimedText histogram = null;
-    names.clear();
-    for (String name = parser.nextName(); name != null; name = parser.nextName()) {
-      names.meet(name);
-      parser.nextToken();
-      switch (name) {
-        case "metric" -> labels = labels();
-        case "value" -> value = TimedText.read(parser);
-        case "histogram" -> histogram = TimedText.read(parser);
-        default -> parser.skipChildren();
-      }
-    }
-    if (labels == null) {
-      note("series " + place + " has no metric with labels");
-    } else {
-      add(labels, value, histogram);
-    }
-  }
-
-  private void add(Labels labels, @Nullable TimedText value, @Nullable TimedText histogram) {
-    if ((value == null) == (histogram == null)) {
-      note("series " + place + " has no value, or two");
-    } else if (value != null) {
-      add(value, labels, value.problem());
-    } else if (histogram != null) {
-      histogramCount++;
-      add(histogram, labels, histogram.histogramProblem());
-    }
-  }
-
   private void series() {
+    boolean isRange = type == QueryType.RANGE;
     Labels labels = Labels.none();
     List<TimedText> values = List.of();
     List<TimedText> histograms = List.of();
@@ -111,15 +76,22 @@ final class ResultParser {
     for (String name = parser.nextName(); name != null; name = parser.nextName()) {
       names.meet(name);
       parser.nextToken();
-      switch (name) {
-        case "metric" -> labels = labels();
-        case "values" -> values = pairs();
-        case "histograms" -> histograms = pairs();
-        default -> parser.skipChildren();
+      if (name.equals("metric")) {
+        labels = labels();
+      } else if (name.equals(isRange ? "values" : "value")) {
+        values = pairs();
+      } else if (name.equals(isRange ? "histograms" : "histogram")) {
+        histograms = pairs();
+      } else {
+        parser.skipChildren();
       }
     }
     if (labels == null) {
       note("series " + place + " has no metric with labels");
+      return;
+    }
+    if (!isRange && values.size() + histograms.size() != 1) {
+      note("series " + place + " has no value, or two");
       return;
     }
     if (values.isEmpty() && histograms.isEmpty()) {
@@ -135,6 +107,9 @@ final class ResultParser {
   }
 
   private List<TimedText> pairs() {
+    if (type == QueryType.INSTANT) {
+      return List.of(TimedText.read(parser));
+    }
     if (parser.currentToken() != JsonToken.START_ARRAY) {
       parser.skipChildren();
       return List.of();

@@ -58,11 +58,6 @@ final class ServerFetch {
    * @param timeout how long that is, as messages say it
    */
   ServerFetch(
-      FetchOptions options, HttpClient client, Upstream upstream, long endNanos, Duration timeout) {
-    this(options, client, upstream, endNanos, timeout, /* isBackground= */ false);
-  }
-
-  private ServerFetch(
       FetchOptions options,
       HttpClient client,
       Upstream upstream,
@@ -84,7 +79,8 @@ final class ServerFetch {
 
   /** Returns a fetch that leaves a tenth of the remaining time to the queries after it. */
   ServerFetch shortened() {
-    return new ServerFetch(options, client, upstream, endNanos - Math.max(0, left()) / 10, timeout);
+    return new ServerFetch(
+        options, client, upstream, endNanos - Math.max(0, left()) / 10, timeout, isBackground);
   }
 
   /** Returns a fetch that begins now, and may outlast this one. */

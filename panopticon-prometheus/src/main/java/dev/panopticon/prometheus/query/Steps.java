@@ -16,9 +16,7 @@ public record Steps(Instant first, Duration step, long count) {
 
   /** Returns the steps from one instant to another. The end is included if it falls on a step. */
   public static Steps between(Instant from, Instant to, Duration step) {
-    if (step.compareTo(Duration.ofMillis(1)) < 0 || step.compareTo(Duration.ofDays(1)) > 0) {
-      throw new IllegalArgumentException("step must be between 1 ms and 1 day, was " + step);
-    }
+    FetchOptions.requireInRange("step", step);
     if (from.isAfter(to)) {
       throw new IllegalArgumentException(
           "from must not be after to, was %s and %s".formatted(from, to));

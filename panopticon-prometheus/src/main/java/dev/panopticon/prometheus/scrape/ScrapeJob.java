@@ -3,6 +3,7 @@ package dev.panopticon.prometheus.scrape;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.prometheus.access.Access;
 import dev.panopticon.prometheus.access.ScrapeConfig;
+import dev.panopticon.prometheus.query.FetchOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -238,7 +239,8 @@ public final class ScrapeJob {
      * @throws IllegalArgumentException if the timeout is not between 1 millisecond and 1 day
      */
     public Builder timeout(Duration timeout) {
-      this.timeout = ScrapeSource.checked("timeout", timeout);
+      FetchOptions.requireInRange("the timeout", timeout);
+      this.timeout = timeout;
       return this;
     }
 

@@ -9,6 +9,8 @@ import dev.panopticon.core.sample.Selector;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.access.ClientFile;
 import dev.panopticon.prometheus.access.ClientFileException;
+import dev.panopticon.prometheus.query.AnswerMaps;
+import dev.panopticon.prometheus.query.FetchOptions;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,15 +140,8 @@ public final class ScrapeSource implements SampleSource, AutoCloseable {
    * @throws IllegalArgumentException if the deadline is not between 1 millisecond and 1 day
    */
   public ScrapeSource withDeadline(Duration deadline) {
-    return new ScrapeSource(jobs, checked("deadline", deadline), maxInFlight, clock, isClosed);
-  }
-
-  static Duration checked(String what, Duration time) {
-    if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(Duration.ofDays(1)) > 0) {
-      throw new IllegalArgumentException(
-          "the %s must be between 1 ms and 1 day, was %s".formatted(what, time));
-    }
-    return time;
+    FetchOptions.requireInRange("the deadline", deadline);
+    return new ScrapeSource(jobs, deadline, maxInFlight, clock, isClosed);
   }
 
   /**
@@ -216,9 +211,7 @@ public final class ScrapeSource implements SampleSource, AutoCloseable {
   }
 
   private static Snapshot failed(Instant at, Map<Query, Selector> selectors, String cause) {
-    Map<Query, Answer> answers = new LinkedHashMap<>();
-    selectors.keySet().forEach(query -> answers.put(query, Answer.failed(cause)));
-    return new Snapshot(at, answers);
+    return new Snapshot(at, AnswerMaps.of(selectors.keySet(), query -> Answer.failed(cause)));
   }
 
   private Map<ScrapeTarget, Scraper> scrapers(

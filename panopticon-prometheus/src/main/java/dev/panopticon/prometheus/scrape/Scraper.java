@@ -53,29 +53,6 @@ final class Scraper {
    */
   record Result(ScrapeTarget target, boolean isWhole, List<Sample> samples, List<String> remarks) {}
 
-  /** The bytes of the series that a scrape keeps. */
-  private static final class KeptText {
-    private final MemoryBudget memory;
-    private long bytes;
-
-    KeptText(MemoryBudget memory) {
-      this.memory = memory;
-    }
-
-    void add(int more) {
-      bytes += more;
-      try {
-        memory.take(more);
-      } catch (MemoryBudget.SpentException spent) {
-        throw new BadScrapeException.TooLargeException(String.valueOf(spent.getMessage()));
-      }
-    }
-
-    void giveBack() {
-      memory.giveBack(bytes);
-    }
-  }
-
   Scraper(ScrapeJob job, Instant at, Predicate<Labels> wanted) {
     this.job = job;
     this.at = at;
@@ -171,8 +148,11 @@ final class Scraper {
     }
     String encoding = response.headers().firstValue("Content-Encoding").orElse("");
     String type = response.headers().firstValue("Content-Type").orElse("");
-    try (InputStream body = memory.lend(unpacked(response.body(), encoding))) {
+    MemoryBudget ofText = memory.part();
+    try (InputStream body = ofText.limit(unpacked(response.body(), encoding))) {
       read(type, text(body), encoding, series, memory);
+    } finally {
+      ofText.giveAllBack();
     }
   }
 
@@ -203,15 +183,23 @@ final class Scraper {
   /** Charges the kept series to the memory budget, and releases them if the scrape fails. */
   private void read(
       String type, byte[] text, String encoding, ScrapedSeries series, MemoryBudget memory) {
-    KeptText kept = new KeptText(memory);
+    MemoryBudget kept = memory.part();
     try {
-      read(type, text, sample -> kept.add(series.add(sample)));
+      read(type, text, sample -> take(kept, series.add(sample)));
     } catch (BadScrapeException.TooLargeException refused) {
-      kept.giveBack();
+      kept.giveAllBack();
       throw refused;
     } catch (BadScrapeException bad) {
-      kept.giveBack();
+      kept.giveAllBack();
       throw new BadScrapeException(withoutSecrets(type, text, bad).problem() + hint(encoding));
+    }
+  }
+
+  private static void take(MemoryBudget memory, int bytes) {
+    try {
+      memory.take(bytes);
+    } catch (MemoryBudget.SpentException spent) {
+      throw new BadScrapeException.TooLargeException(String.valueOf(spent.getMessage()));
     }
   }
 

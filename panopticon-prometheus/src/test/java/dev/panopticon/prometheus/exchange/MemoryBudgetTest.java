@@ -24,20 +24,22 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void lend_closedBodies_countNoLonger() throws IOException {
+  void part_thatIsGivenBack_countsNoLonger() throws IOException {
     MemoryBudget ten = new MemoryBudget(10);
     for (int i = 0; i < 5; i++) {
-      try (InputStream body = ten.lend(new ByteArrayInputStream(SIX))) {
-        assertThat(body.readAllBytes()).hasSize(6);
-      }
+      MemoryBudget part = ten.part();
+      assertThat(part.limit(new ByteArrayInputStream(SIX)).readAllBytes()).hasSize(6);
+      part.giveAllBack();
     }
 
-    InputStream open = ten.lend(new ByteArrayInputStream(SIX));
+    MemoryBudget first = ten.part();
+    MemoryBudget second = ten.part();
+    InputStream open = first.limit(new ByteArrayInputStream(SIX));
     assertThat(open.readAllBytes()).hasSize(6);
-    InputStream beside = ten.lend(new ByteArrayInputStream(SIX));
+    InputStream beside = second.limit(new ByteArrayInputStream(SIX));
     assertThatThrownBy(beside::readAllBytes).isInstanceOf(MemoryBudget.SpentException.class);
-    beside.close();
-    open.close();
-    assertThat(ten.lend(new ByteArrayInputStream(new byte[10])).readAllBytes()).hasSize(10);
+    second.giveAllBack();
+    first.giveAllBack();
+    assertThat(ten.limit(new ByteArrayInputStream(new byte[10])).readAllBytes()).hasSize(10);
   }
 }

@@ -36,7 +36,10 @@ class LabelTextsTest {
   @Property
   void labels_ofSeriesThatResembleEachOther_areThoseOfTheDocument(
       @ForAll("series") List<Map<String, String>> series) {
-    assertThat(read(new ResponseDocument.Reader(QueryType.INSTANT), series))
+    assertThat(
+            read(
+                new ResponseDocument.Reader(QueryType.INSTANT, text -> text, label -> false),
+                series))
         .isEqualTo(series.stream().map(LabelTextsTest::withoutEmpty).toList());
   }
 

@@ -16,7 +16,9 @@ class ResponseDocumentTest {
     JacksonException problem =
         catchThrowableOfType(
             JacksonException.class,
-            () -> new ResponseDocument.Reader(QueryType.INSTANT).read(blanks));
+            () ->
+                new ResponseDocument.Reader(QueryType.INSTANT, text -> text, label -> false)
+                    .read(blanks));
 
     assertThat(ResponseDocument.problem(problem))
         .startsWith("it is too large or too deeply nested");

@@ -25,7 +25,7 @@ class VectorRoundTripTest {
     String json = document(samples, order);
 
     ResponseDocument document =
-        new ResponseDocument.Reader(QueryType.INSTANT)
+        new ResponseDocument.Reader(QueryType.INSTANT, text -> text, label -> false)
             .read(new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)));
 
     assertThat(document.status()).isEqualTo("success");

@@ -14,7 +14,8 @@ public final class AnswerParser {
   /** Returns the samples of an instant vector. */
   public static List<Sample> samples(byte[] json) {
     ResponseDocument document =
-        new ResponseDocument.Reader(QueryType.INSTANT).read(new ByteArrayInputStream(json));
+        new ResponseDocument.Reader(QueryType.INSTANT, text -> text, label -> false)
+            .read(new ByteArrayInputStream(json));
     Answer answer = Answer.of(Objects.requireNonNull(document.result()).samples());
     return ((Answer.Samples) answer).samples();
   }
