@@ -150,13 +150,15 @@ class StagedQueriesTest {
   /** Returns the age with which a query is passed on, each time that happens. */
   private List<Age> ages(Query query, List<Set<Query>> clusters) {
     List<Age> ages = new ArrayList<>();
-    new StagedQueries(new QueryPlan(clusters))
-        .ask(
-            all -> {
-              all.stream().filter(query::equals).forEach(one -> ages.add(one.purpose().age()));
-              return AnswerMaps.of(all, StagedQueriesTest::answer);
-            },
-            all -> new Snapshot(now, all));
+    Map<Query, Answer> answers =
+        new StagedQueries(new QueryPlan(clusters))
+            .ask(
+                all -> {
+                  all.stream().filter(query::equals).forEach(one -> ages.add(one.purpose().age()));
+                  return AnswerMaps.of(all, StagedQueriesTest::answer);
+                },
+                all -> new Snapshot(now, all));
+    assertThat(answers).containsKey(query);
     return ages;
   }
 

@@ -223,7 +223,9 @@ class PackEnginesIT {
       }
     }
     Map<String, String> removed = Map.of("job", "scraped/removed", "instance", "a");
-    request.add("up", removed, OLD_SECONDS, 360, age -> 1);
+    // Without this marker, the scraper would seem to have stopped.
+    double staleness = Double.longBitsToDouble(0x7ff0000000000002L);
+    request.add("up", removed, OLD_SECONDS, 360, age -> age == 360 ? staleness : 1);
     request.add("target_info", removed, OLD_SECONDS, 0, age -> 1);
   }
 
