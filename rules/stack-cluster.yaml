@@ -162,7 +162,8 @@ components:
     extends: [memcached.yaml, memcached-trends.yaml]
     bind: { host: host }
   redis:
-    extends: [redis.yaml, redis-trends.yaml]
+    extends: [redis.yaml, redis-trends.yaml, kubernetes-ready-pods.yaml]
+    with: { workloads: [redis], workload_namespace: shop }
     bind: { host: host, sentinel: redis-sentinel }
   clickhouse:
     extends: [clickhouse.yaml, clickhouse-trends.yaml]

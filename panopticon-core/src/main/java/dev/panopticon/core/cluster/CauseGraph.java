@@ -46,6 +46,9 @@ final class CauseGraph {
   /** The faults of sound services that their proxy cannot reach. They explain nothing. */
   private final BitSet unreached = new BitSet();
 
+  /** The faults that only repeat others, with those. They explain nothing either. */
+  private final Map<Integer, List<Trouble>> repeated = new HashMap<>();
+
   /** The components with a silent exporter on which a critical symptom may depend. */
   private final Set<String> passedOver = new HashSet<>();
 
@@ -77,6 +80,7 @@ final class CauseGraph {
     this.nodes = nodes;
     this.followsOwnChange = followsOwnChange;
     BitSet troubled = new BitSet();
+    SameWorkloads workloads = new SameWorkloads(snapshot);
     for (Component component : cluster.components()) {
       List<Trouble> own = new ArrayList<>();
       Rating given = scenario.given().getOrDefault(component.id(), Rating.HEALTHY);
@@ -101,6 +105,7 @@ final class CauseGraph {
       if (!own.isEmpty()) {
         troubled.set(index(component));
         byComponent.put(index(component), own);
+        workloads.add(checks(component.id()), own);
         UnreachedServices.effects(own, checks(component.id()), snapshot)
             .forEach(one -> unreached.set(one.index()));
       }
@@ -110,6 +115,7 @@ final class CauseGraph {
         .new Search(
             id -> scenario.given().containsKey(id) ? Rating.HEALTHY : ratings.own(id), troubled);
     List<Trouble> faults = troubles.stream().filter(Trouble::isOpen).toList();
+    faults.forEach(fault -> repeated.put(fault.index(), workloads.repeatedBy(fault)));
     for (int i = 0; i < faults.size(); i++) {
       if (i > 0 && faults.get(i - 1).component() != faults.get(i).component()) {
         searches.clear();
@@ -180,6 +186,7 @@ final class CauseGraph {
 
   /** Links a fault to the best kind of explanation that there is for it. */
   private void explain(Trouble fault) {
+    linkAll(repeated.getOrDefault(fault.index(), List.of()), fault, false);
     List<Trouble> certain = candidates(fault, DependencyGraph.Edges.RATINGS);
     List<Trouble> guesses = List.of();
     boolean isChanged = fault.history() != null && followsOwnChange.test(fault.history());
@@ -192,6 +199,7 @@ final class CauseGraph {
           guess ->
               !guess.isOpen()
                   || !comesFirst(guess, fault)
+                  || guess.isApartFrom(fault)
                   || isStrangerTo(fault.component(), guess.component()));
       // An exporter that only loses to a change keeps its rating.
       if (!isChanged || isDown(fault) || !certain.isEmpty() || !measured(guesses).isEmpty()) {
@@ -246,6 +254,7 @@ final class CauseGraph {
         if (cause.rating() == Rating.CRITICAL
             && !cluster.graph().areOnCycle(fault.component().id(), edge.on())
             && JointFailures.mayExplain(cause, edge.impact(), fault, ownTroubles(fault))
+            && !cause.isApartFrom(fault)
             && fits(cause, fault)) {
           found.add(cause);
         }
@@ -271,7 +280,7 @@ final class CauseGraph {
             one ->
                 !one.isSymptom() || !cluster.graph().mayCall(one.component(), symptom.component()))
         .filter(one -> !one.isHarmless() && !symptom.rating().isWorseThan(one.rating()))
-        .filter(one -> fits(one, symptom))
+        .filter(one -> fits(one, symptom) && !one.isApartFrom(symptom))
         .toList();
   }
 
@@ -378,6 +387,7 @@ final class CauseGraph {
         trouble.rating() == Rating.UNKNOWN && Blindness.isBlind(trouble.component(), cause);
     boolean isEffect =
         unreached.get(trouble.index())
+            || !repeated.getOrDefault(trouble.index(), List.of()).isEmpty()
             || (JointFailures.isLostTraffic(trouble) && fault.rating() == Rating.CRITICAL);
     if (isBlind || isEffect || !Timing.fits(trouble, fault, cluster.together())) {
       return false;

@@ -1,9 +1,12 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +56,30 @@ record Trouble(
 
   boolean isSymptom() {
     return check != null && check.check().isSymptom();
+  }
+
+  /** Returns whether two components share a stack, but have these troubles in different ones. */
+  boolean isApartFrom(Trouble other) {
+    return component.sharesStackWith(other.component)
+        && !Position.overlap(stacks(), other.stacks());
+  }
+
+  /** One member of a family stands for the services of its name in all namespaces. */
+  private List<String> stacks() {
+    List<String> all = component.stacks();
+    if (check == null || all.size() < 2 || component.position().depth() <= 0) {
+      return all;
+    }
+    String label =
+        check.check().voters().by().stream()
+            .filter(one -> one.endsWith("namespace"))
+            .reduce("", (first, last) -> last);
+    List<String> failing =
+        check.voters().stream()
+            .filter(VoterStatus::provesFault)
+            .map(one -> one.label(label))
+            .toList();
+    return !failing.isEmpty() && all.containsAll(failing) ? failing : all;
   }
 
   boolean isHarmless() {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Finds the backends of proxies, and by such labels the proxies that no pack knows. */
 final class Backends {
@@ -29,31 +30,15 @@ final class Backends {
     List<DraftComponent> resolve(Calls calls, List<DraftComponent> candidates) {
       String namespace =
           labels.getOrDefault("exported_namespace", labels.getOrDefault(NAMESPACE, ""));
+      Predicate<Target> isInside =
+          target -> namespace.isEmpty() || List.of("", namespace).contains(target.namespace());
+      Predicate<Target> isPrefix =
+          target -> names.stream().anyMatch(name -> name.startsWith(target.namespace() + "-"));
       List<DraftComponent> found =
           calls.resolve(
-              names,
-              candidates.stream()
-                  .filter(
-                      one ->
-                          namespace.isEmpty()
-                              || calls.hasTarget(
-                                  one,
-                                  target ->
-                                      List.of("", namespace)
-                                          .contains(target.labels().value(NAMESPACE))))
-                  .toList());
+              names, candidates.stream().filter(one -> calls.hasTarget(one, isInside)).toList());
       List<DraftComponent> prefixed =
-          found.stream()
-              .filter(
-                  one ->
-                      calls.hasTarget(
-                          one,
-                          target ->
-                              names.stream()
-                                  .anyMatch(
-                                      name ->
-                                          name.startsWith(target.labels().value(NAMESPACE) + "-"))))
-              .toList();
+          found.stream().filter(one -> calls.hasTarget(one, isPrefix)).toList();
       return prefixed.isEmpty() ? found : prefixed;
     }
   }

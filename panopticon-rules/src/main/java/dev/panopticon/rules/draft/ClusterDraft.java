@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +47,7 @@ public final class ClusterDraft {
   private final Sizes sizes;
   private final Families families;
   private final List<DraftComponent> components;
+  private final StackLabel stacks;
   private final Edges edges;
 
   private final Fitting fitting;
@@ -59,24 +61,48 @@ public final class ClusterDraft {
    */
   private record Fitting(List<String> disabled, List<String> blind, List<String> unfinished) {}
 
-  private ClusterDraft(
-      String cluster,
-      Map<String, String> where,
-      ServerQueries server,
-      Inventory inventory,
-      Sizes sizes,
-      Families families,
-      List<DraftComponent> components,
-      Edges edges,
-      Fitting fitting) {
-    this.cluster = cluster;
-    this.where = where;
-    this.server = server;
-    this.inventory = inventory;
+  private ClusterDraft(String cluster, SampleSource source, Map<String, String> where)
+      throws DraftException {
+    this.cluster = Ids.of(cluster);
+    this.where = new LinkedHashMap<>(where);
+    this.server = new ServerQueries(source, where);
+    List<Pack> packs = RulePack.withDetails();
+    this.families = Families.find(server, packs);
+    this.inventory = Inventory.of(server, packs, !families.hasCalls());
+    this.sizes = new Sizes(inventory, server);
+    List<DraftComponent> known = Joins.of(inventory, PackChoice.of(inventory, sizes, packs));
+    List<DraftComponent> all =
+        new ArrayList<>(
+            ShortWindows.set(server, new UnknownJobs(inventory, server, sizes).addTo(known)));
+    all.replaceAll(inventory.applications()::withCounter);
+    all.replaceAll(inventory.applications()::withSecondProtocol);
+    all.replaceAll(component -> LogCommands.add(component, inventory));
+    all = Backends.markProxies(inventory, BatchChecks.add(inventory, server, all));
+    List<DraftComponent> chosen = families.choose(GatewayChecks.add(inventory, server, all));
+    List<DraftComponent> sized = new Workloads(inventory, server, packs).apply(chosen, families);
+    if (where.containsKey(NAMESPACE)
+        && sized.stream().noneMatch(one -> one.kind() == Kind.MACHINES)) {
+      addNodes(source, where, inventory, sized);
+    }
+    sized.sort(Comparator.comparing(DraftComponent::kind).thenComparing(DraftComponent::id));
+    Calls calls = Calls.of(inventory, server, sized);
+    this.stacks = new StackLabel(inventory, sized, families);
+    this.edges = new Edges(inventory, calls, stacks, sized);
+    families.place(stacks);
+    this.components = calls.withHostNames(sized).stream().map(edges::withPosition).toList();
+    this.fitting = new Fitting(List.of(), List.of(), List.of());
+  }
+
+  private ClusterDraft(ClusterDraft draft, List<DraftComponent> components, Fitting fitting) {
+    this.cluster = draft.cluster;
+    this.where = draft.where;
+    this.server = draft.server;
+    this.inventory = draft.inventory;
+    this.sizes = draft.sizes;
+    this.families = draft.families;
+    this.stacks = draft.stacks;
+    this.edges = draft.edges;
     this.components = components;
-    this.edges = edges;
-    this.sizes = sizes;
-    this.families = families;
     this.fitting = fitting;
   }
 
@@ -92,41 +118,7 @@ public final class ClusterDraft {
    */
   public static ClusterDraft of(String cluster, SampleSource source, Map<String, String> where)
       throws DraftException {
-    ServerQueries server = new ServerQueries(source, where);
-    List<Pack> packs = RulePack.withDetails();
-    Families families = Families.find(server, packs);
-    Inventory inventory = Inventory.of(server, packs, !families.hasCalls());
-    Sizes sizes = new Sizes(inventory, server);
-    List<DraftComponent> known = Joins.of(inventory, PackChoice.of(inventory, sizes, packs));
-    List<DraftComponent> all =
-        new ArrayList<>(
-            ShortWindows.set(server, new UnknownJobs(inventory, server, sizes).addTo(known)));
-    all.replaceAll(inventory.applications()::withCounter);
-    all.replaceAll(inventory.applications()::withSecondProtocol);
-    all.replaceAll(component -> LogCommands.add(component, inventory));
-    all = Backends.markProxies(inventory, BatchChecks.add(inventory, server, all));
-    List<DraftComponent> chosen = families.choose(GatewayChecks.add(inventory, server, all));
-    List<DraftComponent> components =
-        new Workloads(inventory, server, packs).apply(chosen, families);
-    if (where.containsKey(NAMESPACE)
-        && components.stream().noneMatch(one -> one.kind() == Kind.MACHINES)) {
-      addNodes(source, where, inventory, components);
-    }
-    components.sort(Comparator.comparing(DraftComponent::kind).thenComparing(DraftComponent::id));
-    Calls calls = Calls.of(inventory, server, components);
-    StackLabel stacks = new StackLabel(inventory, components, families.all());
-    Edges edges = new Edges(inventory, calls, stacks, components);
-    families.place(stacks);
-    return new ClusterDraft(
-        Ids.of(cluster),
-        new LinkedHashMap<>(where),
-        server,
-        inventory,
-        sizes,
-        families,
-        calls.withHostNames(components).stream().map(edges::withPosition).toList(),
-        edges,
-        new Fitting(List.of(), List.of(), List.of()));
+    return new ClusterDraft(cluster, source, where);
   }
 
   /** The pods of a namespace run on nodes whose exporters are in another namespace, or in none. */
@@ -142,17 +134,9 @@ public final class ClusterDraft {
       for (DraftComponent nodes : site.components) {
         if (nodes.kind() == Kind.MACHINES) {
           inventory.adopt(site.inventory, nodes.jobs());
-          List<Job> parts =
-              nodes.jobs().stream()
-                  .map(job -> job.part(job.name(), Map.of(NAMESPACE, "")))
-                  .toList();
+          Line own = TargetKeys.inNamespaces(nodes.jobs(), inventory);
           String id = Ids.free(nodes.id(), components.stream().map(DraftComponent::id).toList());
-          components.add(
-              nodes
-                  .withId(id)
-                  .withKey(
-                      TargetKeys.WHERE,
-                      Line.of(TargetKeys.where(parts, inventory.targets(nodes.jobs())))));
+          components.add(nodes.withId(id).withKey(TargetKeys.WHERE, own));
         }
       }
     } catch (DraftException failed) {
@@ -174,33 +158,17 @@ public final class ClusterDraft {
    * @throws DraftException if a query fails
    */
   public ClusterDraft fittedTo(Cluster loaded, Snapshot snapshot) throws DraftException {
-    Map<String, Line> unseen =
+    Map<String, Map<String, Line>> unseen =
         new UnseenMetrics(snapshot, inventory.leftOut()).find(server, loaded);
+    List<String> disabled = new ArrayList<>();
+    unseen.forEach((id, own) -> own.keySet().forEach(check -> disabled.add(id + "/" + check)));
     List<String> unproved = new ArrayList<>(blindChecks(loaded, snapshot));
-    unproved.removeAll(unseen.keySet());
+    unproved.removeAll(disabled);
     LatencyLimits limits = LatencyLimits.measure(server, components, loaded);
-    List<DraftComponent> fitted = new ArrayList<>();
-    for (DraftComponent component : components) {
-      String prefix = component.id() + "/";
-      Map<String, Line> own = new LinkedHashMap<>();
-      unseen.forEach(
-          (path, reason) -> {
-            if (path.startsWith(prefix)) {
-              own.put(path.substring(prefix.length()), reason);
-            }
-          });
-      fitted.add(limits.apply(component).without(own));
-    }
+    List<DraftComponent> fitted = new ArrayList<>(components);
+    fitted.replaceAll(one -> limits.apply(one).without(unseen.getOrDefault(one.id(), Map.of())));
     return new ClusterDraft(
-        cluster,
-        where,
-        server,
-        inventory,
-        sizes,
-        families,
-        fitted,
-        edges,
-        new Fitting(List.copyOf(unseen.keySet()), unproved, unfinished(limits, loaded, snapshot)));
+        this, fitted, new Fitting(disabled, unproved, unfinished(limits, loaded, snapshot)));
   }
 
   private static List<String> unfinished(LatencyLimits limits, Cluster loaded, Snapshot snapshot) {
@@ -298,21 +266,16 @@ public final class ClusterDraft {
   public List<String> summary() {
     List<String> lines = jobLines();
     lines.addAll(families.summary());
-    new StackLabel(inventory, components, families.all()).summary().ifPresent(lines::add);
+    stacks.summary().ifPresent(lines::add);
     lines.addAll(inventory.warnings());
-    omissions().forEach((job, why) -> lines.add("left out: %s; %s".formatted(job, why)));
-    if (!fitting.disabled().isEmpty()) {
-      lines.add(
-          "switched off, as the server lacks their metrics: "
-              + String.join(", ", fitting.disabled()));
-    }
-    if (!fitting.blind().isEmpty()) {
-      lines.add(
-          "nothing to measure, as the server lacks their metrics: "
-              + Text.list(
-                  fitting.blind(),
-                  inventory.jobs().size() > MAX_JOB_LINES ? MAX_UNFINISHED : MAX_NAMED));
-    }
+    Map<String, List<String>> byReason = new LinkedHashMap<>();
+    omissions()
+        .forEach((job, why) -> byReason.computeIfAbsent(why, key -> new ArrayList<>()).add(job));
+    byReason.forEach(
+        (why, jobs) ->
+            lines.add("left out: %s; %s".formatted(Text.list(jobs, MAX_UNFINISHED), why)));
+    addList(lines, "switched off, as the server lacks their metrics", fitting.disabled());
+    addList(lines, "nothing to measure, as the server lacks their metrics", fitting.blind());
     List<String> unrated =
         components.stream()
             .filter(this::lacksRequests)
@@ -320,10 +283,15 @@ public final class ClusterDraft {
             .map(Job::title)
             .sorted()
             .toList();
-    if (!unrated.isEmpty()) {
-      lines.add("no request metrics found for: " + String.join(", ", unrated));
-    }
+    addList(lines, "no request metrics found for", unrated);
     return lines;
+  }
+
+  private void addList(List<String> lines, String heading, List<String> names) {
+    if (!names.isEmpty()) {
+      int max = inventory.jobs().size() > MAX_JOB_LINES ? MAX_UNFINISHED : MAX_NAMED;
+      lines.add(heading + ": " + Text.list(names, max));
+    }
   }
 
   private List<String> jobLines() {
@@ -333,27 +301,33 @@ public final class ClusterDraft {
     for (Job job : inventory.jobs()) {
       if (inventory.jobs().size() <= MAX_JOB_LINES) {
         lines.add(job.title() + " ".repeat(width - job.title().length()) + "  " + summary(job));
-      } else if (!inventory.leftOut().contains(job.label())) {
-        String pack =
-            rating(job).findFirst().map(one -> packOf(job, one).name()).orElse("no pack knows");
-        groups.computeIfAbsent(pack, key -> new ArrayList<>()).add(job.title());
-        if (!missing(job).isEmpty()) {
-          groups.computeIfAbsent("with missing targets", key -> new ArrayList<>()).add(job.title());
-        }
-      } else {
-        groups
-            .computeIfAbsent("left out, as they never answered", key -> new ArrayList<>())
-            .add(job.title());
+        continue;
+      }
+      boolean isLeftOut = inventory.leftOut().contains(job.label());
+      String pack = packs(job, one -> "").stream().findFirst().orElse("no pack knows");
+      String group = isLeftOut ? "left out, as they never answered" : pack;
+      groups.computeIfAbsent(group, key -> new ArrayList<>()).add(job.title());
+      if (!isLeftOut && !missing(job).isEmpty()) {
+        groups.computeIfAbsent("with missing targets", key -> new ArrayList<>()).add(job.title());
       }
     }
-    groups.forEach((pack, jobs) -> lines.add(pack + ": " + Text.list(jobs, MAX_UNFINISHED)));
+    groups.forEach((pack, jobs) -> addList(lines, pack, jobs));
     return lines;
   }
 
-  private Stream<DraftComponent> rating(Job job) {
-    return Stream.concat(families.all().stream(), components.stream())
-        .filter(component -> component.kind() != Kind.UNKNOWN && !component.packs().isEmpty())
-        .filter(component -> !component.lacksCounter() && inventory.isRated(job, component));
+  private List<String> packs(Job job, Function<DraftComponent, String> details) {
+    List<String> names = new ArrayList<>();
+    for (DraftComponent one :
+        Stream.concat(families.all().stream(), components.stream())
+            .filter(any -> inventory.isRated(job, any))
+            .toList()) {
+      if (one.kind() != Kind.UNKNOWN && !one.packs().isEmpty() && !one.lacksCounter()) {
+        names.add(packOf(job, one).name() + details.apply(one));
+      } else if (one.keys().containsKey(Edges.BEHIND)) {
+        names.add("service with the counter of its proxy");
+      }
+    }
+    return names.stream().distinct().toList();
   }
 
   private String missing(Job job) {
@@ -370,18 +344,9 @@ public final class ClusterDraft {
     if (inventory.leftOut().contains(job.label())) {
       return "left out: it never answered";
     }
-    List<String> packs =
-        rating(job)
-            .map(component -> packOf(job, component).name() + counterOf(component))
-            .distinct()
-            .toList();
+    List<String> packs = packs(job, this::counterOf);
     List<Target> targets = inventory.targets(Set.of(job));
     String missing = missing(job);
-    if (packs.isEmpty()
-        && components.stream()
-            .anyMatch(one -> one.jobs().contains(job) && one.keys().containsKey(Edges.BEHIND))) {
-      packs = List.of("service with the counter of its proxy");
-    }
     return (packs.isEmpty()
             ? "no pack knows it: %d, only checked for %s"
                 .formatted(targets.size(), job.pushes() ? "pushing" : "being up")
@@ -453,11 +418,6 @@ public final class ClusterDraft {
 
   List<DraftComponent> components() {
     return components;
-  }
-
-  /** Returns the impact of each dependency of a component, by the id of the dependency. */
-  Map<String, Line> edges(DraftComponent component) {
-    return edges.impacts().getOrDefault(component.id(), Map.of());
   }
 
   Edges edges() {

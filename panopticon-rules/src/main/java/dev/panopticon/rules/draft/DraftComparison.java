@@ -40,7 +40,6 @@ import java.util.stream.Stream;
 /** Compares a draft with an existing cluster file, and proposes what to add to the file. */
 final class DraftComparison {
   private static final String STACK = "stack";
-  private static final String RATED_APART = "kubernetes_rated_apart";
 
   private final ClusterDraft draft;
   private final LoadedCluster file;
@@ -70,7 +69,10 @@ final class DraftComparison {
     this.draft = draft;
     this.file = file;
     draft.inventory().jobs().forEach(job -> partLabels.addAll(job.where().keySet()));
-    this.isOlder = file.root().get("downgrade-unneeded").isEmpty() && !usesExtends(file.root());
+    Mapping written = file.root().section("components");
+    this.isOlder =
+        !file.root().has("downgrade-unneeded")
+            && written.keys().stream().noneMatch(id -> written.section(id).has("extends"));
     file.cluster().components().forEach(one -> jobs.put(one.id(), jobMatchers(one)));
     Set<String> taken = new HashSet<>();
     file.sources().forEach(source -> taken.add(source.id()));
@@ -94,43 +96,27 @@ final class DraftComparison {
 
   private boolean isLeftOut(DraftComponent component) {
     Coverage coverage = new Coverage(List.of(), UnratedJobs.ignored(file.root()), List.of());
+    List<LabelMatcher> where = new ArrayList<>(file.where());
+    where.removeIf(
+        one -> draft.where().containsKey(one.label()) && component.kind() != Kind.MACHINES);
     return draft.inventory().targets(component.jobs()).stream()
         .map(Target::labels)
-        .allMatch(
-            target ->
-                coverage.ignores(target)
-                    || file.where().stream()
-                        .anyMatch(
-                            one ->
-                                !one.allows(target.value(one.label()))
-                                    && (!draft.where().containsKey(one.label())
-                                        || component.kind() == Kind.MACHINES)));
-  }
-
-  private static boolean usesExtends(Mapping root) {
-    return root.get("components").orElse(null) instanceof Mapping components
-        && components.entries().values().stream()
-            .anyMatch(
-                one -> one.value() instanceof Mapping keys && keys.get("extends").isPresent());
+        .filter(target -> where.stream().allMatch(one -> one.allows(target.value(one.label()))))
+        .allMatch(coverage::ignores);
   }
 
   private Map<String, Selector> jobMatchers(Component component) {
     Map<String, Selector> matchers = new TreeMap<>();
-    for (Check check : component.checks()) {
-      if (component.position().isOfProxy(check)) {
-        continue;
-      }
-
-      // The later queries of a check may read the series of other applications, such as callers.
-      List<Query> first = check.question().inputs().get(0).alternatives();
-      for (Query query : check.queries()) {
-        String part = partMatchers(query);
-        if (part.isEmpty() || first.contains(query)) {
-          jobMatchers(query)
-              .forEach(job -> matchers.computeIfAbsent("{" + job + part + "}", Selector::parse));
-        }
-      }
-    }
+    // `up` says which part of a job is rated. Other checks may also read that of its callers.
+    Map<String, String> parts = new HashMap<>();
+    component.checks().stream()
+        .filter(check -> !component.position().isOfProxy(check))
+        .sorted(Comparator.comparing(check -> !check.isUp()))
+        .flatMap(check -> check.queries().stream())
+        .forEach(
+            query ->
+                jobMatchers(query).forEach(job -> parts.putIfAbsent(job, partMatchers(query))));
+    parts.forEach((job, part) -> matchers.computeIfAbsent("{" + job + part + "}", Selector::parse));
     return matchers;
   }
 
@@ -160,7 +146,12 @@ final class DraftComparison {
     Job job = component.jobs().get(0);
     boolean needsItsOwn = job.usesGateway() || SharedJobs.isShared(job.label());
     return askingAbout(component).stream()
-        .filter(one -> !needsItsOwn || !ratesMore(one, component) || isNamesake(one, component))
+        .filter(
+            one ->
+                !needsItsOwn
+                    || !ratesMore(one, component)
+                    || isNamesake(one, component)
+                    || (one.source().map().has(TargetKeys.WHERE) && lacksNamespace(one, component)))
         .min(
             Comparator.comparing(
                     (LoadedComponent one) ->
@@ -168,17 +159,17 @@ final class DraftComparison {
                 .thenComparing(one -> !isNamesake(one, component)));
   }
 
+  private static boolean lacksNamespace(LoadedComponent old, DraftComponent component) {
+    return component.jobs().get(0).where().containsKey("namespace")
+        && !old.source().map().section(TargetKeys.WHERE).has("namespace");
+  }
+
   private static boolean isNamesake(LoadedComponent old, DraftComponent component) {
     return old.component().id().equals(component.id());
   }
 
   private List<LoadedComponent> askingAbout(DraftComponent component) {
-    return file.components().stream()
-        .filter(
-            one ->
-                jobs.getOrDefault(one.component().id(), Map.of()).values().stream()
-                    .anyMatch(selector -> matchesAny(selector, component.jobs())))
-        .toList();
+    return file.components().stream().filter(one -> reads(one, component.jobs())).toList();
   }
 
   private boolean matchesAny(Selector selector, Collection<Job> among) {
@@ -193,8 +184,7 @@ final class DraftComparison {
         draft.inventory().jobs().stream()
             .filter(job -> labels.contains(job.label()) && !component.jobs().contains(job))
             .toList();
-    return jobs.getOrDefault(old.component().id(), Map.of()).values().stream()
-        .anyMatch(selector -> matchesAny(selector, others));
+    return reads(old, others);
   }
 
   private static boolean uses(LoadedComponent component, Pack pack) {
@@ -228,7 +218,6 @@ final class DraftComparison {
     for (DraftComponent component : wanted) {
       LoadedComponent old = counterparts.get(component.id());
       if (old == null) {
-
         continue;
       }
       if (hasLostCounter(component, old)) {
@@ -239,40 +228,7 @@ final class DraftComparison {
       } else if (isOlder) {
         connected.addAll(missingEdges(component, old.component()));
       }
-      if (old.source().map().has(STACK)
-          && !old.source().map().has(Edges.BEHIND)
-          && !old.source().map().has("each")) {
-        behind(component)
-            .ifPresent(
-                proxies ->
-                    edits.add(
-                        "%s: a proxy measures %s; add `behind: %s`"
-                            .formatted(at(old.source().place()), old.component().id(), proxies)));
-      }
-      behind(component)
-          .filter(proxies -> hasLostBackend(old, proxies))
-          .ifPresent(
-              proxies ->
-                  edits.add(
-                      "%s: the backend of %s has another name; write `behind: %s`"
-                          .formatted(
-                              at(old.source().map().keyPlace(Edges.BEHIND)),
-                              old.component().id(),
-                              proxies)));
-      if (!ratesMore(old, component)) {
-        differentCount(component, old.component())
-            .ifPresent(
-                one ->
-                    edits.add(
-                        one + "; if that is intended, change it at " + at(old.source().place())));
-      } else if (component.jobs().get(0).where().keySet().equals(Set.of("namespace"))
-          && !old.source().map().has(TargetKeys.WHERE)) {
-        String edit =
-            "%s: %s rates several namespaces as one; add `where: { namespace: NAME }`, and update again"
-                .formatted(at(old.source().place()), old.component().id());
-        edits.remove(edit);
-        edits.add(edit);
-      }
+      edits(component, old).stream().filter(one -> !edits.contains(one)).forEach(edits::add);
     }
     List<String> lines = new ArrayList<>();
     if (file.cluster().discovery().isEmpty()) {
@@ -303,7 +259,7 @@ final class DraftComparison {
           draft.inventory().machineLabel().map(DraftText::hostLabel).stream().toList());
     }
     lines.addAll(edits);
-    lines.addAll(ratedTwice());
+
     for (String job : gone()) {
       lines.add("no targets any more: " + job);
       file.components().stream()
@@ -313,14 +269,43 @@ final class DraftComparison {
     return lines;
   }
 
+  private List<String> edits(DraftComponent component, LoadedComponent old) {
+    List<String> edits = new ArrayList<>();
+    Mapping keys = old.source().map();
+    String id = old.component().id();
+    String at = at(old.source().place());
+    Line proxies = behind(component).orElse(null);
+    if (proxies != null && keys.has(STACK) && !keys.has(Edges.BEHIND) && !keys.has("each")) {
+      edits.add("%s: a proxy measures %s; add `behind: %s`".formatted(at, id, proxies));
+    } else if (proxies != null && hasLostBackend(old, proxies)) {
+      edits.add(
+          "%s: the backend of %s has another name; write `behind: %s`"
+              .formatted(at(keys.keyPlace(Edges.BEHIND)), id, proxies));
+    }
+    if (!ratesMore(old, component)) {
+      differentCount(component, old.component())
+          .ifPresent(one -> edits.add(one + "; if that is intended, change it at " + at));
+    } else if (lacksNamespace(old, component)) {
+      edits.add(
+          "%s: %s rates several namespaces as one; add `namespace: NAME` under `where`, and update again"
+              .formatted(at, id));
+    }
+    return edits;
+  }
+
+  /** Returns whether a component of the file reads a target of one of some jobs. */
+  private boolean reads(LoadedComponent old, Collection<Job> among) {
+    return jobs.getOrDefault(old.component().id(), Map.of()).values().stream()
+        .anyMatch(selector -> matchesAny(selector, among));
+  }
+
   private static String at(Place place) {
     return place.source().name().replaceFirst(".*[/\\\\]", "") + ":" + place.line();
   }
 
   private List<String> removal(LoadedComponent old) {
     String id = old.component().id();
-    if (jobs.getOrDefault(id, Map.of()).values().stream()
-        .anyMatch(one -> matchesAny(one, draft.inventory().jobs()))) {
+    if (reads(old, draft.inventory().jobs())) {
       return List.of(
           "  %s: name the new job in %s, or disable the checks that read it"
               .formatted(at(old.source().place()), id));
@@ -335,29 +320,6 @@ final class DraftComparison {
         .map(edges -> "  %s: then delete %s here too".formatted(at(edges.keyPlace(id)), id))
         .distinct()
         .forEach(lines::add);
-    return lines;
-  }
-
-  /** A deployment that has got a component is a second cause until the pack for all skips it. */
-  private List<String> ratedTwice() {
-    List<String> lines = new ArrayList<>();
-    for (LoadedComponent all : file.components()) {
-      if (all.parameters().declared().get(RATED_APART) instanceof List<?> skipped) {
-        Place place =
-            all.source().map().section("with").has(RATED_APART)
-                ? all.source().map().section("with").keyPlace(RATED_APART)
-                : all.source().place();
-        file.components().stream()
-            .filter(one -> !one.source().map().section(TargetKeys.WHERE).has("namespace"))
-            .flatMap(one -> Stream.ofNullable(one.parameters().declared().get("deployment")))
-            .filter(name -> !skipped.contains(name))
-            .forEach(
-                name ->
-                    lines.add(
-                        "%s: add %s to `%s`, so that it is one cause"
-                            .formatted(at(place), name, RATED_APART)));
-      }
-    }
     return lines;
   }
 
@@ -385,18 +347,12 @@ final class DraftComparison {
       return false;
     }
     // The search for counters does not read every metric.
-    return draft
-        .server()
-        .tryToAsk(
-            read.stream()
-                .map(
-                    name ->
-                        MatcherInserter.insert(
-                            job.matchers(),
-                            "count(last_over_time(%s[5m]))".formatted(Names.selector(name))))
-                .toList())
-        .filter(List::isEmpty)
-        .isPresent();
+    List<String> queries =
+        read.stream()
+            .map(name -> MatcherInserter.insert(job.matchers(), Names.selector(name)))
+            .map("count(last_over_time(%s[5m]))"::formatted)
+            .toList();
+    return draft.server().tryToAsk(queries).filter(List::isEmpty).isPresent();
   }
 
   private List<String> newCounter(DraftComponent component, LoadedComponent old) {
@@ -430,14 +386,8 @@ final class DraftComparison {
   private List<String> text(DraftComponent component) {
     String id = ids.getOrDefault(component.id(), component.id());
     Map<String, Line> shared = new HashMap<>(component.parameters());
-    shared
-        .entrySet()
-        .removeIf(
-            one ->
-                !file.root()
-                    .section("parameters")
-                    .text(one.getKey())
-                    .equals(one.getValue().yaml()));
+    Mapping written = file.root().section("parameters");
+    shared.entrySet().removeIf(one -> !written.text(one.getKey()).equals(one.getValue().yaml()));
     DraftComponent placed =
         stack(component).map(own -> component.withKey(STACK, own)).orElse(component);
     DraftComponent linked =
@@ -451,11 +401,12 @@ final class DraftComparison {
   private Optional<Line> stack(DraftComponent component) {
     List<String> names =
         wanted.stream()
-            .filter(
+            .filter(DraftComponent::isApplication)
+            .filter(one -> Objects.equals(one.keys().get(STACK), component.keys().get(STACK)))
+            .flatMap(
                 one ->
-                    one.isApplication()
-                        && Objects.equals(one.keys().get(STACK), component.keys().get(STACK)))
-            .flatMap(one -> Stream.ofNullable(counterparts.get(one.id())))
+                    Stream.ofNullable(counterparts.get(one.id()))
+                        .filter(old -> !lacksNamespace(old, one)))
             .flatMap(old -> old.source().map().get(STACK).stream())
             .flatMap(Node::scalars)
             .map(Node.Scalar::text)
@@ -506,20 +457,15 @@ final class DraftComparison {
   private Map<String, Line> edges(DraftComponent component) {
     Map<String, Line> edges = new LinkedHashMap<>();
     draft
-        .edges(component)
-        .forEach(
-            (to, impact) -> {
-              String id = ids.get(to);
-              if (id != null && !id.equals(ids.get(component.id()))) {
-                edges.put(id, impact);
-              }
-            });
+        .edges()
+        .from(component.id())
+        .forEach((to, impact) -> edges.put(ids.getOrDefault(to, ""), impact));
+    edges.keySet().removeIf(id -> id.isEmpty() || id.equals(ids.get(component.id())));
     // No guess follows for a store that has no stack.
     for (DraftComponent store : wanted) {
       LoadedComponent old = counterparts.get(store.id());
       if (component.isApplication()
-          && (store.kind() == Kind.STORE
-              || (!store.isApplication() && store.checks().containsKey(UnknownJobs.CONNECTION)))
+          && store.isStore()
           && old != null
           && !old.source().map().has(STACK)
           && draft.edges().areInOneStack(component, store)) {

@@ -1,6 +1,7 @@
 package dev.panopticon.rules.draft;
 
 import dev.panopticon.rules.internal.loader.Kind;
+import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,6 +53,15 @@ record DraftComponent(
     return has(Shapes.PACK) && !parameters.containsKey(Applications.REQUESTS);
   }
 
+  /** Returns whether it is a store, or an unknown system behind an exporter. */
+  boolean isStore() {
+    return kind == Kind.STORE || (!isApplication() && checks.containsKey(UnknownJobs.CONNECTION));
+  }
+
+  boolean isSameSystem(DraftComponent other) {
+    return kind == Kind.STORE && other.has(packs.get(0).name());
+  }
+
   boolean isUsedByPods() {
     return packs.stream().anyMatch(pack -> pack.hints().isUsedByPods());
   }
@@ -70,13 +80,19 @@ record DraftComponent(
     return new DraftComponent(other, kind, packs, jobs, size, parameters, keys, checks);
   }
 
+  DraftComponent withJobs(List<Job> other) {
+    return new DraftComponent(id, kind, packs, other, size, parameters, keys, checks);
+  }
+
   DraftComponent withSize(int other) {
     return new DraftComponent(id, kind, packs, jobs, other, parameters, keys, checks);
   }
 
+  /** A component without packs keeps its id as its title. */
   DraftComponent withPack(Pack added) {
     List<Pack> more = Stream.concat(packs.stream(), Stream.of(added)).toList();
-    return new DraftComponent(id, kind, more, jobs, size, parameters, keys, checks);
+    DraftComponent both = new DraftComponent(id, kind, more, jobs, size, parameters, keys, checks);
+    return packs.isEmpty() ? both.withKey("title", Line.of(YamlValues.name(id))) : both;
   }
 
   DraftComponent withParameter(String name, Line value) {

@@ -134,20 +134,15 @@ final class DraftText {
       line(1, FAMILY);
       component(family, Map.of(), Map.of());
     }
-    for (String member : draft.families().excluded()) {
-      line(
-          1,
-          member
-              + ": "
-              + new Line("{ enabled: false }", "each of its namespaces has a component below"));
-    }
+    Line off = new Line("{ enabled: false }", "each of its namespaces has a component below");
+    draft.families().excluded().forEach(member -> line(1, member + ": " + off));
     boolean hasExample = false;
     for (DraftComponent component : draft.components()) {
       text.append(isCompact ? "" : "\n");
       if (draft.lacksRequests(component) && !(isCompact && component.lacksCounter())) {
         line(1, "# No request metrics were found, so failed requests are not noticed.");
       }
-      component(component, draft.edges(component), shared);
+      component(component, draft.edges().from(component.id()), shared);
       if (component.kind() == Kind.UNKNOWN && !component.isApplication() && !hasExample) {
         EXAMPLE.lines().forEach(line -> line(3, line));
         hasExample = true;
@@ -181,9 +176,7 @@ final class DraftText {
 
   private static List<Line> values(List<DraftComponent> components, String name) {
     return components.stream()
-        .flatMap(component -> component.parameters().entrySet().stream())
-        .filter(parameter -> parameter.getKey().equals(name))
-        .map(Map.Entry::getValue)
+        .flatMap(component -> Stream.ofNullable(component.parameters().get(name)))
         .distinct()
         .toList();
   }
@@ -202,10 +195,8 @@ final class DraftText {
           .get(0)
           .parameters()
           .forEach(one -> with.remove(one.name(), Line.of(one.byDefault())));
-      keys.entrySet()
-          .removeIf(
-              key ->
-                  key.getKey().equals("voters") && key.getValue().yaml().equals("{ at-least: 1 }"));
+      keys.computeIfPresent(
+          "voters", (key, old) -> old.yaml().equals("{ at-least: 1 }") ? null : old);
     }
     // Counters are easier to edit on lines of their own, but the entry of a deployment is long.
     if (component.lacksCounter()
@@ -251,11 +242,10 @@ final class DraftText {
     if (keys.size() > 1) {
       section(3, id, keys);
     } else {
-      keys.forEach(
-          (key, value) ->
-              line(
-                  3,
-                  id + ": " + new Line("{ %s: %s }".formatted(key, value.yaml()), value.remark())));
+      for (Map.Entry<String, Line> key : keys.entrySet()) {
+        String map = YamlValues.map(Map.of(key.getKey(), key.getValue().yaml()));
+        line(3, id + ": " + new Line(map, key.getValue().remark()));
+      }
     }
   }
 

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds the dependencies between the components of a draft that the metrics show. */
 final class Edges {
@@ -56,6 +58,7 @@ final class Edges {
     this.components = components;
     this.services = components.stream().filter(DraftComponent::isApplication).toList();
     all(Kind.PROXY).forEach(this::addBackends);
+    stacks.shareStores(this::hasUsers);
     services.forEach(this::addCalls);
     all(Kind.PROBE).forEach(this::addProbed);
     all(Kind.STORE).forEach(this::ruleOutOthers);
@@ -64,14 +67,17 @@ final class Edges {
     components.forEach(this::removeRedundant);
   }
 
-  /** Returns the impact of each dependency, by the ids of the dependent and the dependency. */
-  Map<String, Map<String, Line>> impacts() {
-    return edges;
+  private boolean hasUsers(DraftComponent one) {
+    return one.kind() == Kind.PROXY
+        || one.kind() == Kind.PROBE
+        || (one.lacksCounter() && behind.containsKey(one.id()))
+        || (one.isApplication() && one.jobs().stream().anyMatch(inventory::isBusy));
   }
 
   /** Returns a component with the keys from which its other dependencies follow. */
   DraftComponent withPosition(DraftComponent component) {
-    DraftComponent placed = stacks.addTo(component);
+    DraftComponent placed =
+        component.withKey("stack", Line.of(YamlValues.names(stacks.of(component))));
     Map<String, String> proxies = behind(component);
     if (!proxies.isEmpty()) {
       placed = placed.withKey(BEHIND, Line.of(YamlValues.map(proxies)));
@@ -112,7 +118,7 @@ final class Edges {
     // The loss of a store is a warning while the services work. That is too mild for an unknown
     // job.
     return Optional.of(
-        component.checks().containsKey(UnknownJobs.CONNECTION)
+        component.isStore()
             ? Line.of("{ kind: store }")
             : new Line("{ kind: platform }", "write `store` if services may need it"));
   }
@@ -132,7 +138,8 @@ final class Edges {
     return components.stream().filter(one -> List.of(kinds).contains(one.kind())).toList();
   }
 
-  private Map<String, Line> from(String id) {
+  /** Returns the impact of each dependency of a component, by the id of the dependency. */
+  Map<String, Line> from(String id) {
     return edges.computeIfAbsent(id, key -> new LinkedHashMap<>());
   }
 
@@ -155,14 +162,11 @@ final class Edges {
         near.stream()
             .filter(one -> calls.isClient(one, store))
             .map(Edges::libraries)
+            .filter(packs -> !packs.isEmpty())
             .distinct()
             .toList();
     near.stream()
-        .filter(
-            one ->
-                !calls.isClient(one, store)
-                    && !libraries(one).isEmpty()
-                    && ofClients.contains(libraries(one)))
+        .filter(one -> !calls.isClient(one, store) && ofClients.contains(libraries(one)))
         .forEach(one -> add(one, store, new Line("none", "it has no connection pool")));
   }
 
@@ -226,6 +230,7 @@ final class Edges {
     for (Backends.Backend backend : calls.backends(proxy)) {
       List<DraftComponent> found = nearest(proxy, backend.resolve(calls, candidates));
       if (found.size() == 1 && found.get(0).isApplication() && !backend.labels().isEmpty()) {
+        stacks.share(proxy, stacks.of(found.get(0)));
         Map<String, Set<String>> labels =
             behind
                 .computeIfAbsent(found.get(0).id(), id -> new HashMap<>())
@@ -253,16 +258,12 @@ final class Edges {
   /** Adds the dependencies that a pack declares, such as the database of a pooler. */
   private void addRoles(DraftComponent component) {
     for (Pack pack : component.packs()) {
-      pack.impacts()
-          .forEach(
-              (role, impact) -> {
-                if (!role.equals(HOST) && !role.equals(SERVICE) && !pack.isAddition()) {
-                  addOneOf(
-                      component,
-                      nearest(component, players(pack, role)),
-                      impact.isEmpty() ? MAYBE : Line.of(impact));
-                }
-              });
+      for (Map.Entry<String, String> role : pack.impacts().entrySet()) {
+        if (!List.of(HOST, SERVICE).contains(role.getKey()) && !pack.isAddition()) {
+          Line impact = role.getValue().isEmpty() ? MAYBE : Line.of(role.getValue());
+          addOneOf(component, nearest(component, players(pack, role.getKey())), impact);
+        }
+      }
     }
   }
 
@@ -308,13 +309,11 @@ final class Edges {
     for (Map.Entry<String, Line> edge : List.copyOf(own.entrySet())) {
       String to = edge.getKey();
       Impact direct = PASSING.get(edge.getValue().yaml());
-      if (direct != null
-          && List.of(Rating.values()).stream()
-              .noneMatch(
-                  rating ->
-                      direct
-                          .passes(rating)
-                          .isWorseThan(passed(component.id(), to, rating, true)))) {
+      Predicate<Rating> addsNothing =
+          rating ->
+              direct != null
+                  && !direct.passes(rating).isWorseThan(passed(component.id(), to, rating, true));
+      if (Stream.of(Rating.values()).allMatch(addsNothing)) {
         own.remove(to);
       }
     }

@@ -39,6 +39,20 @@ final class Families {
 
   private static final String JOB = "job";
 
+  /** The label for the namespace of a member, by the label for its name. */
+  private static final Map<String, String> NAMESPACES =
+      Map.of(
+          "deployment",
+          "namespace",
+          "statefulset",
+          "namespace",
+          "dst_deployment",
+          "dst_namespace",
+          "destination_workload",
+          "destination_workload_namespace",
+          "server",
+          "server_k8s_namespace_name");
+
   private final ServerQueries server;
   private final Map<Pack, List<Sample>> found = new LinkedHashMap<>();
   private final Map<Pack, Set<String>> names = new LinkedHashMap<>();
@@ -74,8 +88,23 @@ final class Families {
   }
 
   private static String query(Pack source) {
-    String labels = isOfJobs(source) ? JOB : "job, " + source.memberLabel();
-    return "count by (%s) (%s)".formatted(labels, source.hints().members());
+    Set<String> labels = new TreeSet<>(List.of(JOB, source.memberLabel(), namespaceLabel(source)));
+    return "count by (%s) (%s)".formatted(String.join(", ", labels), source.hints().members());
+  }
+
+  private static String namespaceLabel(Pack source) {
+    return NAMESPACES.getOrDefault(source.memberLabel(), "namespace");
+  }
+
+  private Set<String> namespaces(Pack source) {
+    Set<String> all = values(found.getOrDefault(source, List.of()), namespaceLabel(source));
+    all.remove("");
+    return all;
+  }
+
+  /** Returns the namespaces in which a service graph or mesh has seen calls. */
+  Set<String> calledNamespaces() {
+    return sourceOfCalls().map(this::namespaces).orElse(Set.of());
   }
 
   private static Set<String> values(List<Sample> samples, String label) {
@@ -199,17 +228,11 @@ final class Families {
   }
 
   private void add(Pack source, List<DraftComponent> others, Map<String, Line> parameters) {
+    String id = freeId(others, source);
     chosen.put(
         source,
         new DraftComponent(
-            freeId(others, source),
-            Kind.SERVICE,
-            List.of(source),
-            List.of(),
-            0,
-            parameters,
-            Map.of(),
-            Map.of()));
+            id, Kind.SERVICE, List.of(source), List.of(), 0, parameters, Map.of(), Map.of()));
     Line off = new Line("false", "the family of %s.yaml rates this".formatted(source.name()));
     for (String replaced : source.hints().replaces()) {
       String[] path = replaced.split("/", 2);
@@ -241,11 +264,7 @@ final class Families {
             .toList();
     components.removeAll(writers);
     List<Job> jobs = writers.stream().flatMap(one -> one.jobs().stream()).toList();
-    chosen.computeIfPresent(
-        source,
-        (same, one) ->
-            new DraftComponent(
-                one.id(), one.kind(), one.packs(), jobs, 0, one.parameters(), Map.of(), Map.of()));
+    chosen.computeIfPresent(source, (same, one) -> one.withJobs(jobs));
   }
 
   /** A component with the id of a member adds to it. The job {@code shop/cart} is {@code cart}. */
@@ -284,7 +303,10 @@ final class Families {
 
   /** Gives the chosen families their stacks. */
   void place(StackLabel stacks) {
-    chosen.replaceAll((source, family) -> stacks.addToFamily(family));
+    chosen.replaceAll(
+        (source, family) ->
+            stacks.addToFamily(
+                family, namespaceLabel(source), isOfJobs(source) ? Set.of() : namespaces(source)));
   }
 
   /** Returns whether a chosen family of workloads has a member of this name. */

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft;
 
+import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.draft.PackMetrics.Found;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The jobs of a server: their targets, and the packs that know their metrics. */
@@ -129,27 +131,20 @@ final class Inventory {
     List<Target> scraped = reader.read(Job.UP, "up{%s}".formatted(Job.NO_SIDECAR));
     List<Found> now = metrics.now();
     Map<List<String>, Set<String>> systems = new HashMap<>();
-    now.stream()
-        .filter(one -> metrics.isOfSystem(one.selector()))
-        .forEach(
-            one ->
-                systems
-                    .computeIfAbsent(key(one.labels()), key -> new HashSet<>())
-                    .add(one.selector()));
-    SharedJobs shared = new SharedJobs(one -> systems.getOrDefault(key(one.labels()), Set.of()));
-    List<Target> split =
-        SharedJobs.byJob(scraped).stream().flatMap(ofJob -> shared.split(ofJob).stream()).toList();
-    for (Pack pack : packs) {
-      split =
-          JobParts.of(
-              server, pack, split, one -> systems.getOrDefault(key(one.labels()), Set.of()));
+    for (Found one : now) {
+      if (metrics.isOfSystem(one.selector())) {
+        systems.computeIfAbsent(key(one.labels()), key -> new HashSet<>()).add(one.selector());
+      }
     }
-    split =
-        SharedJobs.byJob(split).stream()
-            .flatMap(one -> SharedJobs.byNamespace(one).stream())
-            .toList();
-    split =
-        ProbedPorts.split(packs, split, one -> systems.getOrDefault(key(one.labels()), Set.of()));
+    Function<Target, Set<String>> systemsOf =
+        one -> systems.getOrDefault(key(one.labels()), Set.of());
+    SharedJobs shared = new SharedJobs(systemsOf);
+    List<Target> split = SharedJobs.splitEach(scraped, shared::split);
+    for (Pack pack : packs) {
+      split = JobParts.of(server, pack, split, systemsOf);
+    }
+    split = SharedJobs.splitEach(split, SharedJobs::byNamespace);
+    split = ProbedPorts.split(packs, split, systemsOf);
     add(JobParts.withoutSidecars(server, split));
     attribute(now, jobs());
     PushedJobs pushed = PushedJobs.of(reader, scraped);
@@ -310,6 +305,18 @@ final class Inventory {
             .counter(job)
             .filter(one -> one.fit() != ServiceCounter.Fit.GUESS)
             .isPresent();
+  }
+
+  /** Returns whether a job has requests, and is not known to get under one in ten seconds. */
+  boolean isBusy(Job job) {
+    String query = "(avg_over_time(sum(rate(%1$s[5m]))[1d:10m]) or sum(rate(%1$s[5m]))) < 0.1";
+    return hasRequests(job)
+        && applications
+            .counter(job)
+            .map(one -> MatcherInserter.insert(job.matchers(), query.formatted(one.selector())))
+            .flatMap(server::tryToAsk)
+            .orElse(List.of())
+            .isEmpty();
   }
 
   /** Returns whether a job has series of one of the selectors that packs declare. */

@@ -1,5 +1,7 @@
 package dev.panopticon.rules.draft;
 
+import static dev.panopticon.rules.draft.Target.values;
+
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.text.Names;
@@ -65,9 +67,8 @@ final class JobParts {
       return all;
     }
     JobParts parts = new JobParts(server, pack.hints());
-    return SharedJobs.byJob(all).stream()
-        .flatMap(ofJob -> (jobs.contains(ofJob.get(0).job()) ? parts.split(ofJob) : ofJob).stream())
-        .toList();
+    return SharedJobs.splitEach(
+        all, own -> jobs.contains(own.get(0).job()) ? parts.split(own) : own);
   }
 
   /** Limits the jobs that also scrape a sidecar to the endpoints of their other targets. */
@@ -148,9 +149,5 @@ final class JobParts {
         one -> names.stream().map(one.labels()::value).toList().toString();
     List<String> all = parts.stream().flatMap(part -> values(part, own).stream()).toList();
     return all.stream().distinct().count() == all.size();
-  }
-
-  private static List<String> values(List<Target> targets, Function<Target, String> value) {
-    return targets.stream().map(value).distinct().sorted().toList();
   }
 }

@@ -17,7 +17,10 @@ final class LogCommands {
 
   /** Returns the component with a runbook, if it is a service whose targets show where it runs. */
   static DraftComponent add(DraftComponent component, Inventory inventory) {
-    if (!component.isApplication() || component.jobs().size() != 1) {
+    boolean isUnknownPod =
+        component.packs().isEmpty()
+            && inventory.targets(component.jobs()).stream().anyMatch(Target::isPod);
+    if (!(component.isApplication() || isUnknownPod) || component.jobs().size() != 1) {
       return component;
     }
     return command(component.jobs().get(0), inventory.targets(component.jobs()))

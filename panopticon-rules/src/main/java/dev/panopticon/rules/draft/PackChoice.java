@@ -366,7 +366,7 @@ final class PackChoice {
 
   /** Returns a title such as "PostgreSQL orders-db in shop". */
   private static String title(Choice choice, List<Target> targets) {
-    String name = Ids.ofUnknownJob(choice.jobs().get(0).name());
+    String name = Ids.ofUnknownJob(choice.jobs().get(0).name().replaceFirst(".*/", ""));
     String namespace = Target.common(targets, Target::namespace).map(Ids::of).orElse("");
     String own =
         name.replaceFirst("-" + namespace + "$", "")

@@ -87,18 +87,18 @@ public record RulePack(
       Objects.requireNonNull(foundBy, "foundBy");
     }
 
-    private static Parameter of(String name, Node declared) {
-      if (!(declared instanceof Mapping map)) {
-        return new Parameter(name, "number", "", true, text(Optional.of(declared)), "");
+    private static Parameter of(String name, Mapping parameters) {
+      if (!(parameters.get(name).orElseThrow() instanceof Mapping map)) {
+        return new Parameter(name, "number", "", true, parameters.text(name), "");
       }
-      String type = text(map.get("type"));
+      String type = map.text("type");
       return new Parameter(
           name,
           type.isEmpty() ? "number" : type,
-          text(map.get("description")),
-          map.get("default").isPresent(),
-          text(map.get("default")),
-          text(map.get("found-by")));
+          map.text("description"),
+          map.has("default"),
+          map.text("default"),
+          map.text("found-by"));
     }
   }
 
@@ -146,28 +146,26 @@ public record RulePack(
             file ->
                 new Pack(
                     of(name, file),
-                    List.copyOf(entries(file, "checks").keySet()),
-                    checksWith(file, keys -> names(keys.get("by")).equals(List.of("instance"))),
+                    List.copyOf(file.section("checks").keys()),
+                    checksWith(file, keys -> names(keys, "by").equals(List.of("instance"))),
                     impacts(file),
                     InitHints.read(file, problems),
                     file.get("checks").filter(RulePack::selectsJob).isPresent(),
                     !checksWith(file, keys -> keys.get("failed").isPresent()).isEmpty(),
                     counters(file),
-                    text(map(file, "each").flatMap(each -> each.get("label"))),
+                    file.section("each").text("label"),
                     file.get("calls").isPresent(),
                     file.section("backends").text("found-by"),
-                    names(file.section("backends").get("by"))))
+                    names(file.section("backends"), "by")))
         .filter(pack -> !problems.hasErrors());
   }
 
   /** Parameters get their defaults, so the job becomes an empty string. */
   private static List<String> counters(Mapping file) {
-    List<String> counters = new ArrayList<>();
-    file.section("checks").section("requests").get("requests").stream()
-        .flatMap(Node::scalars)
-        .forEach(counter -> counters.add(counter.text()));
-    for (String name : entries(file, "parameters").keySet()) {
-      List<String> value = names(file.section("parameters").section(name).get("default"));
+    List<String> counters =
+        new ArrayList<>(names(file.section("checks").section("requests"), "requests"));
+    for (String name : file.section("parameters").keys()) {
+      List<String> value = names(file.section("parameters").section(name), "default");
       counters.replaceAll(text -> text.replace("${" + name + "}", String.join("|", value)));
     }
     return counters;
@@ -179,69 +177,40 @@ public record RulePack(
     }
     return node instanceof Sequence list
         ? list.items().stream().anyMatch(RulePack::selectsJob)
-        : text(Optional.of(node)).contains("job=");
+        : node instanceof Scalar text && text.text().contains("job=");
   }
 
   private static List<String> checksWith(Mapping file, Predicate<Mapping> condition) {
-    return entries(file, "checks").entrySet().stream()
-        .filter(check -> check.getValue().value() instanceof Mapping keys && condition.test(keys))
-        .map(Map.Entry::getKey)
-        .toList();
+    Mapping checks = file.section("checks");
+    return checks.keys().stream().filter(id -> condition.test(checks.section(id))).toList();
   }
 
   private static Map<String, String> impacts(Mapping file) {
     Map<String, String> impacts = new LinkedHashMap<>();
-    entries(file, "depends-on")
-        .forEach((role, entry) -> impacts.put(role, text(Optional.of(entry.value()))));
-    impacts.keySet().retainAll(entries(file, "roles").keySet());
+    Mapping edges = file.section("depends-on");
+    edges.keys().forEach(role -> impacts.put(role, edges.text(role)));
+    impacts.keySet().retainAll(file.section("roles").keys());
     return impacts;
   }
 
   private static RulePack of(String name, Mapping file) {
-    List<Parameter> parameters = new ArrayList<>();
-    entries(file, "parameters")
-        .forEach((key, entry) -> parameters.add(Parameter.of(key, entry.value())));
-    Map<String, List<String>> roles = new LinkedHashMap<>();
-    entries(file, "roles").forEach((role, entry) -> roles.put(role, players(entry.value())));
+    Mapping parameters = file.section("parameters");
+    Mapping roles = file.section("roles");
+    Map<String, List<String>> players = new LinkedHashMap<>();
+    roles.keys().forEach(role -> players.put(role, names(roles.section(role), "played-by")));
+    String least = file.section("voters").text("at-least");
     return new RulePack(
         name,
-        text(file.get("component")),
-        text(file.get("title")),
-        text(file.get("description")),
-        text(map(file, "needs").flatMap(needs -> needs.get("exporter"))),
-        text(
-            map(file, "voters")
-                .flatMap(least -> least.get("at-least"))
-                .or(() -> file.get("voters"))),
-        parameters,
-        roles);
+        file.text("component"),
+        file.text("title"),
+        file.text("description"),
+        file.section("needs").text("exporter"),
+        least.isEmpty() ? file.text("voters") : least,
+        parameters.keys().stream().map(key -> Parameter.of(key, parameters)).toList(),
+        players);
   }
 
-  private static List<String> players(Node role) {
-    return names(role instanceof Mapping map ? map.get("played-by") : Optional.empty());
-  }
-
-  private static List<String> names(Optional<Node> value) {
-    return value
-        .map(
-            node ->
-                node instanceof Sequence list
-                    ? list.items().stream().map(item -> text(Optional.of(item))).toList()
-                    : List.of(text(value)))
-        .orElse(List.of());
-  }
-
-  private static Map<String, Node.Entry> entries(Mapping file, String key) {
-    return map(file, key).map(Mapping::entries).orElse(Map.of());
-  }
-
-  private static Optional<Mapping> map(Mapping file, String key) {
-    return file.get(key).filter(Mapping.class::isInstance).map(Mapping.class::cast);
-  }
-
-  private static String text(Optional<Node> node) {
-    return node.filter(Scalar.class::isInstance)
-        .map(scalar -> ((Scalar) scalar).text().strip())
-        .orElse("");
+  private static List<String> names(Mapping map, String key) {
+    return map.get(key).stream().flatMap(Node::scalars).map(one -> one.text().strip()).toList();
   }
 }

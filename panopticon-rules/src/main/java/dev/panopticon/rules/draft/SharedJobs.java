@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -132,6 +133,10 @@ final class SharedJobs {
     Set<String> common = new HashSet<>(found.get(0));
     found.forEach(common::retainAll);
     return !common.isEmpty();
+  }
+
+  static List<Target> splitEach(List<Target> targets, UnaryOperator<List<Target>> split) {
+    return flatten(byJob(targets).stream().map(split).toList());
   }
 
   static Collection<List<Target>> byJob(List<Target> targets) {

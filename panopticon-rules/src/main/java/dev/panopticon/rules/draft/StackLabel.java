@@ -4,10 +4,14 @@ import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.yaml.YamlValues;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,14 +51,16 @@ final class StackLabel {
   /** The stacks that have a service. */
   private final Set<String> stacks;
 
-  StackLabel(Inventory inventory, List<DraftComponent> components, List<DraftComponent> families) {
+  private final Set<String> called;
+
+  /** The further stacks that use a store or proxy, by its id. */
+  private final Map<String, Set<String>> guests = new HashMap<>();
+
+  StackLabel(Inventory inventory, List<DraftComponent> components, Families families) {
+    this.called = families.calledNamespaces();
     this.inventory = inventory;
-    this.components = components;
-    this.services =
-        Stream.concat(components.stream(), families.stream())
-            .filter(DraftComponent::isApplication)
-            .flatMap(one -> one.jobs().stream())
-            .toList();
+    this.components = Stream.concat(components.stream(), families.replaced().stream()).toList();
+    this.services = jobs(DraftComponent::isApplication);
     Stream<String> unusual =
         inventory.targets(services).stream()
             .flatMap(target -> target.labels().asMap().keySet().stream())
@@ -66,12 +72,59 @@ final class StackLabel {
     this.label =
         Stream.of(
                 USUAL.stream().filter(name -> values(name, services).size() > 1 && isOnMost(name)),
+                Stream.of("namespace").filter(name -> called.size() > 1),
                 unusual,
                 USUAL.stream().filter(this::isOnMost))
             .flatMap(names -> names)
             .findFirst()
             .orElse("");
     this.stacks = values(label, services);
+    if (label.contains("namespace")) {
+      stacks.addAll(called);
+    }
+  }
+
+  void share(DraftComponent component, Collection<String> with) {
+    guests.computeIfAbsent(component.id(), id -> new TreeSet<>()).addAll(with);
+  }
+
+  /**
+   * Shares a store with the stacks that have none of its kind, if it has only tools beside it. They
+   * have no users, or there is just one, and several other stacks have no store at all.
+   */
+  void shareStores(Predicate<DraftComponent> hasUsers) {
+    long total = components.stream().filter(DraftComponent::isStore).count();
+    Map<List<String>, List<DraftComponent>> groups =
+        components.stream().collect(Collectors.groupingBy(this::of));
+    for (String name : stacks.size() > 1 ? stacks : Set.<String>of()) {
+      List<DraftComponent> group =
+          groups.entrySet().stream()
+              .filter(one -> one.getKey().contains(name))
+              .flatMap(one -> one.getValue().stream())
+              .toList();
+      List<DraftComponent> stores = group.stream().filter(DraftComponent::isStore).toList();
+      boolean isCentral =
+          stacks.size() > 2
+              && stores.size() == total
+              && group.stream().filter(DraftComponent::isApplication).count() == 1;
+      if (stores.isEmpty()
+          || called.contains(name)
+          || (!isCentral && group.stream().anyMatch(hasUsers))) {
+        continue;
+      }
+      for (DraftComponent store : stores) {
+        Set<String> lacking = new TreeSet<>(stacks);
+        components.stream()
+            .filter(store::isSameSystem)
+            .map(one -> values(label, one.jobs()))
+            .forEach(lacking::removeAll);
+        share(store, lacking);
+      }
+    }
+  }
+
+  private List<Job> jobs(Predicate<DraftComponent> which) {
+    return components.stream().filter(which).flatMap(one -> one.jobs().stream()).toList();
   }
 
   private boolean isOnMost(String name) {
@@ -87,12 +140,7 @@ final class StackLabel {
   private boolean groupsJobs(String name) {
     Set<String> groups = values(name, services);
     groups.retainAll(
-        values(
-            name,
-            components.stream()
-                .filter(one -> one.kind() == Kind.STORE || one.kind() == Kind.PROXY)
-                .flatMap(one -> one.jobs().stream())
-                .toList()));
+        values(name, jobs(one -> one.kind() == Kind.STORE || one.kind() == Kind.PROXY)));
     groups.remove(DEFAULT);
     return groups.size() > 1
         && isOnMost(name)
@@ -115,26 +163,33 @@ final class StackLabel {
             && (component.kind() == Kind.PROBE
                 || component.kind() == Kind.MACHINES
                 || component.isUsedByPods());
-    boolean lacksLabel = !label.isEmpty() && !component.isApplication() && own.contains(DEFAULT);
+    boolean lacksLabel = !component.isApplication() && own.contains(DEFAULT);
     if (label.isEmpty()) {
       return List.of(DEFAULT);
     }
-    return isShared || lacksLabel || own.isEmpty() || !stacks.containsAll(own)
+    boolean isEverywhere =
+        own.addAll(guests.getOrDefault(component.id(), Set.of())) && own.equals(stacks);
+    return isShared || isEverywhere || lacksLabel || own.isEmpty() || !stacks.containsAll(own)
         ? List.of(Position.ALL)
         : List.copyOf(own);
   }
 
-  /** Returns a component with the key for its stacks. */
-  DraftComponent addTo(DraftComponent component) {
-    return component.withKey("stack", Line.of(YamlValues.names(of(component))));
-  }
-
   /** Returns a family whose members are each in the stack that their label names. */
-  DraftComponent addToFamily(DraftComponent family) {
-    DraftComponent service = addTo(family).withKey("init", Line.of("{ kind: service }"));
-    return of(family).size() > 1
-        ? service.withKey("each", Line.of("{ labels: %s }".formatted(YamlValues.name(label))))
-        : service;
+  DraftComponent addToFamily(DraftComponent family, String namespaceLabel, Set<String> namespaces) {
+    boolean isByNamespace = label.contains("namespace") && !namespaces.isEmpty();
+    Set<String> all = new TreeSet<>(isByNamespace ? stacks : of(family));
+    // A member outside these stacks is in all of them. That suits a store in a namespace of its
+    // own.
+    if (isByNamespace && !family.has("kubernetes-stateful-sets")) {
+      all.addAll(namespaces);
+    }
+    String each =
+        "{ labels: %s }".formatted(YamlValues.name(isByNamespace ? namespaceLabel : label));
+    DraftComponent service =
+        family
+            .withKey("stack", Line.of(YamlValues.names(all)))
+            .withKey("init", Line.of("{ kind: service }"));
+    return all.size() > 1 ? service.withKey("each", Line.of(each)) : service;
   }
 
   /** Says how the site was divided, or how to divide a large one. */

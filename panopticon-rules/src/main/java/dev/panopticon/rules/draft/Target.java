@@ -80,9 +80,13 @@ record Target(Job job, Labels labels, String host, State state) {
     return OF_DAEMON_SET.matcher(Coverage.first(POD_LABELS, labels)).matches();
   }
 
+  static List<String> values(List<Target> targets, Function<Target, String> value) {
+    return targets.stream().map(value).distinct().sorted().toList();
+  }
+
   /** Returns the value that all targets have, unless it is empty. */
   static Optional<String> common(List<Target> targets, Function<Target, String> value) {
-    List<String> values = targets.stream().map(value).distinct().toList();
+    List<String> values = values(targets, value);
     return values.stream().findFirst().filter(one -> values.size() == 1 && !one.isEmpty());
   }
 

@@ -31,16 +31,16 @@ final class TargetKeys {
     for (Job job : jobs) {
       for (String label : job.where().keySet()) {
         where.put(
-            label,
-            YamlValues.names(
-                targets.stream()
-                    .map(one -> one.labels().value(label))
-                    .distinct()
-                    .sorted()
-                    .toList()));
+            label, YamlValues.names(Target.values(targets, one -> one.labels().value(label))));
       }
     }
     return YamlValues.map(where);
+  }
+
+  /** Returns the labels that select some jobs in the namespaces where they are now. */
+  static Line inNamespaces(List<Job> jobs, Inventory inventory) {
+    List<Job> parts = jobs.stream().map(job -> job.part("", Map.of("namespace", ""))).toList();
+    return Line.of(where(parts, inventory.targets(jobs)));
   }
 
   /** Returns {@code by} if the host does not tell the targets apart. */

@@ -26,7 +26,7 @@ import java.util.Set;
  */
 final class UnseenMetrics {
   /** The selectors of a query without samples, with those of its alternatives. */
-  private record EmptyQuery(String check, boolean isDecisive, List<String> selectors) {}
+  private record EmptyQuery(Map<String, Line> reasons, Check check, List<String> selectors) {}
 
   private final Snapshot snapshot;
   private final Set<String> leftOut;
@@ -42,22 +42,23 @@ final class UnseenMetrics {
   }
 
   /**
-   * Returns the value of {@code enabled} for each of these checks, by its path. If a check could be
-   * critical, each status says that it is missing.
+   * Returns the value of {@code enabled} for each of these checks, by component and check. If a
+   * check could be critical, each status says that it is missing.
    *
    * @throws DraftException if the server does not answer
    */
-  Map<String, Line> find(ServerQueries server, Cluster cluster) throws DraftException {
-    Map<String, Line> reasons = new LinkedHashMap<>();
+  Map<String, Map<String, Line>> find(ServerQueries server, Cluster cluster) throws DraftException {
+    Map<String, Map<String, Line>> reasons = new LinkedHashMap<>();
     List<EmptyQuery> empty = new ArrayList<>();
     for (ComponentStatus component : cluster.evaluate(snapshot).components()) {
+      Map<String, Line> own = new LinkedHashMap<>();
+      reasons.put(component.component().id(), own);
       boolean isReached = isReached(component);
       for (CheckStatus check : component.troubled()) {
-        String path = component.component().id() + "/" + check.check().id();
         if (isOfLeftOutJob(check)) {
-          reasons.put(path, new Line("false", "its job never answered"));
+          own.put(check.check().id(), new Line("false", "its job never answered"));
         } else if (isReached && isSilent(check)) {
-          empty.addAll(emptyQueries(path, check.check()));
+          empty.addAll(emptyQueries(own, check.check()));
         }
       }
     }
@@ -66,11 +67,11 @@ final class UnseenMetrics {
             empty.stream().flatMap(q -> q.selectors().stream()).map(UnseenMetrics::seen).toList());
     for (EmptyQuery query : empty) {
       if (query.selectors().stream().allMatch(one -> List.of().equals(seen.get(seen(one))))) {
-        reasons.putIfAbsent(
-            query.check(),
-            new Line(
-                query.isDecisive() ? "unmeasured" : "false",
-                "no series for a day: " + query.selectors().get(0)));
+        Check check = query.check();
+        boolean isDecisive =
+            check.bands().otherwise() == Rating.CRITICAL && check.atMost().isEmpty();
+        String why = "no series for a day: " + query.selectors().get(0);
+        query.reasons().putIfAbsent(check.id(), new Line(isDecisive ? "unmeasured" : "false", why));
       }
     }
     return reasons;
@@ -123,9 +124,8 @@ final class UnseenMetrics {
   }
 
   /** With {@code absent}, only the first query needs samples. */
-  private List<EmptyQuery> emptyQueries(String path, Check check) {
+  private List<EmptyQuery> emptyQueries(Map<String, Line> reasons, Check check) {
     Question question = check.question();
-    boolean isDecisive = check.bands().otherwise() == Rating.CRITICAL && check.atMost().isEmpty();
     return question.inputs().stream()
         .limit(question.absent().isPresent() ? 1 : question.inputs().size())
         .map(Question.Input::alternatives)
@@ -134,7 +134,7 @@ final class UnseenMetrics {
             queries ->
                 queries.stream().flatMap(query -> Selectors.in(query.text()).stream()).toList())
         .filter(selectors -> !selectors.isEmpty())
-        .map(selectors -> new EmptyQuery(path, isDecisive, selectors))
+        .map(selectors -> new EmptyQuery(reasons, check, selectors))
         .toList();
   }
 

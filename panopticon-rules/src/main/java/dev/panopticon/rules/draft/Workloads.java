@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,8 +22,8 @@ import java.util.stream.Collectors;
 
 /**
  * Lets Kubernetes say how many instances there should be, if the server has kube-state-metrics.
- * What runs on each node expects no number of nodes. What runs as a deployment gets the checks of
- * that deployment, so that both are one cause.
+ * What runs on each node expects no number of nodes. What runs as a workload gets the checks of
+ * that workload, so that both are one cause.
  */
 final class Workloads {
   private static final String NODES = "count by (node) (kube_node_info)";
@@ -30,13 +31,12 @@ final class Workloads {
       "count by (namespace, deployment) (kube_deployment_spec_replicas)"
           + " or count by (namespace, statefulset) (kube_statefulset_replicas)";
   private static final String DEPLOY = "deploy/";
+  private static final String SET = "statefulset/";
+  private static final String EXPORTER = "-exporter";
   private static final String NAMESPACE = "namespace";
   private static final String UNSCRAPED =
       "sum(min_over_time(kube_daemonset_status_number_ready{%s}[5m]))"
           + " - on () group_right () count by (job) (up{%s})";
-
-  /** The value of {@code adds-to} in the pack that rates the deployment of a component. */
-  private static final String ADDS_TO = "deployments";
 
   private static final String DEPLOYMENT = "deployment";
   private static final Line ONE = new Line("1", "a minimum; Kubernetes lists them");
@@ -47,7 +47,10 @@ final class Workloads {
   private static final int MAX_LIST_LENGTH = StoreLimits.MAX_QUERY_BYTES / 2;
 
   private final Inventory inventory;
-  private final Optional<Pack> pack;
+
+  /** The packs for the pods of a component, by their {@code adds-to}. */
+  private final Map<String, Pack> additions = new HashMap<>();
+
   private final boolean hasNodes;
 
   /** The namespaces of each {@link Target#workload}. */
@@ -56,14 +59,14 @@ final class Workloads {
   Workloads(Inventory inventory, ServerQueries server, Collection<Pack> packs)
       throws DraftException {
     this.inventory = inventory;
-    this.pack = packs.stream().filter(one -> one.hints().addsTo().equals(ADDS_TO)).findFirst();
+    packs.forEach(one -> additions.putIfAbsent(one.hints().addsTo(), one));
     Map<String, List<Sample>> answers = server.askAll(List.of(NODES, WORKLOADS));
     this.hasNodes = !answers.getOrDefault(NODES, List.of()).isEmpty();
     for (Sample one : answers.getOrDefault(WORKLOADS, List.of())) {
       String set = one.labels().value("statefulset");
       namespaces
           .computeIfAbsent(
-              set.isEmpty() ? DEPLOY + one.labels().value(DEPLOYMENT) : "statefulset/" + set,
+              set.isEmpty() ? DEPLOY + one.labels().value(DEPLOYMENT) : SET + set,
               name -> new ArrayList<>())
           .add(one.labels().value("namespace"));
     }
@@ -88,35 +91,37 @@ final class Workloads {
       String workload = Target.common(targets, Target::workload).orElse("");
       String namespace = Target.common(targets, Target::namespace).orElse("");
       String name = workload.replaceFirst(".*/", "");
-      List<String> all = namespaces.getOrDefault(workload, List.of());
+      List<String> all = namespacesOf(workload);
       DraftComponent own = withoutNodeCount(withoutReplacedChecks(component));
       if (workload.startsWith(DEPLOY)
           && all.contains(namespace)
-          && canJoin(component)
+          && component.scales()
+          && canJoin(component, "deployments")
           && length < MAX_LIST_LENGTH
           && found.computeIfAbsent(name, key -> new TreeSet<>()).add(namespace)) {
         length += name.length() + 1;
         own = withDeployment(component, name);
         if (all.size() > 1) {
-          Job part = component.jobs().get(0).part(name, Map.of(NAMESPACE, namespace));
-          own = own.withKey(TargetKeys.WHERE, Line.of(TargetKeys.where(List.of(part), targets)));
+          own = own.withKey(TargetKeys.WHERE, TargetKeys.inNamespaces(own.jobs(), inventory));
         }
+      } else if ((own.kind() == Kind.STORE || workload.startsWith(SET))
+          && canJoin(own, "workloads")) {
+        own = withReadyPods(own, targets, namespace);
       }
-      // A component with the id of a member adds to it.
-      boolean isMember =
-          all.equals(List.of(namespace))
-              && families.hasWorkload(name)
-              && (own.scales() || own.kind() == Kind.STORE);
-      changed.add(isMember && ids.add(Ids.of(name)) ? own.withId(Ids.of(name)) : own);
+      // A component with the id of a member adds to it, in all namespaces of that member.
+      boolean isOnly =
+          all.contains(namespace)
+              && namespacesOf(DEPLOY + name).size() + namespacesOf(SET + name).size() == 1;
+      String id = Ids.of(isOnly ? name : name + "-" + namespace);
+      boolean hasPods = own.scales() || (own.kind() == Kind.STORE && !name.endsWith(EXPORTER));
+      boolean isRenamed =
+          families.hasWorkload(name) && (isOnly ? hasPods : own.id().equals(Ids.of(name)));
+      changed.add(isRenamed && ids.add(id) ? own.withId(id) : own);
     }
     // Other packs skip a deployment by its name, so each one of that name must have a component.
-    found
-        .entrySet()
-        .removeIf(
-            one ->
-                !one.getValue()
-                    .containsAll(namespaces.getOrDefault(DEPLOY + one.getKey(), List.of())));
-    Set<String> rated = found.keySet();
+    Set<String> rated = new TreeSet<>(found.keySet());
+    rated.removeIf(
+        name -> !found.getOrDefault(name, Set.of()).containsAll(namespacesOf(DEPLOY + name)));
     rated.stream()
         .filter(families::hasWorkload)
         .map(Ids::of)
@@ -130,6 +135,10 @@ final class Workloads {
                 .map(name -> one.withParameter(name, names))
                 .orElse(one));
     return changed;
+  }
+
+  private List<String> namespacesOf(String workload) {
+    return namespaces.getOrDefault(workload, List.of());
   }
 
   /** Returns the first parameter of this kind that a pack of the component declares. */
@@ -147,13 +156,12 @@ final class Workloads {
   }
 
   /**
-   * Returns whether a component can have the checks of a deployment. Its {@code where} must not
-   * have labels that would be required of kube-state-metrics in vain.
+   * Returns whether a component can have the checks of a workload. Its {@code where} must not have
+   * labels that would be required of kube-state-metrics in vain.
    */
-  private boolean canJoin(DraftComponent component) {
+  private boolean canJoin(DraftComponent component, String addsTo) {
     Set<String> labels = component.jobs().get(0).where().keySet();
-    return pack.isPresent()
-        && component.scales()
+    return additions.containsKey(addsTo)
         && component.jobs().size() == 1
         && !component.jobs().get(0).pushes()
         && (!component.keys().containsKey(TargetKeys.WHERE)
@@ -164,18 +172,35 @@ final class Workloads {
             .noneMatch(one -> one.labels().value(NAMESPACE).isEmpty());
   }
 
+  /** The pods of a separate exporter prove nothing, but it may be named after a stateful set. */
+  private DraftComponent withReadyPods(
+      DraftComponent component, List<Target> targets, String namespace) {
+    List<String> names =
+        targets.stream()
+            .map(one -> one.workload().replaceFirst(DEPLOY + "(.*)" + EXPORTER + ".*", SET + "$1"))
+            .filter(one -> namespacesOf(one).contains(namespace))
+            .map(one -> one.replaceFirst(".*/", ""))
+            .distinct()
+            .toList();
+    return names.isEmpty()
+        ? component
+        : component
+            .withPack(Objects.requireNonNull(additions.get("workloads")))
+            .withParameter("workloads", Line.list(names, ""))
+            .withParameter("workload_namespace", Line.of(YamlValues.name(namespace)))
+            .withCheckKey(
+                "ready-pods", VOTERS, new Line("0", "a dead kube-state-metrics is reported once"));
+  }
+
   private DraftComponent withDeployment(DraftComponent component, String name) {
     String job = component.jobs().get(0).label();
     DraftComponent joined =
         withMinimumOfOne(component)
-            .withPack(pack.orElseThrow())
+            .withPack(Objects.requireNonNull(additions.get("deployments")))
             .withParameter(DEPLOYMENT, Line.of(YamlValues.name(name)))
             .withParameter("deployment_job", Line.of(YamlValues.name(job)));
     if (component.kind() != Kind.SERVICE && component.kind() != Kind.UNKNOWN) {
       return joined; // others need a proxy or a name server, even if it was scaled to zero
-    }
-    if (component.kind() == Kind.UNKNOWN && !component.isApplication()) {
-      joined = joined.withKey("title", Line.of(YamlValues.name(component.id())));
     }
     return joined.withKey(VOTERS, new Line("{ at-least: 0 }", "its deployment says how many"));
   }
@@ -205,10 +230,9 @@ final class Workloads {
       return component;
     }
     List<String> names =
-        inventory.targets(component.jobs()).stream()
-            .map(target -> target.labels().value("pod").replaceFirst("-[a-z0-9]+$", ""))
-            .distinct()
-            .toList();
+        Target.values(
+            inventory.targets(component.jobs()),
+            target -> target.labels().value("pod").replaceFirst("-[a-z0-9]+$", ""));
     String query =
         UNSCRAPED.formatted(
             new LabelMatcher("daemonset", names),

@@ -57,6 +57,11 @@ record Family(
     return each.labels().get(0);
   }
 
+  /** Returns whether a label of its members only says in which of its stacks they are. */
+  boolean namesStacks(String label) {
+    return label.contains("namespace") && template.source().map().has(Stacks.KEY);
+  }
+
   /** Returns how much of the cluster's limit on checks one member uses. Long texts use more. */
   int size() {
     long characters = length(template.component().about());

@@ -73,14 +73,19 @@ record FamilyFindings(
         members, members.size() + (hasNameless ? 1 : 0), calls, problems, each.isAsWritten());
   }
 
-  /** If the rows of a member disagree on a label, its first value that is not empty is used. */
+  /**
+   * If the rows of a member disagree on a label, its first value that is not empty is used. A
+   * member may be in several stacks, so a family with stacks lists all its namespaces.
+   */
   static Map<String, Map<String, String>> members(Family family, Set<List<String>> rows) {
     Map<String, Map<String, String>> members = new TreeMap<>();
     for (List<String> row : rows) {
       Map<String, String> labels = members.computeIfAbsent(row.get(0), name -> new HashMap<>());
       for (int i = 1; i < row.size(); i++) {
         if (!row.get(i).isEmpty()) {
-          labels.putIfAbsent(family.each().labels().get(i), row.get(i));
+          String label = family.each().labels().get(i);
+          labels.merge(
+              label, row.get(i), (old, next) -> family.namesStacks(label) ? old + "," + next : old);
         }
       }
     }

@@ -91,7 +91,9 @@ final class FamilyReader {
         new CommonKeysReader(each, context).duration("remember").orElse(Duration.ZERO);
     List<String> labels = new ArrayList<>(label.stream().toList());
     for (Scalar copied : each.someScalars("labels")) {
-      if (LabelsReader.isAllowed(copied, problems) && !labels.contains(copied.text().strip())) {
+      boolean isStack = copied.text().equals("namespace") && fields.has(Stacks.KEY);
+      if ((isStack || LabelsReader.isAllowed(copied, problems))
+          && !labels.contains(copied.text().strip())) {
         labels.add(copied.text().strip());
       } else if (label.equals(Optional.of(copied.text().strip()))) {
         problems.add(

@@ -4,6 +4,7 @@ import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
+import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
@@ -86,11 +87,14 @@ record Member(Optional<LoadedComponent> loaded, String problem, Map<String, Writ
         !about.title().equals(template.about().title())
             || about.title().contains(ParameterScope.NAME_REFERENCE);
     Map<String, String> labels = new HashMap<>(read.labels());
+    List<String> stacks = new ArrayList<>();
     identity
         .labels()
         .forEach(
             (label, found) -> {
-              if (Objects.equals(labels.get(label), template.labels().get(label))) {
+              if (family.namesStacks(label)) {
+                stacks.addAll(List.of(found.split(",", -1)));
+              } else if (Objects.equals(labels.get(label), template.labels().get(label))) {
                 labels.put(label, found);
               }
             });
@@ -105,6 +109,7 @@ record Member(Optional<LoadedComponent> loaded, String problem, Map<String, Writ
                     about.links()))
             .displayGroup(read.displayGroup().isEmpty() ? family.id() : read.displayGroup())
             .labels(labels)
+            .position(new Position(stacks, -1, false, read.position().proxies()))
             .build());
   }
 

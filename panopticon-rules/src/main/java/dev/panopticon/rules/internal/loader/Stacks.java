@@ -92,7 +92,11 @@ final class Stacks {
     Component component = loaded.component();
     MappingReader hints = new MappingReader(keys.section("init"), new Problems());
     List<String> stacks = read(new MappingReader(keys, new Problems()));
-    List<String> labelled = stacks.stream().filter(component.labels()::containsValue).toList();
+    List<String> labelled =
+        stacks.stream()
+            .filter(
+                one -> component.stacks().contains(one) || component.labels().containsValue(one))
+            .toList();
     return new Part(
         component,
         hints.oneOf("kind", List.of(Kind.values())).orElseGet(() -> defaultKind(component, keys)),

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the key {@code where}, and limits queries to the series that have its labels. */
 record WhereReader(MappingReader fields, Context context) {
@@ -144,11 +145,13 @@ record WhereReader(MappingReader fields, Context context) {
 
   /** Returns a query that is limited to these labels, or nothing if it cannot be read. */
   Optional<Query> limit(Query query, List<LabelMatcher> where, Scalar text) {
-    // kube-state-metrics describes a deployment without the labels of its pods.
-    boolean isOfDeployment = text.text().contains("${deployment}") && Packs.contain(text.place());
+    // kube-state-metrics describes a workload without the labels of its pods.
+    boolean isOfWorkload =
+        Stream.of("${deployment}", "${workloads}").anyMatch(text.text()::contains)
+            && Packs.contain(text.place());
     List<LabelMatcher> matchers =
         where.stream()
-            .filter(one -> !(isOfDeployment && Coverage.namesApplication(one.label())))
+            .filter(one -> !(isOfWorkload && Coverage.namesApplication(one.label())))
             .toList();
     if (matchers.isEmpty()) {
       return Optional.of(query);

@@ -32,6 +32,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,10 +56,15 @@ class AnyServiceIT {
 
   private record Scene(String name, String verdict, int changeSeconds, List<String> lines) {
     static Scene parse(String text) {
-      List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();
+      List<String> lines =
+          text.lines().filter(line -> !line.isBlank()).flatMap(Scene::repeated).toList();
       String[] head = lines.get(0).split(" \\| ", -1);
       int minutes = head.length > 2 ? Integer.parseInt(head[2]) : 4;
       return new Scene(head[0], head[1], 60 * minutes, lines.subList(1, lines.size()));
+    }
+
+    private static Stream<String> repeated(String line) {
+      return IntStream.range(0, 20).mapToObj(i -> line.replace("<N>", "" + i)).distinct();
     }
 
     /** Returns the values before and after the change, by series. */
@@ -147,12 +153,13 @@ class AnyServiceIT {
       ClusterDraft draft = ClusterDraft.of("test", before, Map.of("cluster", scene.name()));
       Path file = Files.writeString(folder.resolve("cluster.yaml"), draft.text());
       Cluster first = RuleFiles.load(file);
-      String text = draft.fittedTo(first, before.fetch(first.queries())).text();
-      Cluster cluster = RuleFiles.load(Files.writeString(file, text));
+      ClusterDraft fitted = draft.fittedTo(first, before.fetch(first.queries()));
+      String text = fitted.text();
+      Cluster cluster = RuleFiles.load(Files.writeString(file, text)).discover(before);
 
       assertThat(scene.lines())
           .filteredOn(line -> line.startsWith("?"))
-          .allSatisfy(line -> assertThat(text).contains(line.substring(2)));
+          .allSatisfy(line -> assertThat(text + fitted.summary()).contains(line.substring(2)));
       assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH)).isEmpty();
       String unmeasured = "";
       List<String> verdicts = new ArrayList<>();
@@ -230,6 +237,25 @@ class AnyServiceIT {
     assertThat(second.exitCode()).isEqualTo(1);
     assertThat(Files.readString(file)).isEqualTo(updated);
     assertThat(folder.toFile().list()).hasSize(2);
+  }
+
+  @Test
+  void update_ofAJobInANewNamespace_addsOnlyThatPart(@TempDir Path folder)
+      throws IOException, DraftException {
+    Map<String, String> where = Map.of("cluster", "two-namespaces");
+    try (PrometheusSource source = source()) {
+      SampleSource before = queries -> fetch(source, queries, Instant.ofEpochSecond(end - 900));
+      SampleSource after = queries -> fetch(source, queries, Instant.ofEpochSecond(end));
+      Path file =
+          Files.writeString(
+              folder.resolve("cluster.yaml"), ClusterDraft.of("test", before, where).text());
+
+      Files.writeString(file, ClusterDraft.of("test", after, where).addedTo(file));
+
+      assertThat(RuleFiles.load(file).components())
+          .map(one -> one.id() + one.stacks())
+          .containsExactly("cart-live[live]", "cart-test[test]", "cart-demo[demo]");
+    }
   }
 
   @Test
