@@ -27,7 +27,6 @@ checks:
         - kube_statefulset_status_replicas_ready{statefulset=~"${workloads}",namespace="${workload_namespace}"}
         - kube_deployment_status_replicas_available{deployment=~"${workloads}",namespace="${workload_namespace}"}
     by: namespace
-    join-on: [instance, namespace, statefulset, deployment]
     voters: any
     silent: unknown       # kube-state-metrics is down, which says nothing about the pods
     absent: 0

@@ -12,6 +12,7 @@ samples: |
   kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="cache"} 1
   kube_deployment_spec_replicas{instance="state:8080",namespace="test",deployment="cache"} 1
   kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="mail"} 1
+  kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="mail"} 0
 tests:
   all pods are ready:
     parameters: &db { workloads: [db], workload_namespace: shop }
@@ -61,4 +62,12 @@ tests:
   the numbers are unusable:
     parameters: *db
     set: { kube_statefulset_replicas: NaN }
+    expect: { kubernetes-ready-pods/ready-pods: unknown }
+  two stateful sets of different sizes are ready:
+    parameters: { workloads: [db, queue], workload_namespace: shop }
+    set: { 'kube_statefulset_status_replicas_ready{statefulset="queue"}': 1 }
+    expect: { cluster: healthy }
+  kube-state-metrics is down:
+    parameters: *db
+    remove: '{instance="state:8080"}'
     expect: { kubernetes-ready-pods/ready-pods: unknown }

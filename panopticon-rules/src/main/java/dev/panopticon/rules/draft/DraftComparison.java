@@ -62,7 +62,10 @@ final class DraftComparison {
    */
   private final boolean isOlder;
 
-  /** The labels that select the parts of the jobs on the server. */
+  /** The members of families that have no entry yet. A component with their id adds to them. */
+private final Set<String> members = new HashSet<>();
+
+/** The labels that select the parts of the jobs on the server. */
   private final Set<String> partLabels = new HashSet<>();
 
   DraftComparison(ClusterDraft draft, LoadedCluster file) {
@@ -76,7 +79,10 @@ final class DraftComparison {
     file.cluster().components().forEach(one -> jobs.put(one.id(), jobMatchers(one)));
     Set<String> taken = new HashSet<>();
     file.sources().forEach(source -> taken.add(source.id()));
-    wanted.addAll(draft.components());
+    file.cluster().discovery().ifPresent(all -> all.members().values().forEach(members::addAll));
+members.removeAll(written.keys());
+taken.removeAll(members);
+wanted.addAll(draft.components());
     if (file.cluster().discovery().isEmpty()) {
       draft.families().replaced().forEach(one -> wanted.add(draft.edges().withPosition(one)));
     }
@@ -275,7 +281,7 @@ final class DraftComparison {
     String id = old.component().id();
     String at = at(old.source().place());
     Line proxies = behind(component).orElse(null);
-    if (proxies != null && keys.has(STACK) && !keys.has(Edges.BEHIND) && !keys.has("each")) {
+    if (proxies != null && keys.has(STACK) && !keys.has(Edges.BEHIND) && !members.contains(id)) {
       edits.add("%s: a proxy measures %s; add `behind: %s`".formatted(at, id, proxies));
     } else if (proxies != null && hasLostBackend(old, proxies)) {
       edits.add(

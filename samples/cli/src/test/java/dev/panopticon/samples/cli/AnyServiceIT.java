@@ -239,10 +239,12 @@ class AnyServiceIT {
     assertThat(folder.toFile().list()).hasSize(2);
   }
 
-  @Test
-  void update_ofAJobInANewNamespace_addsOnlyThatPart(@TempDir Path folder)
+  @ParameterizedTest
+  @CsvSource({"two-namespaces, cart-demo, demo", "namesake-in-a-family, app3, test"})
+  void update_onKubernetes_addsOnlyTheNewWorkload(
+      String scene, String id, String stack, @TempDir Path folder)
       throws IOException, DraftException {
-    Map<String, String> where = Map.of("cluster", "two-namespaces");
+    Map<String, String> where = Map.of("cluster", scene);
     try (PrometheusSource source = source()) {
       SampleSource before = queries -> fetch(source, queries, Instant.ofEpochSecond(end - 900));
       SampleSource after = queries -> fetch(source, queries, Instant.ofEpochSecond(end));
@@ -250,11 +252,15 @@ class AnyServiceIT {
           Files.writeString(
               folder.resolve("cluster.yaml"), ClusterDraft.of("test", before, where).text());
 
-      Files.writeString(file, ClusterDraft.of("test", after, where).addedTo(file));
+      String added =
+          ClusterDraft.of("test", after, where)
+              .addedTo(file)
+              .substring(Files.readString(file).length());
 
-      assertThat(RuleFiles.load(file).components())
-          .map(one -> one.id() + one.stacks())
-          .containsExactly("cart-live[live]", "cart-test[test]", "cart-demo[demo]");
+      assertThat(added)
+          .startsWith("\n  " + id + ":")
+          .containsOnlyOnce("extends")
+          .contains("stack: " + stack);
     }
   }
 
