@@ -4,6 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Votes;
@@ -15,6 +16,8 @@ import java.util.List;
 public final class Signs {
   /** A dead instance or a release hurts within this time or not at all, unlike a full disk. */
   public static final Duration HARMLESS_AFTER = Duration.ofMinutes(1);
+
+  private static final WeakCache<String, List<Duration>> RANGES = new WeakCache<>();
 
   private Signs() {}
 
@@ -50,7 +53,7 @@ public final class Signs {
   /** Returns the shortest range in a check's queries, for which it sees a fault that has ended. */
   public static Duration shortestRange(Check check) {
     return check.queries().stream()
-        .flatMap(query -> RangeDurations.of(query.text()).stream())
+        .flatMap(query -> RANGES.get(query.text(), RangeDurations::of).stream())
         .min(Comparator.naturalOrder())
         .orElse(Duration.ZERO);
   }

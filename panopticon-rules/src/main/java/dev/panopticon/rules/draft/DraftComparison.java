@@ -63,9 +63,9 @@ final class DraftComparison {
   private final boolean isOlder;
 
   /** The members of families that have no entry yet. A component with their id adds to them. */
-private final Set<String> members = new HashSet<>();
+  private final Set<String> members = new HashSet<>();
 
-/** The labels that select the parts of the jobs on the server. */
+  /** The labels that select the parts of the jobs on the server. */
   private final Set<String> partLabels = new HashSet<>();
 
   DraftComparison(ClusterDraft draft, LoadedCluster file) {
@@ -80,9 +80,9 @@ private final Set<String> members = new HashSet<>();
     Set<String> taken = new HashSet<>();
     file.sources().forEach(source -> taken.add(source.id()));
     file.cluster().discovery().ifPresent(all -> all.members().values().forEach(members::addAll));
-members.removeAll(written.keys());
-taken.removeAll(members);
-wanted.addAll(draft.components());
+    members.removeAll(written.keys());
+    taken.removeAll(members);
+    wanted.addAll(draft.components());
     if (file.cluster().discovery().isEmpty()) {
       draft.families().replaced().forEach(one -> wanted.add(draft.edges().withPosition(one)));
     }
