@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,8 @@ final class DependencyGraph {
 
   /** The results of {@link #neededBy} for single components. */
   private final Map<String, Set<String>> neededByOne = new ConcurrentHashMap<>();
+
+  private final Map<String, Set<String>> listed = new ConcurrentHashMap<>();
 
   /** For each component, the edges that lead to it. */
   private final List<List<Use>> uses = new ArrayList<>();
@@ -163,10 +166,14 @@ final class DependencyGraph {
   boolean mayCall(Component caller, Component callee) {
     return !caller.id().equals(callee.id())
         && caller.position().mayCall(callee.position())
-        && caller.dependencies().stream().noneMatch(edge -> edge.on().equals(callee.id()))
+        && !listed.computeIfAbsent(caller.id(), id -> listedBy(caller)).contains(callee.id())
         && !neededByOne
             .computeIfAbsent(callee.id(), id -> neededBy(callee::equals))
             .contains(caller.id());
+  }
+
+  private static Set<String> listedBy(Component component) {
+    return component.dependencies().stream().map(Dependency::on).collect(Collectors.toSet());
   }
 
   /** Returns the ids of all components that the selected ones depend on, directly or indirectly. */
