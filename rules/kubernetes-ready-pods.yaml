@@ -26,7 +26,7 @@ checks:
       ready:
         - kube_statefulset_status_replicas_ready{statefulset=~"${workloads}",namespace="${workload_namespace}"}
         - kube_deployment_status_replicas_available{deployment=~"${workloads}",namespace="${workload_namespace}"}
-    by: namespace
+    by: namespace         # no join-on: the label that names a workload depends on its kind
     voters: any
     silent: unknown       # kube-state-metrics is down, which says nothing about the pods
     absent: 0

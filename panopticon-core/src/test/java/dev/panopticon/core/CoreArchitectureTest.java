@@ -37,7 +37,7 @@ class CoreArchitectureTest {
       traffic lazy text promql purpose sample rating
       check lazy text promql sample rating machine pairing traffic
       plan promql purpose sample rating traffic check
-      evidence text promql sample rating traffic check
+      evidence lazy text promql sample rating traffic check
       node text sample rating machine check evidence
       cluster lazy text promql sample rating machine traffic check plan evidence node
       series sample rating check cluster

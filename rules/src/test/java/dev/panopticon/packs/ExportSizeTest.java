@@ -49,7 +49,8 @@ class ExportSizeTest {
         .containsExactly(
             "elasticsearch.yaml: disk",
             "elasticsearch.yaml: disk-before-8-5",
-            "kube-proxy.yaml: sync");
+            "kube-proxy.yaml: sync",
+            "kubernetes-ready-pods.yaml: ready-pods");
   }
 
   private static boolean hasUnnamedJoin(Pack pack) {
