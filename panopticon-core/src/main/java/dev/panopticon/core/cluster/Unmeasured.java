@@ -1,5 +1,7 @@
 package dev.panopticon.core.cluster;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
@@ -73,7 +75,15 @@ final class Unmeasured {
     return clauses.isEmpty() ? "" : "Not measured: " + String.join("; ", clauses) + ".";
   }
 
-  private List<String> unratedJobs() {
+  /** Returns the services that a component may call, and whose failures nothing would show. */
+List<String> calleesOf(Component caller) {
+Set<String> listed = caller.dependencies().stream().filter(edge -> !edge.impact().equals(Impact.none())).map(Dependency::on).collect(Collectors.toSet());
+return status.components().stream()
+.filter(one -> listed.contains(one.component().id()) || status.cluster().graph().mayCall(caller, one.component()))
+.filter(this::lacksCounter).map(one -> one.component().id()).toList();
+}
+
+private List<String> unratedJobs() {
     Cluster cluster = status.cluster();
     if (cluster.coverage().targets().isEmpty()) {
       return List.of();
