@@ -1,6 +1,5 @@
 # Trends of HAProxy that only a Prometheus server can compute. Use it with haproxy.yaml.
 # Give each public frontend a default_backend: without one, requests for unknown hosts count as failures.
-# Response times are not rated: HAProxy reports only the mean of the last 1024 requests, however old they are.
 panopticon: 1
 component: haproxy-trends
 title: HAProxy (trends)
@@ -83,3 +82,22 @@ checks:
     steady: *frontends    # a backend may be switched off on purpose
     by: proxy
     voters: 0
+backends:
+  checks:
+    latency:              # only for services that are `behind` it
+      title: Mean response time at HAProxy
+      fault: answers slowly
+      symptom: true
+      unit: seconds
+      # HAProxy only has a moving average, which stays high long after a repair. Each request moves it by a 512th of the
+      # difference, so its slope gives the mean of the latest requests. The first 512 requests are only added up.
+      query: >-
+        avg_over_time(haproxy_backend_response_time_average_seconds{job="${haproxy_job}"}[${short_window}])
+        * (haproxy_backend_http_requests_total{job="${haproxy_job}"} > bool 512)
+        + 512 * deriv(haproxy_backend_response_time_average_seconds{job="${haproxy_job}"}[${short_window}])
+        / (rate(haproxy_backend_http_requests_total{job="${haproxy_job}"}[${short_window}]) >= 0.1)
+      by: proxy
+      healthy: value <= 1 # unless the service has a limit
+      else: warning
+      combine: worst
+      for: 2m

@@ -130,6 +130,46 @@ class StacksTest {
   }
 
   @Test
+  void load_latencyOnlyForBackends_getsTheLimitOfTheService() {
+    Cluster cluster =
+        new RuleFolder(folder)
+            .cluster(
+                """
+                components:
+                  edge:
+                    jobs: edge
+                    voters: 1
+                    backends: { checks: { slow: { query: wait, unit: seconds, healthy: value <= 1 } } }
+                  wiki:
+                    voters: 1
+                    behind: { edge: { site: wiki } }
+                    checks: { latency: { durations: wiki_seconds, healthy: 3s, else: warning } }
+                """)
+            .load();
+
+    assertThat(List.of(2.9, 3.1))
+        .map(
+            seconds -> {
+              Sample wait =
+                  new Sample(
+                      Labels.of("wait", "site", "wiki", "instance", "a"),
+                      seconds,
+                      NOW.toEpochMilli());
+              return cluster
+                  .evaluate(RecordedSamples.of(List.of(wait), NOW))
+                  .component("wiki")
+                  .orElseThrow()
+                  .checks()
+                  .stream()
+                  .filter(one -> one.check().id().equals("edge-slow"))
+                  .findFirst()
+                  .orElseThrow()
+                  .rating();
+            })
+        .containsExactly(Rating.HEALTHY, Rating.WARNING);
+  }
+
+  @Test
   void load_manyServices_getOneEdgeForEachStore() {
     String services =
         IntStream.range(0, 100)

@@ -25,7 +25,8 @@ final class ComponentFaults {
   private final ComponentStatus status;
   private final String name;
   private final Rating rating;
-  private final CheckClauses clauses; private final Unmeasured unmeasured;
+  private final CheckClauses clauses;
+  private final Unmeasured unmeasured;
 
   /** The failing checks; the one that says most about the rating comes first. */
   private final List<CheckStatus> failing;
@@ -40,7 +41,14 @@ final class ComponentFaults {
    * @param rating the rating to explain
    * @param hurtsOthers whether it explains faults of other components
    */
-  ComponentFaults(ComponentStatus status, String name, Rating rating, boolean hurtsOthers, Unmeasured unmeasured) { this.status = status; this.unmeasured = unmeasured;
+  ComponentFaults(
+      ComponentStatus status,
+      String name,
+      Rating rating,
+      boolean hurtsOthers,
+      Unmeasured unmeasured) {
+    this.status = status;
+    this.unmeasured = unmeasured;
     this.name = name;
     this.rating = rating;
     this.clauses = new CheckClauses(name, hurtsOthers);
@@ -166,10 +174,12 @@ final class ComponentFaults {
           : where;
     }
     List<String> unseen = unmeasured.calleesOf(status.component());
-if (!unseen.isEmpty() && status.explainedBy().isEmpty()) {
-return where + "; it may only pass on a fault of %s, whose requests are not measured".formatted(Text.list(unseen, MAX_NAMED, " or ", " or "));
-}
-return needed.isEmpty() || !status.explainedBy().isEmpty()
+    if (!unseen.isEmpty() && status.explainedBy().isEmpty()) {
+      return where
+          + "; it may only pass on a fault of %s, whose requests are not measured"
+              .formatted(Text.list(unseen, MAX_NAMED, " or ", " or "));
+    }
+    return needed.isEmpty() || !status.explainedBy().isEmpty()
         ? where
         : where
             + "; the checks of %s do not explain this, so its cause may not be measured"

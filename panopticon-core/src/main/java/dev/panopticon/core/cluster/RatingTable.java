@@ -144,6 +144,7 @@ final class RatingTable {
               (impact.equals(Impact.soft())
                       || impact.equals(Impact.maybe())
                       || (isOnlyUnseen(dependency.on()) && isInStack(component, dependency)))
+                  && !isIdleBackend(dependency.on(), component)
                   && !cluster.graph().areOnCycle(component.id(), dependency.on());
           isUnneeded.merge(
               dependency.on(),
@@ -165,6 +166,14 @@ final class RatingTable {
   /** A dead exporter must not count for more because a guess was replaced by the truth. */
   private boolean isOnlyUnseen(String id) {
     return Rating.UNKNOWN.isWorseThan(withoutBlindness.getOrDefault(id, Rating.CRITICAL));
+  }
+
+  /** That a proxy serves its other backends does not show that users can do without this one. */
+  private boolean isIdleBackend(String id, Component proxy) {
+    Component backend = cluster.component(id).orElseThrow();
+    return backend.position().proxies().stream().anyMatch(one -> one.id().equals(proxy.id()))
+        && service.apply(backend) == ServiceState.NOT_MEASURED
+        && !isOnlyUnseen(id);
   }
 
   private boolean isInStack(Component component, Dependency dependency) {

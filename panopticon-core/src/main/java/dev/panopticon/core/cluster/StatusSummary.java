@@ -331,7 +331,11 @@ public final class StatusSummary {
   private ComponentFaults faults(ComponentStatus component, Rating rating) {
     String id = component.component().id();
     return new ComponentFaults(
-        component, name(component.component()), rating, explaining.contains(id), new Unmeasured(status));
+        component,
+        name(component.component()),
+        rating,
+        explaining.contains(id),
+        new Unmeasured(status));
   }
 
   /** Returns the title, followed by the id unless the title alone identifies the component. */

@@ -1,7 +1,5 @@
 package dev.panopticon.core.cluster;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
@@ -18,6 +16,8 @@ import dev.panopticon.core.traffic.Window;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds what counts as healthy only because nothing was measured. */
@@ -76,14 +76,23 @@ final class Unmeasured {
   }
 
   /** Returns the services that a component may call, and whose failures nothing would show. */
-List<String> calleesOf(Component caller) {
-Set<String> listed = caller.dependencies().stream().filter(edge -> !edge.impact().equals(Impact.none())).map(Dependency::on).collect(Collectors.toSet());
-return status.components().stream()
-.filter(one -> listed.contains(one.component().id()) || status.cluster().graph().mayCall(caller, one.component()))
-.filter(this::lacksCounter).map(one -> one.component().id()).toList();
-}
+  List<String> calleesOf(Component caller) {
+    Set<String> listed =
+        caller.dependencies().stream()
+            .filter(edge -> !edge.impact().equals(Impact.none()))
+            .map(Dependency::on)
+            .collect(Collectors.toSet());
+    return status.components().stream()
+        .filter(
+            one ->
+                listed.contains(one.component().id())
+                    || status.cluster().graph().mayCall(caller, one.component()))
+        .filter(this::lacksCounter)
+        .map(one -> one.component().id())
+        .toList();
+  }
 
-private List<String> unratedJobs() {
+  private List<String> unratedJobs() {
     Cluster cluster = status.cluster();
     if (cluster.coverage().targets().isEmpty()) {
       return List.of();

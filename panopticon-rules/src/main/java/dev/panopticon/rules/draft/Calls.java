@@ -236,6 +236,23 @@ final class Calls {
     return found;
   }
 
+  /**
+   * Returns the components that have one of the addresses, or whose name is part of one of the
+   * names. A machine proves nothing here, because agents and monitoring run on every one.
+   */
+  List<DraftComponent> named(Collection<String> aliases, List<DraftComponent> candidates) {
+    return candidates.stream()
+        .filter(one -> aliases.stream().anyMatch(name -> isNamed(one, name)))
+        .toList();
+  }
+
+  private boolean isNamed(DraftComponent component, String name) {
+    String address = Target.addressOf(name);
+    List<String> words = words(address.replaceFirst("[@.:].*", ""));
+    return hasTarget(component, target -> target.instance().equals(address))
+        || hasName(component, name.contains(":") ? words::equals : words::containsAll);
+  }
+
   private List<Predicate<DraftComponent>> matches(String name) {
     String address = Target.addressOf(name);
     String machine = MachineNames.shortName(address);

@@ -5,6 +5,7 @@ import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.yaml.YamlValues;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -187,10 +188,12 @@ final class Edges {
       }
       return;
     }
-    List<DraftComponent> candidates = all(Kind.PROXY, Kind.SERVICE, Kind.UNKNOWN, Kind.STORE);
+    List<DraftComponent> usual = all(Kind.PROXY, Kind.SERVICE, Kind.UNKNOWN, Kind.STORE);
     Map<Target, List<DraftComponent>> found = new LinkedHashMap<>();
-    targets.forEach(
-        target -> found.put(target, nearest(probe, calls.resolve(target.instance(), candidates))));
+    for (Target target : targets) {
+      List<String> names = List.of(target.instance());
+      found.put(target, nearest(probe, calls.resolve(names, withSystems(usual, names))));
+    }
     if (found.entrySet().stream()
         .allMatch(
             one -> one.getValue().size() == 1 && runsAt(one.getKey(), one.getValue().get(0)))) {
@@ -225,12 +228,31 @@ final class Edges {
             .noneMatch(one -> probed.machine().replaceFirst("-?[0-9]+$", "").equals(one.id()));
   }
 
+  /** Adds the systems, such as Keycloak, that a name stands for if no usual candidate has it. */
+  private List<DraftComponent> withSystems(List<DraftComponent> usual, Collection<String> names) {
+    List<DraftComponent> systems = calls.named(names, all(Kind.PLATFORM));
+    return systems.isEmpty() || !calls.named(names, usual).isEmpty()
+        ? usual
+        : Stream.concat(usual.stream(), systems.stream()).toList();
+  }
+
   private void addBackends(DraftComponent proxy) {
-    List<DraftComponent> candidates = all(Kind.SERVICE, Kind.UNKNOWN, Kind.STORE);
+    List<DraftComponent> usual = all(Kind.SERVICE, Kind.UNKNOWN, Kind.STORE);
     for (Backends.Backend backend : calls.backends(proxy)) {
-      List<DraftComponent> found = nearest(proxy, backend.resolve(calls, candidates));
-      if (found.size() == 1 && found.get(0).isApplication() && !backend.labels().isEmpty()) {
-        stacks.share(proxy, stacks.of(found.get(0)));
+      // Servers are often named after their machines, such as docker-1.
+      List<String> names =
+          backend.names().stream()
+              .filter(name -> name.contains(":") || backend.labels().containsValue(name))
+              .toList();
+      List<DraftComponent> found =
+          nearest(proxy, backend.resolve(calls, withSystems(usual, names)));
+      boolean isSure =
+          found.size() == 1
+              && (found.get(0).isApplication() || !calls.named(names, found).isEmpty());
+      if (isSure && !backend.labels().isEmpty()) {
+        if (found.get(0).isApplication()) {
+          stacks.share(proxy, stacks.of(found.get(0)));
+        }
         Map<String, Set<String>> labels =
             behind
                 .computeIfAbsent(found.get(0).id(), id -> new HashMap<>())

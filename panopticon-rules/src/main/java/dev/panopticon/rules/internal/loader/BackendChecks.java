@@ -25,6 +25,7 @@ import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Suggestion;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -116,15 +117,16 @@ record BackendChecks(
     Component own = service.component();
     List<Check> checks = new ArrayList<>(own.checks());
     Set<String> added = new HashSet<>();
-    for (LoadedCheck check : proxy.checks()) {
-      String id = behind.name() + "-" + check.check().id();
-      if (changes.has(check.check().id())
+    Map<String, Mapping> originals = new HashMap<>();
+    proxy.checks().forEach(one -> originals.put(one.check().id(), one.map().without("runbook")));
+    for (String name : backends.section("checks").keys()) {
+      String id = behind.name() + "-" + name;
+      if ((originals.containsKey(name) || changes.section(name).has("query"))
           && checks.stream().noneMatch(one -> one.id().equals(id))) {
         Mapping keys =
-            check
-                .map()
-                .without("runbook")
-                .overriddenBy(changes.section(check.check().id()))
+            originals
+                .getOrDefault(name, Mapping.empty(place))
+                .overriddenBy(changes.section(name))
                 .overriddenBy(limited);
         new CheckReader(
                 Scalar.of(id, place),
@@ -160,7 +162,9 @@ record BackendChecks(
    * counter may have milder ones, if that counts work instead of requests.
    */
   private static Mapping withLimits(Mapping keys, LoadedComponent service) {
-    boolean isLatency = keys.has(RequestReader.DURATIONS);
+    boolean isPlainLatency =
+        keys.text("unit").equals("seconds") && keys.text("healthy").startsWith("value <");
+    boolean isLatency = isPlainLatency || keys.has(RequestReader.DURATIONS);
     if (!isLatency
         && (!keys.has(RequestReader.REQUESTS) || keys.text("proves-health").equals("false"))) {
       return keys;
@@ -187,9 +191,10 @@ record BackendChecks(
     }
     Limits limits = rule.limits();
     Mapping changed = set(keys.without("warning"), "else", limits.otherwise().word());
-    changed = set(changed, "healthy", limits.healthy());
+    String comparison = isPlainLatency ? "value <= " : "";
+    changed = set(changed, "healthy", comparison + limits.healthy());
     if (limits.warning().isPresent()) {
-      changed = set(changed, "warning", limits.warning().getAsDouble());
+      changed = set(changed, "warning", comparison + limits.warning().getAsDouble());
     }
     return rule instanceof FailureRule failures && failures.criticalFrom() > 0
         ? set(changed, "critical-from", failures.criticalFrom())

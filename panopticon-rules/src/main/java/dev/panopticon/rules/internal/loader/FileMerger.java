@@ -38,7 +38,6 @@ final class FileMerger {
           "group",
           Stacks.KEY,
           BackendChecks.BEHIND,
-          BackendChecks.BACKENDS,
           "needs",
           "init",
           "members",
@@ -80,6 +79,7 @@ final class FileMerger {
       MappingReader fields = new MappingReader(base.map(), problems);
       SINGLE.forEach(key -> take(key, base.map()));
       UNITED.forEach(key -> fields.map(key).ifPresent(map -> unite(key, base, map.entries())));
+      backends(base, fields);
       if (fields.flag("machines", false)) {
         take("machines", base.map());
       }
@@ -95,6 +95,13 @@ final class FileMerger {
     Mapping merged = new Mapping(keys, component.map().place());
     return ComponentSource.of(component.id(), merged, component.place(), with, bind)
         .withBases(files);
+  }
+
+  /** The trends of a proxy add to its checks by backend. */
+  private void backends(ComponentSource base, MappingReader fields) {
+    String key = BackendChecks.BACKENDS;
+    Mapping earlier = new Mapping(merged(key), base.place());
+    put(key, base, fields.section(key).overriddenBy(earlier).entries());
   }
 
   private void take(String key, Mapping from) {

@@ -149,7 +149,8 @@ final class ComponentKeys {
             "checks",
             Named.of(Notation.CHECK_NAME, new Changes(Level.CHECK)),
             "The checks that a service gets a copy of, each with the keys that differ. Those on "
-                + "errors and latency take the limits of the service."),
+                + "errors and latency take the limits of the service. One with a `query` need not be "
+                + "a check of the proxy."),
         Key.optional(
             "unless",
             new Many(Notation.PROMQL, 1, true),
