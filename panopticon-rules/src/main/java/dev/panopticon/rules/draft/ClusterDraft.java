@@ -283,7 +283,9 @@ public final class ClusterDraft {
             .map(Job::title)
             .sorted()
             .toList();
-    addList(lines, "no request metrics found for", unrated);
+    if (!unrated.isEmpty()) {
+      lines.add("no request metrics found for: " + Text.list(unrated, MAX_NAMED));
+    }
     return lines;
   }
 
