@@ -40,11 +40,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Says why checks have no data. It chooses the selectors in doubt, asks the source for the series
- * of their metrics or else for similar metrics, and compares the two.
+ * Says why checks have no data. It chooses the selectors in doubt, queries the source for the
+ * series of their metrics or else for similar metrics, and compares the two.
  */
 final class MissingSeries {
-  /** What is known about a selector. A check is reported for the first of these that applies. */
+  /** The evidence about a selector. A check is reported for the first of these that applies. */
   private enum Lack {
     /** Its query has no samples, and the check cannot be rated without. */
     EMPTY,

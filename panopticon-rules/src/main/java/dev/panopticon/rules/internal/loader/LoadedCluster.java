@@ -151,7 +151,7 @@ public record LoadedCluster(
 
     /** Returns whether a shipped pack has written all its queries. */
     public boolean isOfPack() {
-      // A counter from a parameter stands in the user's file, but its key is still in the pack.
+      // A counter from a parameter appears in the user's file, but its key is still in the pack.
       return isRequestCheck()
           ? Stream.of("requests", "durations", "steady", "targets", "retried", "unless")
               .filter(map::has)

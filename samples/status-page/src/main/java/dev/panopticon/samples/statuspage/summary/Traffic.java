@@ -16,7 +16,7 @@ public final class Traffic {
   private Traffic() {}
 
   /**
-   * Returns a text such as {@code 600 requests in 1 min, 2 failed}, preferably for the whole
+   * Returns a string such as {@code 600 requests in 1 min, 2 failed}, preferably for the whole
    * service.
    */
   public static Optional<String> of(ComponentStatus status) {
