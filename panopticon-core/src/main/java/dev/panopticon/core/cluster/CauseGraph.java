@@ -35,6 +35,17 @@ final class CauseGraph {
   private final Map<Fault.Cause, Trouble> endedCauses = new HashMap<>();
   private final Map<String, Machines> machines = new HashMap<>();
 
+  private final GuessedCalls calls;
+
+  /**
+   * The components that have a trouble, and those among them that have more than symptoms or lost
+   * traffic.
+   */
+  private final BitSet troubled = new BitSet();
+
+  private final BitSet beyondSymptoms = new BitSet();
+  private final BitSet beyondTraffic = new BitSet();
+
   /** For each trouble, the faults that it explains directly. */
   private final List<BitSet> explains = new ArrayList<>();
 
@@ -79,7 +90,7 @@ final class CauseGraph {
     this.checks = checks;
     this.nodes = nodes;
     this.followsOwnChange = followsOwnChange;
-    BitSet troubled = new BitSet();
+    this.calls = cluster.graph().guessedCalls();
     SameWorkloads workloads = new SameWorkloads(snapshot);
     for (Component component : cluster.components()) {
       List<Trouble> own = new ArrayList<>();
@@ -104,6 +115,8 @@ final class CauseGraph {
       }
       if (!own.isEmpty()) {
         troubled.set(index(component));
+        beyondSymptoms.set(index(component), !own.stream().allMatch(Trouble::isSymptom));
+        beyondTraffic.set(index(component), !own.stream().allMatch(JointFailures::isLostTraffic));
         byComponent.put(index(component), own);
         workloads.add(checks(component.id()), own);
         UnreachedServices.effects(own, checks(component.id()), snapshot)
@@ -245,9 +258,10 @@ final class CauseGraph {
   private List<Trouble> failedTogether(Trouble fault) {
     List<Trouble> found = new ArrayList<>();
     List<Dependency> edges = new ArrayList<>(fault.component().dependencies());
-    callees(fault)
-        .filter(callee -> !cluster.graph().mayCall(callee, fault.component()))
-        .forEach(callee -> edges.add(new Dependency(callee.id(), Impact.maybe())));
+    ofComponents(onlyCalledBy(index(fault.component())))
+        .map(one -> one.component().id())
+        .distinct()
+        .forEach(callee -> edges.add(new Dependency(callee, Impact.maybe())));
     for (Dependency edge : edges) {
       List<Trouble> needed = byComponent.getOrDefault(cluster.graph().index(edge.on()), List.of());
       for (Trouble cause : measured(needed)) {
@@ -263,22 +277,31 @@ final class CauseGraph {
     return found;
   }
 
-  /** Returns the services in trouble that the component of a fault is guessed to call. */
-  private Stream<Component> callees(Trouble fault) {
-    return !fault.component().position().guessesCalls()
-        ? Stream.empty()
-        : byComponent.values().stream()
-            .map(own -> own.get(0).component())
-            .filter(other -> cluster.graph().mayCall(fault.component(), other));
+  /**
+   * Returns the services that a component is guessed to call, and that are not guessed to call it.
+   */
+  private BitSet onlyCalledBy(int caller) {
+    BitSet callees = calls.callees(caller);
+    callees.andNot(calls.callers(caller));
+    return callees;
+  }
+
+  /** Returns the measured troubles of some components. */
+  private Stream<Trouble> ofComponents(BitSet components) {
+    return components.stream()
+        .filter(troubled::get)
+        .boxed()
+        .flatMap(index -> measured(byComponent.getOrDefault(index, List.of())).stream());
   }
 
   /** If two services may call each other, the symptoms of one do not explain those of the other. */
   private List<Trouble> ofCallees(Trouble symptom) {
-    return callees(symptom)
-        .flatMap(callee -> measured(byComponent.getOrDefault(index(callee), List.of())).stream())
-        .filter(
-            one ->
-                !one.isSymptom() || !cluster.graph().mayCall(one.component(), symptom.component()))
+    BitSet inner = onlyCalledBy(index(symptom.component()));
+    BitSet callees = calls.callees(index(symptom.component()));
+    callees.and(beyondSymptoms);
+    callees.or(inner);
+    return ofComponents(callees)
+        .filter(one -> !one.isSymptom() || inner.get(index(one.component())))
         .filter(one -> !one.isHarmless() && !symptom.rating().isWorseThan(one.rating()))
         .filter(one -> fits(one, symptom) && !one.isApartFrom(symptom))
         .toList();
@@ -286,7 +309,9 @@ final class CauseGraph {
 
   private List<Trouble> ofProxies(Trouble fault) {
     return fault.component().position().proxies().stream()
-        .flatMap(proxy -> troubles.stream().filter(one -> one.component().id().equals(proxy.id())))
+        .flatMap(
+            proxy ->
+                byComponent.getOrDefault(cluster.graph().index(proxy.id()), List.of()).stream())
         .filter(one -> one.isOpen() && one.isSymptom() && !fault.rating().isWorseThan(one.rating()))
         .toList();
   }
@@ -294,19 +319,19 @@ final class CauseGraph {
   /** Returns the critical faults that may keep requests from reaching a component. */
   private List<Trouble> ofCallers(Trouble lost) {
     String id = lost.component().id();
-    return measured(troubles).stream()
+    int index = index(lost.component());
+    BitSet idlePeers = calls.callees(index);
+    idlePeers.andNot(beyondTraffic);
+    BitSet callers = calls.callers(index);
+    callers.andNot(idlePeers);
+    cluster.graph().dependents(index, DependencyGraph::isPossible).forEach(callers::set);
+    return ofComponents(callers)
         .filter(one -> one.rating() == Rating.CRITICAL && !one.isHarmless())
-        .filter(
-            one ->
-                cluster.graph().mayCall(one.component(), lost.component())
-                    || one.component().dependencies().stream()
-                        .anyMatch(
-                            edge -> edge.on().equals(id) && !edge.impact().equals(Impact.none())))
         .filter(
             one ->
                 !JointFailures.isLostTraffic(one)
                     || !(cluster.graph().areOnCycle(id, one.component().id())
-                        || cluster.graph().mayCall(lost.component(), one.component())))
+                        || calls.mayCall(lost.component(), one.component())))
         .filter(one -> Timing.fits(one, lost, cluster.together()))
         .toList();
   }

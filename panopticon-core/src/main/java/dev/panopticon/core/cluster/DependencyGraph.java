@@ -8,14 +8,12 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -42,10 +40,7 @@ final class DependencyGraph {
   private final int[][] dependencies;
   private final int[][] members;
 
-  /** The results of {@link #neededBy} for single components. */
-  private final Map<String, Set<String>> neededByOne = new ConcurrentHashMap<>();
-
-  private final Map<String, Set<String>> listed = new ConcurrentHashMap<>();
+  private final GuessedCalls guessedCalls;
 
   /** For each component, the edges that lead to it. */
   private final List<List<Use>> uses = new ArrayList<>();
@@ -75,7 +70,8 @@ final class DependencyGraph {
         uses.get(member).add(new Use(i, null));
       }
     }
-    cycles = cycles(impact -> !impact.equals(Impact.none()));
+    cycles = cycles(DependencyGraph::isPossible);
+    guessedCalls = new GuessedCalls(this, components);
   }
 
   private int[] indexes(Component component, List<String> ids) {
@@ -113,6 +109,10 @@ final class DependencyGraph {
                 .map(i -> dependencies[index][i]),
             IntStream.of(members[index]))
         .toArray();
+  }
+
+  static boolean isPossible(Impact impact) {
+    return !impact.equals(Impact.none());
   }
 
   private static boolean mayCloseCycle(Impact impact) {
@@ -158,34 +158,50 @@ final class DependencyGraph {
     return cycles[index(one)] == cycles[index(other)];
   }
 
-  /**
-   * Returns whether a component is guessed to call a service of its stack. These guesses are not
-   * edges, because their number grows with the square of the services. No guess replaces a
-   * dependency, or points against one.
-   */
-  boolean mayCall(Component caller, Component callee) {
-    return !caller.id().equals(callee.id())
-        && caller.position().mayCall(callee.position())
-        && !listed.computeIfAbsent(caller.id(), id -> listedBy(caller)).contains(callee.id())
-        && !neededByOne
-            .computeIfAbsent(callee.id(), id -> neededBy(callee::equals))
-            .contains(caller.id());
+  GuessedCalls guessedCalls() {
+    return guessedCalls;
   }
 
-  private static Set<String> listedBy(Component component) {
-    return component.dependencies().stream().map(Dependency::on).collect(Collectors.toSet());
+  /** Returns the components that list one as a dependency with such an impact. */
+  IntStream dependents(int index, Predicate<Impact> counts) {
+    return uses.get(index).stream()
+        .filter(use -> use.impact != null && counts.test(use.impact))
+        .mapToInt(Use::user);
   }
 
   /** Returns the ids of all components that the selected ones depend on, directly or indirectly. */
   Set<String> neededBy(Predicate<Component> selected) {
-    Deque<Integer> open = new ArrayDeque<>();
-    IntStream.range(0, components.size())
-        .filter(i -> selected.test(components.get(i)))
-        .forEach(open::add);
-    Set<String> found = new HashSet<>();
+    int[] starts =
+        IntStream.range(0, components.size())
+            .filter(i -> selected.test(components.get(i)))
+            .toArray();
+    return neededBy(starts).stream()
+        .mapToObj(i -> components.get(i).id())
+        .collect(Collectors.toSet());
+  }
+
+  BitSet neededBy(int... starts) {
+    return reachable(i -> needed(i, DependencyGraph::isPossible), starts);
+  }
+
+  /** Returns all components that depend on one, directly or indirectly. */
+  BitSet needing(int index) {
+    return reachable(
+        i ->
+            uses.get(i).stream()
+                .filter(use -> use.impact == null || isPossible(use.impact))
+                .mapToInt(Use::user)
+                .toArray(),
+        index);
+  }
+
+  private static BitSet reachable(IntFunction<int[]> edges, int... starts) {
+    Deque<Integer> open = new ArrayDeque<>(IntStream.of(starts).boxed().toList());
+    BitSet found = new BitSet();
     while (!open.isEmpty()) {
-      for (int other : needed(open.poll(), impact -> !impact.equals(Impact.none()))) {
-        if (found.add(components.get(other).id())) {
+      for (int other : edges.apply(open.poll())) {
+        if (!found.get(other)) {
+          found.set(other);
           open.add(other);
         }
       }
@@ -292,7 +308,7 @@ final class DependencyGraph {
       return switch (edges) {
         case RATINGS -> false;
         case CERTAIN -> !mayCloseCycle(impact);
-        case POSSIBLE -> !impact.equals(Impact.none());
+        case POSSIBLE -> isPossible(impact);
       };
     }
 

@@ -86,7 +86,7 @@ final class Unmeasured {
         .filter(
             one ->
                 listed.contains(one.component().id())
-                    || status.cluster().graph().mayCall(caller, one.component()))
+                    || status.cluster().graph().guessedCalls().mayCall(caller, one.component()))
         .filter(this::lacksCounter)
         .map(one -> one.component().id())
         .toList();
