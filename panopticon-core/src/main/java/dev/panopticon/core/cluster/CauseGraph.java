@@ -118,7 +118,7 @@ final class CauseGraph {
         beyondSymptoms.set(index(component), !own.stream().allMatch(Trouble::isSymptom));
         beyondTraffic.set(index(component), !own.stream().allMatch(JointFailures::isLostTraffic));
         byComponent.put(index(component), own);
-        workloads.add(checks(component.id()), own);
+        workloads.add(component, checks(component.id()), own);
         UnreachedServices.effects(own, checks(component.id()), snapshot)
             .forEach(one -> unreached.set(one.index()));
       }

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the dependencies between the components of a draft that the metrics show. */
@@ -27,6 +28,11 @@ final class Edges {
 
   /** The role of probes and proxies for what is behind them, which only their targets show. */
   private static final String SERVICE = "service";
+
+  /** Tools for the operators of stores. Their requests do not show that a store is theirs alone. */
+  private static final Pattern CONSOLE =
+      Pattern.compile(
+          "pgadmin|pgweb|phpmyadmin|adminer|mongo-express|redis-?(insight|commander)|kibana|akhq|kafka-ui|operator");
 
   private static final Line MAYBE = Line.of("maybe");
   private static final Map<String, Impact> PASSING =
@@ -69,6 +75,9 @@ final class Edges {
   }
 
   private boolean hasUsers(DraftComponent one) {
+    if (CONSOLE.matcher(one.id()).find()) {
+      return false;
+    }
     return one.kind() == Kind.PROXY
         || one.kind() == Kind.PROBE
         || (one.lacksCounter() && behind.containsKey(one.id()))

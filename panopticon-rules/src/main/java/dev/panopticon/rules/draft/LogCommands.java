@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft;
 
+import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,13 @@ final class LogCommands {
                   Target.common(targets, Target::namespace)
                       .filter(PLAIN.asMatchPredicate())
                       .orElse("NAMESPACE"),
-                  Target.common(targets, one -> one.mayBeOfDaemonSet() ? "" : one.workload())
+                  Target.workload(targets)
+                      .filter(one -> !one.is(Workload.DAEMON_SET)) // its pods fail one by one
+                      .map(
+                          one ->
+                              (one.is(Workload.DEPLOYMENT) ? "deploy" : one.kind())
+                                  + "/"
+                                  + one.name())
                       .filter(PLAIN.asMatchPredicate())
                       .orElse("POD")));
     }

@@ -1,13 +1,12 @@
 package dev.panopticon.rules.draft;
 
 import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.machine.MachineNames;
 import dev.panopticon.core.sample.Labels;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * An instance that is scraped, or that pushes its samples.
@@ -18,16 +17,6 @@ import java.util.regex.Pattern;
  * @param state what the server knows of it
  */
 record Target(Job job, Labels labels, String host, State state) {
-  private static final List<String> POD_LABELS =
-      List.of("pod", "kubernetes_pod_name", "k8s_pod_name", "k8s.pod.name");
-
-  private static final Pattern OF_DEPLOYMENT = Pattern.compile("(.+)-[a-z0-9]+-[a-z0-9]{5}");
-
-  /** The hash of a replica set has no vowels, so "exporter" in node-exporter-x2x4b is none. */
-  private static final Pattern OF_DAEMON_SET =
-      Pattern.compile(".+-[a-z]*[aeiou][a-z]*-[a-z0-9]{5}");
-
-  private static final Pattern OF_STATEFUL_SET = Pattern.compile("(.+)-[0-9]{1,4}");
 
   enum State {
     UP,
@@ -60,24 +49,18 @@ record Target(Job job, Labels labels, String host, State state) {
 
   /** Returns whether it is a pod, which comes and goes with releases. */
   boolean isPod() {
-    return POD_LABELS.stream().anyMatch(label -> !labels.value(label).isEmpty());
+    return !Coverage.first(Workload.POD, labels).isEmpty();
   }
 
   String namespace() {
     return Coverage.first(Coverage.NAMESPACE, labels);
   }
 
-  /** Returns the owner of a pod as kubectl names it, or an empty string if its name shows none. */
-  String workload() {
-    Matcher pod = OF_DEPLOYMENT.matcher(Coverage.first(POD_LABELS, labels));
-    if (pod.matches()) {
-      return "deploy/" + pod.group(1);
-    }
-    return pod.usePattern(OF_STATEFUL_SET).matches() ? "statefulset/" + pod.group(1) : "";
-  }
-
-  boolean mayBeOfDaemonSet() {
-    return OF_DAEMON_SET.matcher(Coverage.first(POD_LABELS, labels)).matches();
+  /** Returns the workload that all targets belong to. */
+  static Optional<Workload> workload(List<Target> targets) {
+    List<Optional<Workload>> all =
+        targets.stream().map(one -> Workload.ofPod(one.labels())).distinct().toList();
+    return all.size() == 1 ? all.get(0) : Optional.empty();
   }
 
   static List<String> values(List<Target> targets, Function<Target, String> value) {

@@ -39,8 +39,12 @@ final class TargetKeys {
 
   /** Returns the labels that select some jobs in the namespaces where they are now. */
   static Line inNamespaces(List<Job> jobs, Inventory inventory) {
-    List<Job> parts = jobs.stream().map(job -> job.part("", Map.of("namespace", ""))).toList();
-    return Line.of(where(parts, inventory.targets(jobs)));
+    List<Target> targets = inventory.targets(jobs);
+    boolean isOlder =
+        targets.stream().anyMatch(one -> !one.namespace().equals(one.labels().value("namespace")));
+    String label = isOlder ? "kubernetes_namespace" : "namespace";
+    return Line.of(
+        where(jobs.stream().map(job -> job.part("", Map.of(label, ""))).toList(), targets));
   }
 
   /** Returns {@code by} if the host does not tell the targets apart. */

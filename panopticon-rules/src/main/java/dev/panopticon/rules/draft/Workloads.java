@@ -1,21 +1,21 @@
 package dev.panopticon.rules.draft;
 
 import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.StoreLimits;
-import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.draft.RulePack.Parameter;
 import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -27,18 +27,11 @@ import java.util.stream.Collectors;
  */
 final class Workloads {
   private static final String NODES = "count by (node) (kube_node_info)";
-  private static final String WORKLOADS =
-      "count by (namespace, deployment) (kube_deployment_spec_replicas)"
-          + " or count by (namespace, statefulset) (kube_statefulset_replicas)";
-  private static final String DEPLOY = "deploy/";
-  private static final String SET = "statefulset/";
-  private static final String EXPORTER = "-exporter";
-  private static final String NAMESPACE = "namespace";
+
   private static final String UNSCRAPED =
       "sum(min_over_time(kube_daemonset_status_number_ready{%s}[5m]))"
           + " - on () group_right () count by (job) (up{%s})";
 
-  private static final String DEPLOYMENT = "deployment";
   private static final Line ONE = new Line("1", "a minimum; Kubernetes lists them");
   private static final String SCRAPED = "scraped";
   private static final String VOTERS = "voters";
@@ -53,23 +46,14 @@ final class Workloads {
 
   private final boolean hasNodes;
 
-  /** The namespaces of each {@link Target#workload}. */
-  private final Map<String, List<String>> namespaces = new HashMap<>();
+  private final KnownWorkloads known;
 
   Workloads(Inventory inventory, ServerQueries server, Collection<Pack> packs)
       throws DraftException {
     this.inventory = inventory;
     packs.forEach(one -> additions.putIfAbsent(one.hints().addsTo(), one));
-    Map<String, List<Sample>> answers = server.askAll(List.of(NODES, WORKLOADS));
-    this.hasNodes = !answers.getOrDefault(NODES, List.of()).isEmpty();
-    for (Sample one : answers.getOrDefault(WORKLOADS, List.of())) {
-      String set = one.labels().value("statefulset");
-      namespaces
-          .computeIfAbsent(
-              set.isEmpty() ? DEPLOY + one.labels().value(DEPLOYMENT) : SET + set,
-              name -> new ArrayList<>())
-          .add(one.labels().value("namespace"));
-    }
+    this.hasNodes = !server.ask(NODES).isEmpty();
+    this.known = new KnownWorkloads(inventory, server);
   }
 
   /**
@@ -83,45 +67,42 @@ final class Workloads {
       return new ArrayList<>(components);
     }
     Set<String> ids = components.stream().map(DraftComponent::id).collect(Collectors.toSet());
-    Map<String, Set<String>> found = new TreeMap<>();
+    Set<Workload> found = new HashSet<>();
     int length = 0;
     List<DraftComponent> changed = new ArrayList<>();
     for (DraftComponent component : components) {
       List<Target> targets = inventory.targets(component.jobs());
-      String workload = Target.common(targets, Target::workload).orElse("");
       String namespace = Target.common(targets, Target::namespace).orElse("");
-      String name = workload.replaceFirst(".*/", "");
-      List<String> all = namespacesOf(workload);
+      Workload workload = Target.workload(targets).orElseGet(() -> new Workload(namespace, "", ""));
+      String name = workload.name();
+      List<Workload> all = deployments(name);
       DraftComponent own = withoutNodeCount(withoutReplacedChecks(component));
-      if (workload.startsWith(DEPLOY)
-          && all.contains(namespace)
+      if (all.contains(workload)
           && component.scales()
           && canJoin(component, "deployments")
           && length < MAX_LIST_LENGTH
-          && found.computeIfAbsent(name, key -> new TreeSet<>()).add(namespace)) {
+          && found.add(workload)) {
         length += name.length() + 1;
         own = withDeployment(component, name);
         if (all.size() > 1) {
           own = own.withKey(TargetKeys.WHERE, TargetKeys.inNamespaces(own.jobs(), inventory));
         }
-      } else if ((own.kind() == Kind.STORE || workload.startsWith(SET))
+      } else if ((own.kind() == Kind.STORE || workload.is(Workload.STATEFUL_SET))
           && canJoin(own, "workloads")) {
         own = withReadyPods(own, targets, namespace);
       }
       // A component with the id of a member adds to it, in all namespaces of that member.
-      boolean isOnly =
-          all.contains(namespace)
-              && namespacesOf(DEPLOY + name).size() + namespacesOf(SET + name).size() == 1;
+      boolean isOnly = known.named(name).equals(List.of(workload));
       String id = Ids.of(isOnly ? name : name + "-" + namespace);
-      boolean hasPods = own.scales() || (own.kind() == Kind.STORE && !name.endsWith(EXPORTER));
+      boolean hasPods =
+          own.scales() || (own.kind() == Kind.STORE && !KnownWorkloads.isExporter(workload));
       boolean isRenamed =
           families.hasWorkload(name) && (isOnly ? hasPods : own.id().equals(Ids.of(name)));
       changed.add(isRenamed && ids.add(id) ? own.withId(id) : own);
     }
     // Other packs skip a deployment by its name, so each one of that name must have a component.
-    Set<String> rated = new TreeSet<>(found.keySet());
-    rated.removeIf(
-        name -> !found.getOrDefault(name, Set.of()).containsAll(namespacesOf(DEPLOY + name)));
+    Set<String> rated = new TreeSet<>(found.stream().map(Workload::name).toList());
+    rated.removeIf(name -> !found.containsAll(deployments(name)));
     rated.stream()
         .filter(families::hasWorkload)
         .map(Ids::of)
@@ -137,8 +118,8 @@ final class Workloads {
     return changed;
   }
 
-  private List<String> namespacesOf(String workload) {
-    return namespaces.getOrDefault(workload, List.of());
+  private List<Workload> deployments(String name) {
+    return known.named(name).stream().filter(one -> one.is(Workload.DEPLOYMENT)).toList();
   }
 
   /** Returns the first parameter of this kind that a pack of the component declares. */
@@ -167,19 +148,17 @@ final class Workloads {
         && (!component.keys().containsKey(TargetKeys.WHERE)
             || (!labels.isEmpty()
                 && labels.stream()
-                    .allMatch(one -> one.equals(NAMESPACE) || Coverage.namesApplication(one))))
-        && inventory.targets(component.jobs()).stream()
-            .noneMatch(one -> one.labels().value(NAMESPACE).isEmpty());
+                    .allMatch(one -> Coverage.NAMESPACE.contains(one) || Workload.lacksLabel(one))))
+        && inventory.targets(component.jobs()).stream().noneMatch(one -> one.namespace().isEmpty());
   }
 
-  /** The pods of a separate exporter prove nothing, but it may be named after a stateful set. */
   private DraftComponent withReadyPods(
       DraftComponent component, List<Target> targets, String namespace) {
     List<String> names =
         targets.stream()
-            .map(one -> one.workload().replaceFirst(DEPLOY + "(.*)" + EXPORTER + ".*", SET + "$1"))
-            .filter(one -> namespacesOf(one).contains(namespace))
-            .map(one -> one.replaceFirst(".*/", ""))
+            .flatMap(one -> known.measuredBy(one).stream())
+            .filter(one -> one.namespace().equals(namespace))
+            .map(Workload::name)
             .distinct()
             .toList();
     return names.isEmpty()
@@ -197,7 +176,7 @@ final class Workloads {
     DraftComponent joined =
         withMinimumOfOne(component)
             .withPack(Objects.requireNonNull(additions.get("deployments")))
-            .withParameter(DEPLOYMENT, Line.of(YamlValues.name(name)))
+            .withParameter("deployment", Line.of(YamlValues.name(name)))
             .withParameter("deployment_job", Line.of(YamlValues.name(job)));
     if (component.kind() != Kind.SERVICE && component.kind() != Kind.UNKNOWN) {
       return joined; // others need a proxy or a name server, even if it was scaled to zero

@@ -1,6 +1,7 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.promql.PromqlException;
@@ -151,7 +152,12 @@ record WhereReader(MappingReader fields, Context context) {
             && Packs.contain(text.place());
     List<LabelMatcher> matchers =
         where.stream()
-            .filter(one -> !(isOfWorkload && Coverage.namesApplication(one.label())))
+            .filter(one -> !(isOfWorkload && Workload.lacksLabel(one.label())))
+            .map(
+                one ->
+                    isOfWorkload && Coverage.NAMESPACE.contains(one.label())
+                        ? new LabelMatcher("namespace", one.values())
+                        : one)
             .toList();
     if (matchers.isEmpty()) {
       return Optional.of(query);

@@ -1,0 +1,71 @@
+package dev.panopticon.core.evidence;
+
+import dev.panopticon.core.sample.Labels;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A deployment, stateful set or daemon set of Kubernetes.
+ *
+ * @param kind the label in which kube-state-metrics gives its name
+ */
+public record Workload(String namespace, String kind, String name) {
+  /** The kind of a deployment. */
+  public static final String DEPLOYMENT = "deployment";
+
+  /** The kind of a stateful set. */
+  public static final String STATEFUL_SET = "statefulset";
+
+  /** The kind of a daemon set. */
+  public static final String DAEMON_SET = "daemonset";
+
+  /** The labels that name the pod of a target. */
+  public static final List<String> POD =
+      List.of("pod", "kubernetes_pod_name", "k8s_pod_name", "k8s.pod.name");
+
+  private static final List<String> KINDS = List.of(DEPLOYMENT, STATEFUL_SET, DAEMON_SET);
+
+  /**
+   * A group for each kind. The hash of a replica set is no word, unlike "exporter" in
+   * node-exporter-x2x4b.
+   */
+  private static final Pattern POD_NAME =
+      Pattern.compile(
+          "(?<deployment>.+)-(?:[a-z]*[0-9][a-z0-9]*|[a-f]{3,})-[a-z0-9]{5}"
+              + "|(?<statefulset>.+)-[0-9]{1,4}|(?<daemonset>.+)-[a-z0-9]{5}");
+
+  /** Returns the workload that a series of kube-state-metrics describes. */
+  public static Optional<Workload> describedBy(Labels series) {
+    return first(series, series::value);
+  }
+
+  /** Returns the owner of the pod of a series, as far as the name of the pod shows it. */
+  public static Optional<Workload> ofPod(Labels series) {
+    Matcher pod = POD_NAME.matcher(Coverage.first(POD, series));
+    return pod.matches()
+        ? first(series, kind -> Objects.toString(pod.group(kind), ""))
+        : Optional.empty();
+  }
+
+  private static Optional<Workload> first(Labels series, UnaryOperator<String> nameByKind) {
+    String namespace = Coverage.first(Coverage.NAMESPACE, series);
+    return KINDS.stream()
+        .map(kind -> new Workload(namespace, kind, nameByKind.apply(kind)))
+        .filter(one -> !one.name().isEmpty())
+        .findFirst();
+  }
+
+  /** Returns whether targets have a label that kube-state-metrics does not give their workload. */
+  public static boolean lacksLabel(String label) {
+    return Coverage.namesApplication(label) || label.equals("endpoint");
+  }
+
+  /** Returns whether it is of this kind. */
+  public boolean is(String other) {
+    return kind.equals(other);
+  }
+}
