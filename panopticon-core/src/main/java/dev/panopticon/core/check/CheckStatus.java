@@ -262,7 +262,7 @@ public final class CheckStatus {
   }
 
   /**
-   * Returns whether the rating was lowered from critical to unknown, because only an {@linkplain
+   * Returns whether the rating is unknown, and no worse, because only an {@linkplain
    * Check.Builder#exporter exporter} seems to have failed.
    *
    * <p>For example, the PostgreSQL exporter is down, but an application that needs the database

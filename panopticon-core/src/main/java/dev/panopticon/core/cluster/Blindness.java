@@ -102,7 +102,7 @@ final class Blindness {
 
   private static List<CheckStatus> lowered(List<CheckStatus> checks, String reason) {
     return checks.stream()
-        .map(check -> check.rating() == Rating.CRITICAL ? check.asBlind(reason) : check)
+        .map(check -> check.rating().isWorseThan(Rating.WARNING) ? check.asBlind(reason) : check)
         .toList();
   }
 

@@ -426,6 +426,13 @@ final class CauseGraph {
     String id = trouble.component().id();
     Machines hosts = machines.computeIfAbsent(id, key -> new Machines(nodes.get(), checks(key)));
     Collection<String> own = hosts.placesOf(effect, checks(fault.component().id()));
+    if (fault.isSymptom()
+        && fault.component().isServiceOfStack()
+        && !own.stream().allMatch(hosts::contains)) {
+      own =
+          hosts.placesOf(
+              checks(fault.component().id())); // a route is served by the service's instances
+    }
     return hosts.concerns(
         cause,
         Timing.recentInstances(trouble, fault),

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Finds the faults in effect that the lost nodes of a status explain. */
 final class LostNodeFinder {
@@ -62,8 +63,22 @@ final class LostNodeFinder {
   private List<CheckStatus> explained(ComponentStatus component) {
     boolean isAllLost =
         component.checks().stream().allMatch(check -> nodes.lost().containsAll(nodes.of(check)));
+    // A proxy has its own names for the instances that it misses.
+    Rating ofScrapes =
+        component.checks().stream()
+            .map(CheckStatus::measured)
+            .filter(check -> check.check().isUp() && isExplained(check))
+            .map(CheckStatus::rating)
+            .reduce(Rating.HEALTHY, Rating::worst);
+    Predicate<CheckStatus> isSeenByProxy =
+        check ->
+            Signs.isOwn(check)
+                && component.component().position().isOfProxy(check.check())
+                && !check.rating().isWorseThan(ofScrapes);
     return component.troubled().stream()
-        .filter(c -> c.evidence() == CheckStatus.Evidence.UNPROVED ? isAllLost : isExplained(c))
+        .filter(
+            isSeenByProxy.or(
+                c -> c.evidence() == CheckStatus.Evidence.UNPROVED ? isAllLost : isExplained(c)))
         .toList();
   }
 

@@ -265,11 +265,17 @@ public final class StatusSummary {
 
   private String describe(Symptom symptom) {
     String id = symptom.component().component().id();
+    boolean isSilent =
+        !Signs.provesFault(symptom.check()) && !CheckClauses.hasImproved(symptom.check());
     // The share of failed requests is outdated once no instance is left to count them.
+    // An instance that is down also says more than the lack of its samples.
     CheckStatus check =
         symptom.component().checks().stream()
             .map(CheckStatus::measured)
-            .filter(Signs::isAllDown)
+            .filter(
+                one ->
+                    Signs.isAllDown(one)
+                        || (isSilent && one.check().isUp() && CheckClauses.gone(one) > 0))
             .findFirst()
             .orElse(symptom.check());
     if (CheckClauses.hasImproved(check) && servesAgain(symptom.component())) {
