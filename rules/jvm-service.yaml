@@ -42,7 +42,10 @@ depends-on:
   host: warn
   database: hard
   cache: soft
-init: { kind: service }
+init:
+  kind: service
+  clusters-by: application    # Micrometer's usual tag, for services that share a job
+  labels-of: process_uptime_seconds{application!=""}
 needs:
   exporter: Micrometer, or the Prometheus Java client
   versions: Micrometer 1.1 to 1.17, client 0.6 to 1.8

@@ -6,7 +6,7 @@ component: kubernetes-deployments
 title: Kubernetes deployments
 description: Every deployment of a Kubernetes cluster, rated by its pods. New ones are found automatically, even if they never start.
 runbook: >-
-  First: `kubectl get deployments -A --field-selector metadata.name=${name}`, then `kubectl describe` for a pod that is not
+  First: `kubectl describe -n NAMESPACE deployment/${name}`, then the same for a pod that is not
   ready. Its events say why.
 parameters:
   kubernetes_ignored:
@@ -54,7 +54,7 @@ checks:
     title: Missing pods
     fault: lacks pods
     unit: pods
-    runbook: "First: `kubectl get events -A --field-selector type=Warning`. A quota, full nodes or crashes keep pods away."
+    runbook: "First: `kubectl get events -n NAMESPACE --field-selector type=Warning`. A quota, full nodes or crashes keep pods away."
     queries:
       wanted: kube_deployment_spec_replicas{deployment="${name}",namespace!~"${kubernetes_ignored}"}
       available: kube_deployment_status_replicas_available{deployment="${name}"}

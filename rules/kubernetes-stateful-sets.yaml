@@ -6,7 +6,7 @@ component: kubernetes-stateful-sets
 title: Kubernetes stateful sets
 description: Every stateful set of a Kubernetes cluster, rated by its pods. New ones are found automatically, even if they never start.
 runbook: >-
-  First: `kubectl get statefulsets -A --field-selector metadata.name=${name}`, then `kubectl describe` for a pod that is not
+  First: `kubectl describe -n NAMESPACE statefulset/${name}`, then the same for a pod that is not
   ready. Its events say why.
 parameters:
   kubernetes_ignored:

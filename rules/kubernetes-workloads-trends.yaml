@@ -87,7 +87,7 @@ checks:
     title: Pods of daemon sets
     fault: lack pods of a daemon set
     unit: pods
-    runbook: "First: `kubectl get daemonsets -A`, then `kubectl get pods -A -o wide` for the nodes that lack a pod."
+    runbook: "First: `kubectl describe -n NAMESPACE daemonset/NAME`, then `kubectl get pods -n NAMESPACE -o wide` for the nodes that lack a pod."
     # As `daemon-sets` in kubernetes-workloads.yaml, but a rollout that makes progress may lack pods, and so may a
     # cordoned node that reboots.
     queries:

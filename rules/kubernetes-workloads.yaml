@@ -89,6 +89,7 @@ checks:
     title: Available deployments
     fault: have a deployment with too few pods
     unit: pods
+    runbook: "First: `kubectl describe -n NAMESPACE deployment/NAME`, then the same for a pod that is not ready."
     queries:
       wanted: kube_deployment_spec_replicas{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}",deployment!~"${kubernetes_rated_apart}"}
       available: kube_deployment_status_replicas_available{job="${kubernetes_state_job}"}
@@ -107,7 +108,7 @@ checks:
     title: Pods of deployments
     fault: lack pods of a deployment
     unit: pods
-    runbook: "First: `kubectl get events -A --field-selector type=Warning`. A quota, full nodes or crashes keep pods away."
+    runbook: "First: `kubectl get events -n NAMESPACE --field-selector type=Warning`. A quota, full nodes or crashes keep pods away."
     queries:
       wanted: kube_deployment_spec_replicas{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}",deployment!~"${kubernetes_rated_apart}"}
       available: kube_deployment_status_replicas_available{job="${kubernetes_state_job}"}
@@ -140,7 +141,7 @@ checks:
     title: Stateful sets
     fault: lack pods of a stateful set
     unit: pods
-    runbook: "First: `kubectl get statefulsets -A`, then `kubectl describe pod` for the pod that is not ready."
+    runbook: "First: `kubectl describe -n NAMESPACE statefulset/NAME`, then the same for the pod that is not ready."
     queries:
       wanted: kube_statefulset_replicas{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}"}
       ready: kube_statefulset_status_replicas_ready{job="${kubernetes_state_job}"}
@@ -158,7 +159,7 @@ checks:
     title: Daemon sets
     fault: lack pods of a daemon set
     unit: pods
-    runbook: "First: `kubectl get daemonsets -A`, then `kubectl get pods -A -o wide` for the nodes that lack a pod."
+    runbook: "First: `kubectl describe -n NAMESPACE daemonset/NAME`, then `kubectl get pods -n NAMESPACE -o wide` for the nodes that lack a pod."
     queries:
       wanted: kube_daemonset_status_desired_number_scheduled{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}"}
       ready: kube_daemonset_status_number_ready{job="${kubernetes_state_job}"}

@@ -6,6 +6,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.cluster.StatusSummary;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.RecordedSamples;
@@ -123,10 +124,69 @@ class StacksTest {
         rules("cart: stack: a, depends-on: { db: %s }; db: stack: a".formatted(impact));
     Files.writeString(
         folder.resolve("cluster.yaml"),
-        "override: { db/up: { exporter: scrape } }",
+        "override: { db/up: { exporter: scrape }, db/errors: { query: unseen, silent: unknown } }",
         StandardOpenOption.APPEND);
 
     assertThat(rate(rules.load(), "db!").rating()).isEqualTo(Rating.WARNING);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"app, hosts", "other, hosts shop"})
+  void evaluate_fullDisk_explainsOnlyTheRoutesThatAreServedThere(String machine, String causes) {
+    Cluster cluster =
+        new RuleFolder(folder)
+            .cluster(
+                """
+     components:
+       hosts:
+         machines: true
+         voters: 2
+         checks: { disk: { query: full, healthy: value == 0, combine: worst } }
+       shop:
+         stack: a
+         jobs: shop
+         voters: 1
+         depends-on: { hosts: maybe }
+         checks: { routes: { query: errors, by: route, healthy: value == 0, symptom: true } }
+     """)
+            .load();
+    List<Sample> samples = new ArrayList<>();
+    samples.add(
+        new Sample(Labels.of("up", "job", "shop", "instance", "app"), 1, NOW.toEpochMilli()));
+    samples.add(new Sample(Labels.of("errors", "route", "/buy"), 1, NOW.toEpochMilli()));
+    for (String name : List.of("app", "other")) {
+      samples.add(
+          new Sample(
+              Labels.of("full", "instance", name),
+              name.equals(machine) ? 1 : 0,
+              NOW.toEpochMilli()));
+    }
+
+    assertThat(cluster.evaluate(RecordedSamples.of(samples, NOW)).rootCauses())
+        .extracting(RootCause::id)
+        .containsExactlyInAnyOrder(causes.split(" ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shop, shop", "'a; reboot', NAMESPACE", "$1, NAMESPACE", "--all, NAMESPACE"})
+  void firstStep_namespaceOfAFault_isInsertedOnlyIfPlain(String namespace, String inserted) {
+    Cluster cluster =
+        new RuleFolder(folder)
+            .cluster(
+                """
+     components:
+       pods:
+         runbook: "First: `kubectl logs -n NAMESPACE POD` for that POD."
+         checks: { crashes: { query: crashes, by: [namespace, pod], voters: 1, healthy: value == 0 } }
+     """)
+            .load();
+    Sample crash =
+        new Sample(
+            Labels.of("crashes", "namespace", namespace, "pod", "db-0"), 1, NOW.toEpochMilli());
+    ClusterStatus status = cluster.evaluate(RecordedSamples.of(List.of(crash), NOW));
+
+    assertThat(StatusSummary.of(status).firstStep(status.rootCauses().get(0)))
+        .isEqualTo("First: `kubectl logs -n %s db-0` for that POD.", inserted);
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.evidence.CheckClauses;
+import dev.panopticon.core.evidence.KubectlCommands;
 import dev.panopticon.core.evidence.ProbeSteps;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
@@ -220,11 +221,13 @@ final class ComponentFaults {
     }
     // Checks inherit the runbook of their component, which is the least specific.
     String general = status.component().about().runbook();
-    return checks.stream()
-        .map(check -> check.check().about().runbook())
-        .filter(runbook -> !runbook.isBlank() && !runbook.equals(general))
-        .findFirst()
-        .orElse(general);
+    for (CheckStatus check : checks) {
+      String own = check.check().about().runbook();
+      if (!own.isBlank() && !own.equals(general)) {
+        return KubectlCommands.complete(own, check);
+      }
+    }
+    return failing.isEmpty() ? general : KubectlCommands.complete(general, failing.get(0));
   }
 
   /** Starts a sentence, but keeps the spelling of a name such as {@code etcd}. */

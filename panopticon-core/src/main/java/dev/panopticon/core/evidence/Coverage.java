@@ -45,6 +45,18 @@ public record Coverage(List<Check> targets, Set<String> ignored, List<String> sw
   /** The labels that name the namespace of a target. */
   public static final List<String> NAMESPACE = List.of("namespace", "kubernetes_namespace");
 
+  /** The other labels that usually name the stack of a target, the best one first. */
+  public static final List<String> TEAM =
+      List.of(
+          "stack",
+          "team",
+          "project",
+          "product",
+          "squad",
+          "tenant",
+          "owner",
+          "app_kubernetes_io_part_of");
+
   private static final String JOB = "job";
 
   /**

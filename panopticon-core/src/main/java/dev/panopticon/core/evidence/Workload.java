@@ -23,11 +23,14 @@ public record Workload(String namespace, String kind, String name) {
   /** The kind of a daemon set. */
   public static final String DAEMON_SET = "daemonset";
 
+  /** The label for the container of a target. */
+  public static final String CONTAINER = "container";
+
   /** The labels that name the pod of a target. */
   public static final List<String> POD =
       List.of("pod", "kubernetes_pod_name", "k8s_pod_name", "k8s.pod.name");
 
-  private static final List<String> KINDS = List.of(DEPLOYMENT, STATEFUL_SET, DAEMON_SET);
+  static final List<String> KINDS = List.of(DEPLOYMENT, STATEFUL_SET, DAEMON_SET);
 
   /**
    * A group for each kind. The hash of a replica set is no word, unlike "exporter" in
@@ -61,7 +64,7 @@ public record Workload(String namespace, String kind, String name) {
 
   /** Returns whether targets have a label that kube-state-metrics does not give their workload. */
   public static boolean lacksLabel(String label) {
-    return Coverage.namesApplication(label) || label.equals("endpoint");
+    return Coverage.namesApplication(label) || label.equals("endpoint") || label.equals(CONTAINER);
   }
 
   /** Returns whether it is of this kind. */

@@ -5,6 +5,7 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.cluster.StatusSummary;
+import dev.panopticon.core.evidence.KubectlCommands;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.text.Text;
 import dev.panopticon.core.watch.Round;
@@ -149,7 +150,7 @@ final class AlertTexts {
     return component.checks().stream()
         .filter(check -> !check.rating().isHealthy())
         .filter(check -> check.rating() == rating)
-        .map(check -> check.check().about().runbook())
+        .map(check -> KubectlCommands.complete(check.check().about().runbook(), check))
         .filter(runbook -> !runbook.isEmpty())
         .findFirst()
         .orElseGet(() -> component.component().about().runbook());

@@ -75,6 +75,21 @@ final class Backends {
     return found.entrySet().stream().map(one -> new Backend(one.getKey(), one.getValue())).toList();
   }
 
+  /** Returns the components that are clearly a backend of a proxy among them. */
+  static List<DraftComponent> among(
+      List<DraftComponent> all, Inventory inventory, ServerQueries server) throws DraftException {
+    Calls calls = new Calls(inventory);
+    List<DraftComponent> services = all.stream().filter(DraftComponent::isApplication).toList();
+    List<DraftComponent> found = new ArrayList<>();
+    for (DraftComponent proxy : all.stream().filter(one -> one.kind() == Kind.PROXY).toList()) {
+      of(proxy, inventory, server).stream()
+          .map(backend -> backend.resolve(calls, services))
+          .filter(matches -> matches.size() == 1)
+          .forEach(found::addAll);
+    }
+    return found;
+  }
+
   /** Returns whether a metric says which backends of a proxy work. */
   static boolean isHealth(Inventory inventory, String metric) {
     return inventory

@@ -186,9 +186,18 @@ final class Calls {
     }
     Set<Job> all = new TreeSet<>(callers);
     all.addAll(component.jobs());
-    String where = TargetKeys.where(component.jobs(), inventory.targets(all));
-    return component.withCheckKey(
-        CALLERS, TargetKeys.WHERE, new Line(where, "this service and those that call it"));
+    List<Job> jobs = component.jobs();
+    Line own = component.keys().get(TargetKeys.WHERE);
+    Line wider =
+        TargetKeys.inNamespaces(jobs, inventory.targets(jobs)).equals(own)
+            ? TargetKeys.inNamespaces(jobs, inventory.targets(all))
+            : Line.of(TargetKeys.where(jobs, inventory.targets(all)));
+    return wider.equals(own)
+        ? component
+        : component.withCheckKey(
+            CALLERS,
+            TargetKeys.WHERE,
+            new Line(wider.yaml(), "this service and those that call it"));
   }
 
   private static DraftComponent withHostNames(DraftComponent component, Set<String> hosts) {

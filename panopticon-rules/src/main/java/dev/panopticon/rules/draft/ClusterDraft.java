@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 public final class ClusterDraft {
   private static final int MAX_NAMED = 50;
   private static final int MAX_JOB_LINES = 16;
-  private static final String NAMESPACE = "namespace";
+
   private static final int MAX_UNFINISHED = 5;
 
   private final String cluster;
@@ -78,11 +78,14 @@ public final class ClusterDraft {
     all.replaceAll(inventory.applications()::withSecondProtocol);
     all.replaceAll(component -> LogCommands.add(component, inventory));
     all = Backends.markProxies(inventory, BatchChecks.add(inventory, server, all));
-    List<DraftComponent> chosen = families.choose(GatewayChecks.add(inventory, server, all));
-    List<DraftComponent> sized = new Workloads(inventory, server, packs).apply(chosen, families);
-    if (where.containsKey(NAMESPACE)
-        && sized.stream().noneMatch(one -> one.kind() == Kind.MACHINES)) {
-      addNodes(source, where, inventory, sized);
+    all = GatewayChecks.add(inventory, server, all);
+    if (server.isOneNamespace()) {
+      all = Surroundings.add(all, inventory, server.inAllNamespaces(), packs);
+    }
+    List<DraftComponent> sized =
+        new Workloads(inventory, server, packs).apply(families.choose(all, inventory), families);
+    if (!server.isOneNamespace()) {
+      sized.replaceAll(one -> TargetKeys.inItsNamespace(one, inventory));
     }
     sized.sort(Comparator.comparing(DraftComponent::kind).thenComparing(DraftComponent::id));
     Calls calls = Calls.of(inventory, server, sized);
@@ -119,29 +122,6 @@ public final class ClusterDraft {
   public static ClusterDraft of(String cluster, SampleSource source, Map<String, String> where)
       throws DraftException {
     return new ClusterDraft(cluster, source, where);
-  }
-
-  /** The pods of a namespace run on nodes whose exporters are in another namespace, or in none. */
-  private static void addNodes(
-      SampleSource source,
-      Map<String, String> where,
-      Inventory inventory,
-      List<DraftComponent> components) {
-    Map<String, String> wider = new LinkedHashMap<>(where);
-    wider.remove(NAMESPACE);
-    try {
-      ClusterDraft site = of("site", source, wider);
-      for (DraftComponent nodes : site.components) {
-        if (nodes.kind() == Kind.MACHINES) {
-          inventory.adopt(site.inventory, nodes.jobs());
-          Line own = TargetKeys.inNamespaces(nodes.jobs(), inventory);
-          String id = Ids.free(nodes.id(), components.stream().map(DraftComponent::id).toList());
-          components.add(nodes.withId(id).withKey(TargetKeys.WHERE, own));
-        }
-      }
-    } catch (DraftException failed) {
-      inventory.leaveOut("the nodes", String.valueOf(failed.getMessage()));
-    }
   }
 
   /**

@@ -157,7 +157,7 @@ final class DraftComparison {
                 !needsItsOwn
                     || !ratesMore(one, component)
                     || isNamesake(one, component)
-                    || (one.source().map().has(TargetKeys.WHERE) && lacksNamespace(one, component)))
+                    || (one.source().map().has(TargetKeys.WHERE) && lacksLabel(one, component)))
         .min(
             Comparator.comparing(
                     (LoadedComponent one) ->
@@ -165,9 +165,13 @@ final class DraftComparison {
                 .thenComparing(one -> !isNamesake(one, component)));
   }
 
-  private static boolean lacksNamespace(LoadedComponent old, DraftComponent component) {
-    return component.jobs().get(0).where().containsKey("namespace")
-        && !old.source().map().section(TargetKeys.WHERE).has("namespace");
+  /**
+   * Returns whether a part of a job is selected by a label that a component of the file does not
+   * use.
+   */
+  private static boolean lacksLabel(LoadedComponent old, DraftComponent component) {
+    return !component.jobs().get(0).where().keySet().stream()
+        .allMatch(old.source().map().section(TargetKeys.WHERE)::has);
   }
 
   private static boolean isNamesake(LoadedComponent old, DraftComponent component) {
@@ -288,15 +292,48 @@ final class DraftComparison {
           "%s: the backend of %s has another name; write `behind: %s`"
               .formatted(at(keys.keyPlace(Edges.BEHIND)), id, proxies));
     }
+    String where = component.keys().getOrDefault(TargetKeys.WHERE, Line.of("")).yaml();
     if (!ratesMore(old, component)) {
       differentCount(component, old.component())
           .ifPresent(one -> edits.add(one + "; if that is intended, change it at " + at));
-    } else if (lacksNamespace(old, component)) {
+    } else if (isMainPart(component, old)) {
       edits.add(
-          "%s: %s rates several namespaces as one; add `namespace: NAME` under `where`, and update again"
-              .formatted(at, id));
+          "%s: %s rates several namespaces, teams or services as one; write `where: %s`, and update again"
+              .formatted(at, id, where));
+    }
+    if (!where.isEmpty() && keys.has(TargetKeys.WHERE) && hasUnreadTarget(component)) {
+      edits.add(
+          "%s: %s has new instances; write `where: %s`"
+              .formatted(at(keys.keyPlace(TargetKeys.WHERE)), id, where));
     }
     return edits;
+  }
+
+  /**
+   * Of the parts of a job that a component of the file rates as one, it keeps one in its own stack.
+   */
+  private boolean isMainPart(DraftComponent part, LoadedComponent old) {
+    List<DraftComponent> parts =
+        wanted.stream()
+            .filter(one -> old.equals(counterparts.get(one.id())) && lacksLabel(old, one))
+            .toList();
+    Line stack = Line.of(old.source().map().text(STACK));
+    return parts.size() > 1
+        && parts.stream()
+            .filter(one -> stack.equals(one.keys().get(STACK)))
+            .findFirst()
+            .orElse(parts.get(0))
+            .equals(part);
+  }
+
+  private boolean hasUnreadTarget(DraftComponent component) {
+    List<Selector> read =
+        askingAbout(component).stream()
+            .flatMap(one -> jobs.getOrDefault(one.component().id(), Map.of()).values().stream())
+            .toList();
+    return component.jobs().get(0).where().containsKey("instance")
+        && draft.inventory().targets(component.jobs()).stream()
+            .anyMatch(target -> read.stream().noneMatch(one -> one.matches(target.labels())));
   }
 
   /** Returns whether a component of the file reads a target of one of some jobs. */
@@ -412,7 +449,7 @@ final class DraftComparison {
             .flatMap(
                 one ->
                     Stream.ofNullable(counterparts.get(one.id()))
-                        .filter(old -> !lacksNamespace(old, one)))
+                        .filter(old -> !lacksLabel(old, one)))
             .flatMap(old -> old.source().map().get(STACK).stream())
             .flatMap(Node::scalars)
             .map(Node.Scalar::text)

@@ -140,7 +140,8 @@ final class Families {
    * @param components the components for the jobs of the server
    * @return these components, without what the families rate instead
    */
-  List<DraftComponent> choose(List<DraftComponent> components) throws DraftException {
+  List<DraftComponent> choose(List<DraftComponent> components, Inventory inventory)
+      throws DraftException {
     List<DraftComponent> rest = new ArrayList<>(components);
     Optional<Pack> calls = sourceOfCalls();
     List<Pack> workloads = bySize(source -> !source.findsCalls() && !isOfJobs(source));
@@ -159,7 +160,12 @@ final class Families {
       }
     } else {
       for (Pack source : bySize(Families::isOfJobs)) {
-        List<DraftComponent> members = rest.stream().filter(one -> isMember(one, source)).toList();
+        List<DraftComponent> members =
+            new ArrayList<>(rest.stream().filter(one -> isMember(one, source)).toList());
+        if (members.size() >= MANY) {
+          // Only a component of its own can be behind a proxy.
+          members.removeAll(Backends.among(rest, inventory, server));
+        }
         if (members.size() >= MANY) {
           rest.removeAll(members);
           replaced.addAll(members);

@@ -42,6 +42,9 @@ final class Inventory {
   /** The jobs that have series of a selector. */
   private final Map<String, NavigableSet<Job>> found = new HashMap<>();
 
+  /** The jobs that have no metric of a pack now. */
+  private final Set<Job> knownFromThePast = new TreeSet<>();
+
   private Inventory(ServerQueries server, Optional<String> machineLabel, PackMetrics metrics) {
     this.server = server;
     this.machineLabel = machineLabel;
@@ -97,6 +100,15 @@ final class Inventory {
   /** Adds jobs that were found outside the selected series. */
   void adopt(Inventory other, List<Job> jobs) {
     add(other.targets(jobs));
+    other.found.forEach(
+        (selector, all) ->
+            all.stream()
+                .filter(jobs::contains)
+                .forEach(found.computeIfAbsent(selector, key -> new TreeSet<>())::add));
+  }
+
+  void remove(List<Job> jobs) {
+    jobs.forEach(targets::remove);
   }
 
   Applications applications() {
@@ -144,6 +156,8 @@ final class Inventory {
       split = JobParts.of(server, pack, split, systemsOf);
     }
     split = SharedJobs.splitEach(split, SharedJobs::byNamespace);
+    Optional<Shapes> shapes = Shapes.read();
+    split = SharedJobs.splitEach(split, job -> shared.byTeam(job, metrics::isOfStack, shapes));
     split = ProbedPorts.split(packs, split, systemsOf);
     add(JobParts.withoutSidecars(server, split));
     attribute(now, jobs());
@@ -170,7 +184,8 @@ final class Inventory {
           "the server does not list them, or takes too long");
     }
     attribute(now, jobs());
-    attribute(past, unknown());
+    knownFromThePast.addAll(unknown());
+    attribute(past, knownFromThePast);
   }
 
   /** Adds jobs. One whose targets all fell silent is an outage; any other may have been removed. */
@@ -304,6 +319,15 @@ final class Inventory {
         || applications
             .counter(job)
             .filter(one -> one.fit() != ServiceCounter.Fit.GUESS)
+            .isPresent();
+  }
+
+  /** Returns whether a job counts its requests, but no longer with a metric of a pack. */
+  boolean hasRenamedCounter(Job job) {
+    return knownFromThePast.contains(job)
+        && applications
+            .counter(job)
+            .filter(one -> one.fit() == ServiceCounter.Fit.REQUESTS)
             .isPresent();
   }
 

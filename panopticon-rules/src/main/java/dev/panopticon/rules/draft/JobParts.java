@@ -6,9 +6,11 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.loader.InitHints;
+import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.probe.Selectors;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,9 +61,16 @@ final class JobParts {
     }
     List<String> selectors = pack.parameters().stream().map(RulePack.Parameter::foundBy).toList();
     Set<Job> jobs =
-        all.stream()
-            .filter(one -> selectors.stream().anyMatch(systems.apply(one)::contains))
-            .map(Target::job)
+        SharedJobs.byJob(all).stream()
+            .filter(
+                own ->
+                    pack.kind() == Kind.SERVICE
+                        ? own.stream()
+                            .allMatch(one -> systems.apply(one).isEmpty() && !mayMove(one))
+                        : own.stream()
+                            .map(systems)
+                            .anyMatch(found -> !Collections.disjoint(found, selectors)))
+            .map(own -> own.get(0).job())
             .collect(Collectors.toSet());
     if (jobs.isEmpty()) {
       return all;
@@ -69,6 +78,13 @@ final class JobParts {
     JobParts parts = new JobParts(server, pack.hints());
     return SharedJobs.splitEach(
         all, own -> jobs.contains(own.get(0).job()) ? parts.split(own) : own);
+  }
+
+  /**
+   * The instances of a service cannot be listed if each release gives them new names or addresses.
+   */
+  private static boolean mayMove(Target target) {
+    return target.isPod() || (!target.isCurrent() && target.instance().matches("[0-9.:]+"));
   }
 
   /** Limits the jobs that also scrape a sidecar to the endpoints of their other targets. */

@@ -147,7 +147,9 @@ final class PackChoice {
     if (known.map(one -> applications.countsProbes(one, job)).orElse(isBetter)) {
       chosen.removeIf(one -> !one.hints().requests().isEmpty());
       chosen.add(0, pack);
-    } else if (known.filter(one -> applications.worksElsewhere(one, job)).isPresent()) {
+    } else if (known
+        .filter(one -> applications.worksElsewhere(one, job) || inventory.hasRenamedCounter(job))
+        .isPresent()) {
       chosen.add(pack);
     }
   }
@@ -369,9 +371,10 @@ final class PackChoice {
     String name = Ids.ofUnknownJob(choice.jobs().get(0).name().replaceFirst(".*/", ""));
     String namespace = Target.common(targets, Target::namespace).map(Ids::of).orElse("");
     String own =
-        name.replaceFirst("-" + namespace + "$", "")
+        name.replaceFirst("(-metrics)?(-" + namespace + ")?$", "")
             .replaceFirst("^" + choice.base().id() + "(-|$)", "");
-    return (choice.base().about().title() + " " + own).strip()
+    String system = choice.base().about().title();
+    return (own.equalsIgnoreCase(system) ? system : system + " " + own).strip()
         + (namespace.isEmpty() ? "" : " in " + namespace);
   }
 

@@ -26,7 +26,10 @@ final class ServerQueries {
    */
   private static final Query NEVER_EMPTY = Query.of("absent(panopticon_no_such_metric)");
 
+  private static final String NAMESPACE = "namespace";
+
   private final SampleSource source;
+  private final Map<String, String> where;
   private final List<LabelMatcher> matchers;
 
   /**
@@ -36,6 +39,7 @@ final class ServerQueries {
    */
   ServerQueries(SampleSource source, Map<String, String> where) {
     this.source = source;
+    this.where = new LinkedHashMap<>(where);
     this.matchers =
         where.entrySet().stream()
             .map(label -> new LabelMatcher(label.getKey(), List.of(label.getValue())))
@@ -63,6 +67,16 @@ final class ServerQueries {
     } catch (DraftException refused) {
       return Optional.empty();
     }
+  }
+
+  boolean isOneNamespace() {
+    return where.containsKey(NAMESPACE);
+  }
+
+  ServerQueries inAllNamespaces() {
+    Map<String, String> wider = new LinkedHashMap<>(where);
+    wider.remove(NAMESPACE);
+    return new ServerQueries(source, wider);
   }
 
   /** Returns the source, which does not add the labels of the cluster to queries. */

@@ -6,15 +6,18 @@ import static dev.panopticon.core.evidence.Coverage.NAMESPACE;
 import static dev.panopticon.core.evidence.Coverage.RELEASE;
 
 import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.Workload;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -41,6 +44,8 @@ final class SharedJobs {
   static boolean selectsParts(String label) {
     return label.equals(PushedJobs.EXPORTED_JOB)
         || NAMESPACE.contains(label)
+        || Coverage.TEAM.contains(label)
+        || label.equals(Workload.CONTAINER)
         || Coverage.namesApplication(label);
   }
 
@@ -48,7 +53,7 @@ final class SharedJobs {
   List<Target> split(List<Target> targets) {
     Collection<List<Target>> parts = parts(targets, APPLICATION);
     if (!isShared(targets.get(0).job().label())) {
-      return areSeveral(parts) && !areOneSystem(parts) ? flatten(parts) : targets;
+      return areSeveral(parts) && !areOneSystem(parts) ? flatten(parts) : byContainer(targets);
     }
     List<Target> all = flatten(parts);
     for (List<String> labels : List.of(RELEASE, NAMESPACE, COMPONENT)) {
@@ -63,16 +68,54 @@ final class SharedJobs {
     return all;
   }
 
+  /** A PodMonitor may select several workloads, and copies none of the labels of their pods. */
+  private List<Target> byContainer(List<Target> targets) {
+    Collection<List<Target>> parts = parts(targets, List.of(Workload.CONTAINER));
+    List<String> workloads =
+        parts.stream()
+            .flatMap(
+                part ->
+                    Target.values(
+                        part, one -> Workload.ofPod(one.labels()).map(Workload::name).orElse(""))
+                        .stream())
+            .toList();
+    boolean areApart = !workloads.contains("") && Set.copyOf(workloads).size() == workloads.size();
+    return areApart && areSeveral(parts) && targets.stream().map(systems).allMatch(Set::isEmpty)
+        ? flatten(parts)
+        : targets;
+  }
+
   /** Splits the pods of a job by namespace: a ServiceMonitor gives all namespaces the same job. */
   static List<Target> byNamespace(List<Target> targets) {
-    Collection<List<Target>> parts = parts(targets, NAMESPACE);
+    return targets.stream().allMatch(Target::isPod) ? by(NAMESPACE, targets) : targets;
+  }
+
+  /**
+   * Splits a job that has the services, stores or probes of several teams. Their machines stay
+   * together.
+   */
+  List<Target> byTeam(List<Target> targets, Predicate<String> isOfStack, Optional<Shapes> shapes) {
+    List<String> found = targets.stream().flatMap(one -> systems.apply(one).stream()).toList();
+    boolean isAgent =
+        shapes.filter(all -> all.matches("exporters", targets.get(0).job().name())).isPresent();
+    return (found.isEmpty() ? !isAgent : found.stream().allMatch(isOfStack))
+        ? by(Coverage.TEAM, targets)
+        : targets;
+  }
+
+  /** Splits a job by the first of some labels, if all current targets have one of them. */
+  private static List<Target> by(List<String> labels, List<Target> targets) {
+    Collection<List<Target>> parts = parts(targets, labels);
     if (!areSeveral(parts)
-        || !targets.stream().allMatch(one -> one.isPod() && !one.namespace().isEmpty())) {
+        || targets.stream()
+            .anyMatch(one -> one.isCurrent() && Coverage.first(labels, one.labels()).isEmpty())) {
       return targets;
     }
     String name = targets.get(0).job().name();
     return flatten(parts).stream()
-        .map(one -> one.in(one.job().part(name + "-" + one.namespace(), Map.of())))
+        .map(
+            one ->
+                one.in(one.job().part(name + "-" + Coverage.first(labels, one.labels()), Map.of())))
         .toList();
   }
 

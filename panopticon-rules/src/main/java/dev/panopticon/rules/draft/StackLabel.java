@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft;
 
+import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.internal.loader.Kind;
@@ -22,18 +23,11 @@ final class StackLabel {
 
   /** The usual labels, the best first. */
   private static final List<String> USUAL =
-      List.of(
-          "stack",
-          "namespace",
-          "kubernetes_namespace",
-          "k8s_namespace_name",
-          "team",
-          "project",
-          "product",
-          "squad",
-          "tenant",
-          "owner",
-          "app_kubernetes_io_part_of");
+      Stream.concat(
+              Stream.of("stack", "namespace", "kubernetes_namespace", "k8s_namespace_name"),
+              Coverage.TEAM.stream())
+          .distinct()
+          .toList();
 
   /** Labels that say where or what a target is, and not what it belongs to. */
   private static final Pattern OTHER =
@@ -178,10 +172,9 @@ final class StackLabel {
   DraftComponent addToFamily(DraftComponent family, String namespaceLabel, Set<String> namespaces) {
     boolean isByNamespace = label.contains("namespace") && !namespaces.isEmpty();
     Set<String> all = new TreeSet<>(isByNamespace ? stacks : of(family));
-    // A member outside these stacks is in all of them. That suits a store in a namespace of its
-    // own.
-    if (isByNamespace && !family.has("kubernetes-stateful-sets")) {
-      all.addAll(namespaces);
+    if (isByNamespace) {
+      // A stateful set in a namespace without services is probably a shared store.
+      all.addAll(family.has("kubernetes-stateful-sets") ? Set.of(Position.ALL) : namespaces);
     }
     String each =
         "{ labels: %s }".formatted(YamlValues.name(isByNamespace ? namespaceLabel : label));
@@ -189,7 +182,7 @@ final class StackLabel {
         family
             .withKey("stack", Line.of(YamlValues.names(all)))
             .withKey("init", Line.of("{ kind: service }"));
-    return all.size() > 1 ? service.withKey("each", Line.of(each)) : service;
+    return isByNamespace || all.size() > 1 ? service.withKey("each", Line.of(each)) : service;
   }
 
   /** Says how the site was divided, or how to divide a large one. */

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft;
 
+import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -37,9 +38,26 @@ final class TargetKeys {
     return YamlValues.map(where);
   }
 
-  /** Returns the labels that select some jobs in the namespaces where they are now. */
-  static Line inNamespaces(List<Job> jobs, Inventory inventory) {
+  /**
+   * Limits a service or store to the namespace of its pods, so that a later namesake is a new
+   * component.
+   */
+  static DraftComponent inItsNamespace(DraftComponent component, Inventory inventory) {
+    List<Job> jobs = component.jobs();
     List<Target> targets = inventory.targets(jobs);
+    boolean isWorkload =
+        (component.isApplication() || component.kind() == Kind.STORE)
+            && jobs.stream().noneMatch(Job::pushes)
+            && targets.stream().allMatch(Target::isPod)
+            && Target.common(targets, Target::namespace).isPresent();
+    Line old = component.keys().get(WHERE);
+    return isWorkload && (old == null || old.equals(Line.of(where(jobs, targets))))
+        ? component.withKey(WHERE, inNamespaces(jobs, targets))
+        : component;
+  }
+
+  /** Returns the labels that select some jobs in the namespaces of some targets. */
+  static Line inNamespaces(List<Job> jobs, List<Target> targets) {
     boolean isOlder =
         targets.stream().anyMatch(one -> !one.namespace().equals(one.labels().value("namespace")));
     String label = isOlder ? "kubernetes_namespace" : "namespace";

@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -28,6 +30,9 @@ import java.util.stream.Collectors;
 final class Workloads {
   private static final String NODES = "count by (node) (kube_node_info)";
 
+  private static final String AVAILABLE =
+      "kube_deployment_status_replicas_available{namespace!~\"${kubernetes_ignored}\"}";
+  private static final String WANTED = "kube_deployment_spec_replicas{deployment=~\"${%s}\"}";
   private static final String UNSCRAPED =
       "sum(min_over_time(kube_daemonset_status_number_ready{%s}[5m]))"
           + " - on () group_right () count by (job) (up{%s})";
@@ -45,14 +50,15 @@ final class Workloads {
   private final Map<String, Pack> additions = new HashMap<>();
 
   private final boolean hasNodes;
-
+  private final boolean isOneNamespace;
   private final KnownWorkloads known;
 
   Workloads(Inventory inventory, ServerQueries server, Collection<Pack> packs)
       throws DraftException {
     this.inventory = inventory;
     packs.forEach(one -> additions.putIfAbsent(one.hints().addsTo(), one));
-    this.hasNodes = !server.ask(NODES).isEmpty();
+    this.hasNodes = !server.inAllNamespaces().ask(NODES).isEmpty();
+    this.isOneNamespace = server.isOneNamespace();
     this.known = new KnownWorkloads(inventory, server);
   }
 
@@ -85,7 +91,7 @@ final class Workloads {
         length += name.length() + 1;
         own = withDeployment(component, name);
         if (all.size() > 1) {
-          own = own.withKey(TargetKeys.WHERE, TargetKeys.inNamespaces(own.jobs(), inventory));
+          own = own.withKey(TargetKeys.WHERE, TargetKeys.inNamespaces(own.jobs(), targets));
         }
       } else if ((own.kind() == Kind.STORE || workload.is(Workload.STATEFUL_SET))
           && canJoin(own, "workloads")) {
@@ -113,9 +119,50 @@ final class Workloads {
         one ->
             ratedApart(one)
                 .filter(name -> !rated.isEmpty())
-                .map(name -> one.withParameter(name, names))
+                .map(
+                    name ->
+                        (isOneNamespace ? one : one.withCheck("namesakes", namesakes(name, found)))
+                            .withParameter(name, names))
                 .orElse(one));
     return changed;
+  }
+
+  /**
+   * Returns the check for later deployments that only share their name with one that has a
+   * component.
+   */
+  private static Map<String, Line> namesakes(String parameter, Set<Workload> rated) {
+    Map<String, Set<String>> byNamespace = new TreeMap<>();
+    rated.forEach(
+        one ->
+            byNamespace.computeIfAbsent(one.namespace(), key -> new TreeSet<>()).add(one.name()));
+    StringBuilder query = new StringBuilder(WANTED.formatted(parameter));
+    byNamespace.forEach(
+        (namespace, names) -> {
+          String known =
+              " unless kube_deployment_spec_replicas{%s,%s}"
+                  .formatted(
+                      new LabelMatcher("namespace", List.of(namespace)),
+                      new LabelMatcher("deployment", List.copyOf(names)));
+          // Those that do not fit are rated twice, which still gives one cause.
+          query.append(query.length() + known.length() < MAX_LIST_LENGTH / 2 ? known : "");
+        });
+    Map<String, Line> check = new LinkedHashMap<>();
+    check.put("title", Line.of("Deployments of these names in other namespaces"));
+    check.put("fault", Line.of("have a deployment without pods"));
+    check.put(
+        "queries",
+        Line.of(
+            "{ available: %s, wanted: %s }"
+                .formatted(YamlValues.quoted(AVAILABLE), YamlValues.quoted(query.toString()))));
+    check.put(TargetKeys.BY, Line.of("[namespace, deployment]"));
+    check.put("join-on", Line.of("[instance, namespace, deployment]"));
+    check.put(VOTERS, Line.of("0"));
+    check.put("absent", Line.of("0"));
+    check.put("healthy", Line.of("available > 0 || wanted == 0"));
+    check.put("combine", Line.of("worst"));
+    check.put("for", Line.of("5m"));
+    return check;
   }
 
   private List<Workload> deployments(String name) {

@@ -94,7 +94,7 @@ final class ClusterReader {
       return Optional.empty();
     }
     if (rules.families().isEmpty()) {
-      components = Stacks.withGuesses(components, any -> false);
+      components = Stacks.withGuesses(components, Map.of());
     }
     List<Component> rated = components.stream().map(LoadedComponent::component).toList();
     Cluster cluster =

@@ -64,7 +64,12 @@ final class Expansion {
     breakCycles();
     findings.forEach(this::addCalls);
     components.replaceAll(this::finish);
-    Stacks.withGuesses(loaded(), ids::isMember)
+    Map<String, Stacks.Membership> families = new HashMap<>();
+    for (Family family : rules.families().values()) {
+      Stacks.Membership own = new Stacks.Membership(family, !found(family).calls().isEmpty());
+      ids.members(family.id()).forEach(member -> families.put(member.id(), own));
+    }
+    Stacks.withGuesses(loaded(), families)
         .forEach(one -> components.put(one.component().id(), one.component()));
   }
 

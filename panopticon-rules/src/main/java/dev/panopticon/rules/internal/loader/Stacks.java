@@ -4,6 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.mapping.MappingReader;
@@ -15,8 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,8 +33,16 @@ final class Stacks {
   private static final Pattern ENTRANCE =
       Pattern.compile("(.*-)?(front|frontend|storefront|gateway|web|www|ui|bff)(-.*)?");
 
+  /** What the guesses need to know of the family of a member. */
+  record Membership(Family family, boolean hasCalls) {}
+
   private record Part(
-      Component component, Kind kind, boolean isUsedByPods, List<String> stacks, boolean isMember) {
+      Component component,
+      Kind kind,
+      boolean isUsedByPods,
+      List<String> stacks,
+      boolean isMember,
+      boolean hasCalls) {
     String id() {
       return component.id();
     }
@@ -48,8 +58,12 @@ final class Stacks {
   /** The services that a proxy is known to pass requests to. */
   private final Set<Part> backends;
 
-  private Stacks(Collection<LoadedComponent> all, Predicate<String> isMember) {
-    all.forEach(one -> parts.put(one.component().id(), part(one, isMember)));
+  private Stacks(Collection<LoadedComponent> all, Map<String, Membership> families) {
+    all.forEach(
+        one ->
+            parts.put(
+                one.component().id(),
+                part(one, Optional.ofNullable(families.get(one.component().id())))));
     byKind = parts.values().stream().collect(Collectors.groupingBy(Part::kind));
     backends =
         all(Kind.PROXY).flatMap(proxy -> known(proxy, Kind.SERVICE)).collect(Collectors.toSet());
@@ -58,13 +72,14 @@ final class Stacks {
   /**
    * Returns the components with their guesses.
    *
-   * @param isMember returns whether an id is that of a family's member
+   * @param families the family of each member, by the member's id
    */
-  static List<LoadedComponent> withGuesses(List<LoadedComponent> all, Predicate<String> isMember) {
+  static List<LoadedComponent> withGuesses(
+      List<LoadedComponent> all, Map<String, Membership> families) {
     if (all.stream().noneMatch(one -> one.source().map().has(KEY))) {
       return all;
     }
-    Stacks stacks = new Stacks(all, isMember);
+    Stacks stacks = new Stacks(all, families);
     return all.stream()
         .map(
             one ->
@@ -87,22 +102,38 @@ final class Stacks {
     return names;
   }
 
-  private static Part part(LoadedComponent loaded, Predicate<String> isMember) {
+  private static Part part(LoadedComponent loaded, Optional<Membership> family) {
     Mapping keys = loaded.source().map();
     Component component = loaded.component();
     MappingReader hints = new MappingReader(keys.section("init"), new Problems());
     List<String> stacks = read(new MappingReader(keys, new Problems()));
-    List<String> labelled =
-        stacks.stream()
-            .filter(
-                one -> component.stacks().contains(one) || component.labels().containsValue(one))
-            .toList();
+    boolean isInherited =
+        family
+            .filter(one -> one.family().template().source().map().get(KEY).equals(keys.get(KEY)))
+            .isPresent();
     return new Part(
         component,
         hints.oneOf("kind", List.of(Kind.values())).orElseGet(() -> defaultKind(component, keys)),
         hints.flag("used-by-pods", false),
-        isMember.test(component.id()) && !labelled.isEmpty() ? labelled : stacks,
-        isMember.test(component.id()));
+        isInherited && !stacks.isEmpty() ? ofMember(component, stacks) : stacks,
+        family.isPresent(),
+        family.filter(Membership::hasCalls).isPresent());
+  }
+
+  /**
+   * A member is in the stack that its label names. If that is not listed but {@code all} is, it is
+   * shared.
+   */
+  private static List<String> ofMember(Component member, List<String> listed) {
+    Set<String> named = new TreeSet<>(member.stacks());
+    listed.stream().filter(member.labels()::containsValue).forEach(named::add);
+    if (named.isEmpty() && listed.size() > 1) {
+      Coverage.TEAM.stream()
+          .flatMap(label -> Stream.ofNullable(member.labels().get(label)))
+          .forEach(named::add);
+    }
+    boolean isShared = listed.contains(Position.ALL) && !listed.containsAll(named);
+    return isShared ? List.of(Position.ALL) : named.isEmpty() ? listed : List.copyOf(named);
   }
 
   private static Kind defaultKind(Component component, Mapping keys) {
@@ -131,7 +162,7 @@ final class Stacks {
     boolean knowsServices = known(part, Kind.SERVICE).findAny().isPresent();
     return switch (part.kind()) {
       // The calls of a family show who uses a store that is one of its members.
-      case SERVICE -> all(Kind.STORE).filter(store -> !store.isMember() || !part.isMember());
+      case SERVICE -> all(Kind.STORE).filter(store -> !store.hasCalls() || !part.hasCalls());
       case PROXY -> knowsServices ? Stream.empty() : all(Kind.PROXY, Kind.SERVICE);
       case PROBE -> {
         if (part.component().dependencies().stream()
@@ -182,7 +213,7 @@ final class Stacks {
   private boolean guessesCalls(Part part) {
     return part.kind() == Kind.PROXY
         || (part.kind() == Kind.SERVICE
-            && !part.isMember()
+            && !part.hasCalls()
             && known(part, Kind.SERVICE)
                 .noneMatch(
                     callee ->

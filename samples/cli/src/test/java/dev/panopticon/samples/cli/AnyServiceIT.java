@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.cluster.StatusSummary;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -57,7 +58,11 @@ class AnyServiceIT {
   private record Scene(String name, String verdict, int changeSeconds, List<String> lines) {
     static Scene parse(String text) {
       List<String> lines =
-          text.lines().filter(line -> !line.isBlank()).flatMap(Scene::repeated).toList();
+          text.lines()
+              .filter(line -> !line.isBlank())
+              .flatMap(Scene::repeated)
+              .flatMap(line -> Stream.of(line.split("; ", line.startsWith("[") ? -1 : 1)))
+              .toList();
       String[] head = lines.get(0).split(" \\| ", -1);
       int minutes = head.length > 2 ? Integer.parseInt(head[2]) : 4;
       return new Scene(head[0], head[1], 60 * minutes, lines.subList(1, lines.size()));
@@ -79,6 +84,9 @@ class AnyServiceIT {
         for (String instance : job.subList(1, job.size())) {
           String labels =
               "{cluster=\"%s\",job=\"%s\",instance=\"%s\",".formatted(name, job.get(0), instance);
+          if (instance.matches("[a-z]+\\.team:.+")) {
+            labels += instance.replaceFirst("(.+)\\.team:.+", "team=\"$1\",");
+          }
           if (instance.matches("\\w+/.+")) {
             labels += instance.replaceFirst("(.+)/(.+)", "namespace=\"$1\",pod=\"$2\",");
           }
@@ -161,20 +169,70 @@ class AnyServiceIT {
           .filteredOn(line -> line.startsWith("?"))
           .allSatisfy(line -> assertThat(text + fitted.summary()).contains(line.substring(2)));
       assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH)).isEmpty();
-      String unmeasured = "";
+      String sentences = "";
       List<String> verdicts = new ArrayList<>();
       TrackerState state = TrackerState.empty();
       for (int i = 0; i <= 4; i++) {
         Instant at = calm.plusSeconds((long) i * scene.changeSeconds() / 4);
+        cluster = cluster.discover(queries -> fetch(source, queries, at));
         Round round = state.step(cluster, fetch(source, cluster.queries(), at)).orElseThrow();
         state = round.state();
-        unmeasured = round.status().unmeasured();
+        StatusSummary summary = StatusSummary.of(round.status());
+        sentences =
+            round.status().unmeasured()
+                + summary.users()
+                + round.status().rootCauses().stream().map(summary::firstStep).toList();
         verdicts.add(verdict(round.status()));
       }
       assertThat(verdicts).as(text).startsWith("healthy").endsWith(scene.verdict());
       for (String line : scene.lines().stream().filter(one -> one.startsWith("!")).toList()) {
-        assertThat(unmeasured).contains(line.substring(2));
+        assertThat(sentences).contains(line.substring(2));
       }
+    }
+  }
+
+  @Test
+  void init_ofOneNamespace_ratesOnlyItsWorkloads(@TempDir Path folder)
+      throws IOException, DraftException {
+    try (PrometheusSource source = source()) {
+      SampleSource before = queries -> fetch(source, queries, Instant.ofEpochSecond(end - 900));
+      SampleSource after = queries -> fetch(source, queries, Instant.ofEpochSecond(end));
+      List<String> verdicts = new ArrayList<>();
+      for (String namespace : List.of("shop", "bank")) {
+        ClusterDraft draft =
+            ClusterDraft.of(
+                "test", before, Map.of("cluster", "unscraped-deployment", "namespace", namespace));
+        verdicts.add(
+            verdict(
+                RuleFiles.load(Files.writeString(folder.resolve("cluster.yaml"), draft.text()))
+                    .evaluate(after)));
+      }
+
+      assertThat(verdicts).containsExactly("critical kubernetes-workloads", "healthy");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    second-team        | write `where: { team: shop }`
+    well-known-renamed | service_requests: till_responses_total
+    one-job-of-jvms    | cart has new instances; write `where: { instance: [
+    """)
+  void comparedWith_changedSite_namesTheEdit(String scene, String edit, @TempDir Path folder)
+      throws IOException, DraftException {
+    Map<String, String> where = Map.of("cluster", scene);
+    try (PrometheusSource source = source()) {
+      SampleSource before = queries -> fetch(source, queries, Instant.ofEpochSecond(end - 900));
+      SampleSource after = queries -> fetch(source, queries, Instant.ofEpochSecond(end));
+      Path file =
+          Files.writeString(
+              folder.resolve("cluster.yaml"), ClusterDraft.of("test", before, where).text());
+
+      assertThat(ClusterDraft.of("test", after, where).comparedWith(file))
+          .anyMatch(line -> line.contains(edit));
     }
   }
 

@@ -51,7 +51,7 @@ final class CheckDocument {
     return brief(round, component, status)
         .with("sentence", CheckText.sentence(status))
         .with("fault", component.fault(status).orElse(""))
-        .with("step", Advice.of(about, component.component().about()).map(CauseDocument::step))
+        .with("step", Advice.of(status, component.component().about()).map(CauseDocument::step))
         .with("needed", CheckText.needed(status))
         .with("description", about.description())
         .with("runbook", Titles.link(about.runbook()))

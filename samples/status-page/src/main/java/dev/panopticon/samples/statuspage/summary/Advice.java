@@ -1,7 +1,10 @@
 package dev.panopticon.samples.statuspage.summary;
 
 import dev.panopticon.core.check.About;
+import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.evidence.KubectlCommands;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -43,12 +46,16 @@ public record Advice(String command, String then, String consequence, String run
 
   /** Returns the advice for the worst check of a component. */
   public static Optional<Advice> of(ComponentStatus component) {
-    About check =
-        component.troubled().stream()
-            .findFirst()
-            .map(worst -> worst.check().about())
-            .orElse(About.nothing());
-    return of(check, component.component().about());
+    About general = component.component().about();
+    return component.troubled().isEmpty()
+        ? of(About.nothing(), general)
+        : of(component.troubled().get(0), general);
+  }
+
+  /** Returns the advice for a check, with the names of what fails in its commands. */
+  public static Optional<Advice> of(CheckStatus check, About component) {
+    String runbook = KubectlCommands.complete(check.check().about().runbook(), check);
+    return of(new About("", "", runbook, Map.of()), component);
   }
 
   /** Splits a runbook such as {@code First: `command`, then do this. That is the consequence}. */

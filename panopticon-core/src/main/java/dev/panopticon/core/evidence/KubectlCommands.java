@@ -1,0 +1,50 @@
+package dev.panopticon.core.evidence;
+
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.VoterStatus;
+import java.util.Comparator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Completes the kubectl commands of a runbook with the names of what fails. */
+public final class KubectlCommands {
+  private static final Pattern COMMAND = Pattern.compile("`kubectl [^`]*`");
+
+  /** Names come from samples, so only plain ones may be part of a command. */
+  private static final Pattern PLAIN = Pattern.compile("[a-z0-9][a-z0-9.-]*");
+
+  private KubectlCommands() {}
+
+  /**
+   * Replaces NAMESPACE, POD and KIND/NAME by the labels of a check's worst voter, if it has them.
+   */
+  public static String complete(String runbook, CheckStatus check) {
+    return check.voters().stream()
+        .filter(VoterStatus::provesFault)
+        .max(Comparator.comparing(VoterStatus::rating))
+        .map(
+            voter ->
+                COMMAND
+                    .matcher(runbook)
+                    .replaceAll(
+                        command -> Matcher.quoteReplacement(complete(command.group(), voter))))
+        .orElse(runbook);
+  }
+
+  private static String complete(String command, VoterStatus voter) {
+    String namespace =
+        voter.label(
+            voter.label("exported_namespace").isEmpty() ? "namespace" : "exported_namespace");
+    String text = replace(command, "-n NAMESPACE", "-n ", namespace);
+    for (String kind : Workload.KINDS) {
+      text = replace(text, "(KIND|" + kind + ")/NAME", kind + "/", voter.label(kind));
+    }
+    return replace(text, " POD", " ", voter.label("pod"));
+  }
+
+  private static String replace(String command, String placeholder, String prefix, String name) {
+    return PLAIN.matcher(name).matches()
+        ? command.replaceAll(placeholder + "\\b", prefix + name)
+        : command;
+  }
+}
