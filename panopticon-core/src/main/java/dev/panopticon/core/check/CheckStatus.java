@@ -272,6 +272,14 @@ public final class CheckStatus {
     return !revisions.isEmpty() && revisions.get(revisions.size() - 1) instanceof Revision.Blind;
   }
 
+  /**
+   * Returns the runbook of the check. In its {@code kubectl} commands, {@code -n NAMESPACE}, {@code
+   * POD} and {@code KIND/NAME} are filled in from the labels of the worst voter, if it has them.
+   */
+  public String runbook() {
+    return KubectlCommands.complete(check().about().runbook(), this);
+  }
+
   /** Returns a copy that is marked as having invalid queries. */
   CheckStatus rejected() {
     return with(new Notes(notes.failures(), notes.remarks(), true));

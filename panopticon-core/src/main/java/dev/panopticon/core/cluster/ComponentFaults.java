@@ -2,7 +2,6 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.evidence.CheckClauses;
-import dev.panopticon.core.evidence.KubectlCommands;
 import dev.panopticon.core.evidence.ProbeSteps;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
@@ -224,10 +223,14 @@ final class ComponentFaults {
     for (CheckStatus check : checks) {
       String own = check.check().about().runbook();
       if (!own.isBlank() && !own.equals(general)) {
-        return KubectlCommands.complete(own, check);
+        return check.runbook();
       }
     }
-    return failing.isEmpty() ? general : KubectlCommands.complete(general, failing.get(0));
+    return failing.stream()
+        .filter(check -> check.check().about().runbook().equals(general))
+        .map(CheckStatus::runbook)
+        .findFirst()
+        .orElse(general);
   }
 
   /** Starts a sentence, but keeps the spelling of a name such as {@code etcd}. */

@@ -30,7 +30,7 @@ public record Workload(String namespace, String kind, String name) {
   public static final List<String> POD =
       List.of("pod", "kubernetes_pod_name", "k8s_pod_name", "k8s.pod.name");
 
-  static final List<String> KINDS = List.of(DEPLOYMENT, STATEFUL_SET, DAEMON_SET);
+  private static final List<String> KINDS = List.of(DEPLOYMENT, STATEFUL_SET, DAEMON_SET);
 
   /**
    * A group for each kind. The hash of a replica set is no word, unlike "exporter" in

@@ -1,11 +1,11 @@
 package dev.panopticon.prometheus.alerting;
 
+import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.cluster.StatusSummary;
-import dev.panopticon.core.evidence.KubectlCommands;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.text.Text;
 import dev.panopticon.core.watch.Round;
@@ -150,7 +150,7 @@ final class AlertTexts {
     return component.checks().stream()
         .filter(check -> !check.rating().isHealthy())
         .filter(check -> check.rating() == rating)
-        .map(check -> KubectlCommands.complete(check.check().about().runbook(), check))
+        .map(CheckStatus::runbook)
         .filter(runbook -> !runbook.isEmpty())
         .findFirst()
         .orElseGet(() -> component.component().about().runbook());

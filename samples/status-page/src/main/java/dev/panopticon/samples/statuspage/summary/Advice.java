@@ -3,7 +3,6 @@ package dev.panopticon.samples.statuspage.summary;
 import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
-import dev.panopticon.core.evidence.KubectlCommands;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -54,8 +53,7 @@ public record Advice(String command, String then, String consequence, String run
 
   /** Returns the advice for a check, with the names of what fails in its commands. */
   public static Optional<Advice> of(CheckStatus check, About component) {
-    String runbook = KubectlCommands.complete(check.check().about().runbook(), check);
-    return of(new About("", "", runbook, Map.of()), component);
+    return of(new About("", "", check.runbook(), Map.of()), component);
   }
 
   /** Splits a runbook such as {@code First: `command`, then do this. That is the consequence}. */

@@ -1,13 +1,12 @@
-package dev.panopticon.core.evidence;
+package dev.panopticon.core.check;
 
-import dev.panopticon.core.check.CheckStatus;
-import dev.panopticon.core.check.VoterStatus;
 import java.util.Comparator;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Completes the kubectl commands of a runbook with the names of what fails. */
-public final class KubectlCommands {
+final class KubectlCommands {
   private static final Pattern COMMAND = Pattern.compile("`kubectl [^`]*`");
 
   /** Names come from samples, so only plain ones may be part of a command. */
@@ -18,7 +17,7 @@ public final class KubectlCommands {
   /**
    * Replaces NAMESPACE, POD and KIND/NAME by the labels of a check's worst voter, if it has them.
    */
-  public static String complete(String runbook, CheckStatus check) {
+  static String complete(String runbook, CheckStatus check) {
     return check.voters().stream()
         .filter(VoterStatus::provesFault)
         .max(Comparator.comparing(VoterStatus::rating))
@@ -36,7 +35,7 @@ public final class KubectlCommands {
         voter.label(
             voter.label("exported_namespace").isEmpty() ? "namespace" : "exported_namespace");
     String text = replace(command, "-n NAMESPACE", "-n ", namespace);
-    for (String kind : Workload.KINDS) {
+    for (String kind : List.of("deployment", "statefulset", "daemonset")) {
       text = replace(text, "(KIND|" + kind + ")/NAME", kind + "/", voter.label(kind));
     }
     return replace(text, " POD", " ", voter.label("pod"));
