@@ -185,7 +185,13 @@ final class CauseGraph {
       @Nullable CheckStatus check,
       @Nullable Fault history,
       Fault.@Nullable Cause remembered) {
-    Trouble trouble = new Trouble(troubles.size(), component, rating, check, history, remembered);
+    List<String> stacks =
+        check == null
+            ? component.stacks()
+            : new FaultStacks(snapshot, nodes, cluster.hostLabel())
+                .of(component, check, checks(component.id()));
+    Trouble trouble =
+        new Trouble(troubles.size(), component, stacks, rating, check, history, remembered);
     troubles.add(trouble);
     explains.add(new BitSet());
     surelyExplains.add(new BitSet());
@@ -213,7 +219,8 @@ final class CauseGraph {
               !guess.isOpen()
                   || !comesFirst(guess, fault)
                   || guess.isApartFrom(fault)
-                  || isStrangerTo(fault.component(), guess.component()));
+                  || isStrangerTo(fault.component(), guess.component())
+                  || isOnlyDueToStrangers(guess, fault.component()));
       // An exporter that only loses to a change keeps its rating.
       if (!isChanged || isDown(fault) || !certain.isEmpty() || !measured(guesses).isEmpty()) {
         guesses.stream()
@@ -231,9 +238,12 @@ final class CauseGraph {
       linkAll(failedTogether(fault), fault, true);
     }
     if (unreached.get(fault.index())) {
-      linkAll(ofProxies(fault), fault, false);
+      linkAll(ofProxies(fault, Trouble::isSymptom), fault, false);
     } else if (JointFailures.isLostTraffic(fault)) {
       linkAll(ofCallers(fault), fault, true);
+    }
+    if (fault.check() != null && JointFailures.ratesTraffic(fault.check())) {
+      linkAll(measured(ofProxies(fault, Trouble::isAllDown)), fault, true);
     }
     boolean mayGuess = fault.isSymptom() && !isDown(fault) && !isChanged;
     if (mayGuess) {
@@ -307,12 +317,12 @@ final class CauseGraph {
         .toList();
   }
 
-  private List<Trouble> ofProxies(Trouble fault) {
+  private List<Trouble> ofProxies(Trouble fault, Predicate<Trouble> kind) {
     return fault.component().position().proxies().stream()
         .flatMap(
             proxy ->
                 byComponent.getOrDefault(cluster.graph().index(proxy.id()), List.of()).stream())
-        .filter(one -> one.isOpen() && one.isSymptom() && !fault.rating().isWorseThan(one.rating()))
+        .filter(one -> one.isOpen() && kind.test(one) && !fault.rating().isWorseThan(one.rating()))
         .toList();
   }
 
@@ -381,7 +391,7 @@ final class CauseGraph {
     List<Trouble> found = new ArrayList<>();
     searches
         .computeIfAbsent(
-            List.of(fault.rating(), edges),
+            List.of(fault.component().id(), fault.rating(), edges),
             key -> search.from(index(fault.component()), fault.rating(), edges))
         .forEach(
             (component, sufficient) -> {
@@ -467,6 +477,18 @@ final class CauseGraph {
         && !other.stacks().isEmpty()
         && !probe.sharesStackWith(other)
         && probe.dependencies().stream().noneMatch(edge -> edge.on().equals(other.id()));
+  }
+
+  /**
+   * Returns whether a shared proxy only passes on the errors of other stacks than that of a probe.
+   */
+  private boolean isOnlyDueToStrangers(Trouble proxy, Component probe) {
+    if (!proxy.isSymptom() || proxy.component().position().depth() != 0) {
+      return false;
+    }
+    List<Trouble> behind = measured(candidates(proxy, DependencyGraph.Edges.CERTAIN));
+    return !behind.isEmpty()
+        && behind.stream().allMatch(one -> isStrangerTo(probe, one.component()));
   }
 
   /** On a cycle, a guess never points at a symptom, or against a certain dependency. */

@@ -30,8 +30,10 @@ final class JointFailures {
           && Signs.provesFault(broken)
           && (showsOnlyAbsence || !fault.isSymptom());
     }
-    // Nobody has to wait for a dependency that answers with errors.
+    // Nobody has to wait for a dependency that answers with errors, and a proxy answers scrapes
+    // without its backends.
     return impact.equals(Impact.maybe())
+        && fault.component().position().depth() != 0
         && showsOnlyAbsence
         && (!cause.isSymptom() || Signs.isProbe(broken.check()))
         && siblings.stream().anyMatch(own -> waitsFor(cause, own, siblings));

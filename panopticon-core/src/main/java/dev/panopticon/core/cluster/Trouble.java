@@ -1,7 +1,6 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
-import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
@@ -16,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param index its place among all troubles of a status
  * @param component the component that has it
+ * @param stacks those stacks of the component that it is in
  * @param check the check, or null for an assumed rating or a cause that has ended
  * @param history the start and earlier causes, or null if they are not known
  * @param remembered the cause that this stands for, or null if it is a current trouble
@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 record Trouble(
     int index,
     Component component,
+    List<String> stacks,
     Rating rating,
     @Nullable CheckStatus check,
     @Nullable Fault history,
@@ -64,22 +65,8 @@ record Trouble(
         && !Position.overlap(stacks(), other.stacks());
   }
 
-  /** One member of a family stands for the services of its name in all namespaces. */
-  private List<String> stacks() {
-    List<String> all = component.stacks();
-    if (check == null || all.size() < 2 || component.position().depth() <= 0) {
-      return all;
-    }
-    String label =
-        check.check().voters().by().stream()
-            .filter(one -> one.endsWith("namespace"))
-            .reduce("", (first, last) -> last);
-    List<String> failing =
-        check.voters().stream()
-            .filter(VoterStatus::provesFault)
-            .map(one -> one.label(label))
-            .toList();
-    return !failing.isEmpty() && all.containsAll(failing) ? failing : all;
+  boolean isAllDown() {
+    return check != null && Signs.isAllDown(check);
   }
 
   boolean isHarmless() {

@@ -72,7 +72,7 @@ final class Counterparts {
     }
     wanted.removeIf(this::isLeftOut);
     for (DraftComponent component : wanted) {
-      Optional<LoadedComponent> counterpart = counterpart(component);
+      Optional<LoadedComponent> counterpart = counterpart(component).or(() -> moved(component));
       if (counterpart.isPresent()) {
         counterparts.put(component.id(), counterpart.get());
         ids.put(component.id(), counterpart.get().component().id());
@@ -158,6 +158,23 @@ final class Counterparts {
         .allMatch(old.source().map().section(TargetKeys.WHERE)::has);
   }
 
+  /** Returns the namesake in the same job whose {@code where} no longer selects any target. */
+  private Optional<LoadedComponent> moved(DraftComponent component) {
+    Job job = component.jobs().get(0);
+    String start = "{" + Job.whole(job.label(), Job.UP).matchers() + ",";
+    return file.components().stream()
+        .filter(
+            one ->
+                isNamesake(one, component)
+                    && !job.where().isEmpty()
+                    && !reads(one, draft.inventory().jobs()))
+        .filter(
+            one ->
+                jobs.getOrDefault(one.component().id(), Map.of()).keySet().stream()
+                    .anyMatch(text -> text.startsWith(start)))
+        .findFirst();
+  }
+
   private static boolean isNamesake(LoadedComponent old, DraftComponent component) {
     return old.component().id().equals(component.id());
   }
@@ -218,7 +235,7 @@ final class Counterparts {
         askingAbout(component).stream()
             .flatMap(one -> jobs.getOrDefault(one.component().id(), Map.of()).values().stream())
             .toList();
-    return component.jobs().get(0).where().containsKey("instance")
+    return (read.isEmpty() || component.jobs().get(0).where().containsKey("instance"))
         && draft.inventory().targets(component.jobs()).stream()
             .anyMatch(target -> read.stream().noneMatch(one -> one.matches(target.labels())));
   }
@@ -233,6 +250,12 @@ final class Counterparts {
   List<String> gone() {
     Map<String, Selector> all = new TreeMap<>();
     jobs.values().forEach(all::putAll);
+    counterparts.values().stream()
+        .filter(moved -> !reads(moved, draft.inventory().jobs()))
+        .forEach(
+            moved ->
+                all.keySet()
+                    .removeAll(jobs.getOrDefault(moved.component().id(), Map.of()).keySet()));
     all.values().removeIf(selector -> matchesAny(selector, draft.inventory().jobs()));
     return all.keySet().stream().filter(this::isNeeded).toList();
   }

@@ -130,8 +130,8 @@ final class DraftComparison {
           .ifPresent(one -> edits.add(one + "; if that is intended, change it at " + at));
     } else if (counterparts.isMainPart(component, old)) {
       edits.add(
-          "%s: %s rates several namespaces, teams or services as one; write `where: %s`, and update again"
-              .formatted(at, id, where));
+          "%s: %s rates several namespaces, teams or services as one; write `where: %s` to keep %s, check its numbers and runbook, and update again"
+              .formatted(at, id, where, component.id()));
     }
     if (!where.isEmpty() && keys.has(TargetKeys.WHERE) && counterparts.hasUnreadTarget(component)) {
       edits.add(

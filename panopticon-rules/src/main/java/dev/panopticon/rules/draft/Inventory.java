@@ -156,8 +156,7 @@ final class Inventory {
       split = JobParts.of(server, pack, split, systemsOf);
     }
     split = SharedJobs.splitEach(split, SharedJobs::byNamespace);
-    Optional<Shapes> shapes = Shapes.read();
-    split = SharedJobs.splitEach(split, job -> shared.byTeam(job, metrics::isOfStack, shapes));
+
     split = ProbedPorts.split(packs, split, systemsOf);
     add(JobParts.withoutSidecars(server, split));
     attribute(now, jobs());

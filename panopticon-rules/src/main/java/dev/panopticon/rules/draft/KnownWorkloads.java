@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,7 +20,8 @@ final class KnownWorkloads {
   private static final String IMAGES =
       "count by (namespace, pod, image) (kube_pod_container_info{pod=~\".+-0\"})";
   private static final Set<String> EXPORTER_WORDS = Set.of("prometheus", "metrics", "exporter");
-  private static final Pattern REPLICAS = Pattern.compile(".*-(replicas?|read|secondary|slave)");
+  private static final Set<String> STORE_WORDS =
+      Set.of("db", "database", "cache", "server", "main", "master", "primary");
 
   /** The name of each workload, followed by the images of a stateful set. */
   private final Map<Workload, String> descriptions = new LinkedHashMap<>();
@@ -60,6 +60,16 @@ final class KnownWorkloads {
         .filter(descriptions::containsKey);
   }
 
+  /** The exporter "postgres" may watch a managed database, and not "wiki-postgres" beside it. */
+  private static boolean namesAnotherOwner(Workload workload, List<String> words) {
+    return Stream.of(workload.name().split("-", -1))
+        .anyMatch(
+            own ->
+                !STORE_WORDS.contains(own)
+                    && !own.equals(workload.namespace())
+                    && words.stream().noneMatch(own::startsWith));
+  }
+
   /** Returns the only unscraped workload in the namespace of an exporter that fits its name. */
   private Optional<Workload> behind(Workload exporter) {
     List<String> words =
@@ -74,7 +84,7 @@ final class KnownWorkloads {
     List<Workload> similar =
         descriptions.keySet().stream()
             .filter(isBeside)
-            .filter(one -> one.is(Workload.STATEFUL_SET) && !REPLICAS.matcher(one.name()).matches())
+            .filter(one -> one.is(Workload.STATEFUL_SET) && !namesAnotherOwner(one, words))
             .filter(
                 one ->
                     words.stream()

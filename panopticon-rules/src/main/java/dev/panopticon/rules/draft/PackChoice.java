@@ -395,6 +395,7 @@ final class PackChoice {
       Map<String, Line> all = new LinkedHashMap<>();
       all.put("combine", new Line("worst", hints.reason()));
       all.put("silent", Line.of("critical"));
+      all.put("suppress", Line.of("{ PAN-054: each of them is needed }"));
       hints.requireAll().forEach(id -> checks.put(id, all));
     }
     return checks;

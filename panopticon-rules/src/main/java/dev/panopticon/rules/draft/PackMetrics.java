@@ -38,7 +38,6 @@ final class PackMetrics {
   private final ServerQueries server;
   private final List<String> selectors;
   private final Set<String> ofSystems = new LinkedHashSet<>();
-  private final Set<String> ofPlatforms = new LinkedHashSet<>();
   private final Set<String> ofSingles = new LinkedHashSet<>();
   private final Set<String> ofRequests = new LinkedHashSet<>();
 
@@ -51,9 +50,6 @@ final class PackMetrics {
       all.addAll(own);
       if (!pack.isAddition() && pack.kind() != Kind.SERVICE) {
         ofSystems.addAll(own);
-      }
-      if (!pack.isAddition() && (pack.kind() == Kind.PLATFORM || pack.kind() == Kind.MACHINES)) {
-        ofPlatforms.addAll(own);
       }
       if (!pack.hints().single().isEmpty()) {
         ofSingles.add(pack.hints().single());
@@ -69,11 +65,6 @@ final class PackMetrics {
   /** Returns whether a selector finds a system, rather than any service. */
   boolean isOfSystem(String selector) {
     return ofSystems.contains(selector);
-  }
-
-  /** Returns whether a selector finds something of which each stack may have its own. */
-  boolean isOfStack(String selector) {
-    return !ofPlatforms.contains(selector);
   }
 
   /** Returns whether a selector only finds single servers, so that another pack may suit better. */

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft;
 
+import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.rules.internal.loader.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -31,7 +33,7 @@ final class ProbedPorts {
   }
 
   /**
-   * Returns the targets, where those ports are parts of their own in a job that has both kinds.
+   * Returns the targets, where the probes of each team, and those ports, are parts of their job.
    *
    * @param selectors returns the selectors of packs that find series of a target
    */
@@ -44,11 +46,15 @@ final class ProbedPorts {
             .map(RulePack.Parameter::foundBy)
             .toList();
     List<Target> split = new ArrayList<>();
-    for (List<Target> ofJob : SharedJobs.byJob(all)) {
-      boolean areProbes =
-          ofJob.stream().anyMatch(one -> !Collections.disjoint(selectors.apply(one), ofProbes));
+    Predicate<Target> isProbe = one -> !Collections.disjoint(selectors.apply(one), ofProbes);
+    // In one check, the outage of one team would explain the failed probes of another.
+    List<Target> byTeam =
+        SharedJobs.splitEach(
+            all, job -> job.stream().anyMatch(isProbe) ? SharedJobs.by(Coverage.TEAM, job) : job);
+    for (List<Target> ofJob : SharedJobs.byJob(byTeam)) {
+      boolean areProbes = ofJob.stream().anyMatch(isProbe);
       List<Target> ports =
-          ofJob.stream().filter(one -> areProbes && isUnscraped(one, all)).toList();
+          ofJob.stream().filter(one -> areProbes && isUnscraped(one, byTeam)).toList();
       if (ports.isEmpty() || ports.size() == ofJob.size() || ports.size() > MAX_PARTS) {
         split.addAll(ofJob);
         continue;

@@ -13,11 +13,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -73,16 +71,19 @@ final class SharedJobs {
     Collection<List<Target>> parts = parts(targets, List.of(Workload.CONTAINER));
     List<String> workloads =
         parts.stream()
-            .flatMap(
-                part ->
-                    Target.values(
-                        part, one -> Workload.ofPod(one.labels()).map(Workload::name).orElse(""))
-                        .stream())
+            .map(part -> part.stream().filter(Target::isCurrent).toList())
+            .flatMap(part -> Target.values(part, Target::workloadName).stream())
             .toList();
     boolean areApart = !workloads.contains("") && Set.copyOf(workloads).size() == workloads.size();
     return areApart && areSeveral(parts) && targets.stream().map(systems).allMatch(Set::isEmpty)
-        ? flatten(parts)
+        ? splitEach(flatten(parts), SharedJobs::namedAfterWorkload)
         : targets;
+  }
+
+  private static List<Target> namedAfterWorkload(List<Target> part) {
+    Job job = part.get(0).job();
+    Job named = job.part(Target.common(part, Target::workloadName).orElse(job.name()), Map.of());
+    return part.stream().map(one -> one.in(named)).toList();
   }
 
   /** Splits the pods of a job by namespace: a ServiceMonitor gives all namespaces the same job. */
@@ -90,21 +91,8 @@ final class SharedJobs {
     return targets.stream().allMatch(Target::isPod) ? by(NAMESPACE, targets) : targets;
   }
 
-  /**
-   * Splits a job that has the services, stores or probes of several teams. Their machines stay
-   * together.
-   */
-  List<Target> byTeam(List<Target> targets, Predicate<String> isOfStack, Optional<Shapes> shapes) {
-    List<String> found = targets.stream().flatMap(one -> systems.apply(one).stream()).toList();
-    boolean isAgent =
-        shapes.filter(all -> all.matches("exporters", targets.get(0).job().name())).isPresent();
-    return (found.isEmpty() ? !isAgent : found.stream().allMatch(isOfStack))
-        ? by(Coverage.TEAM, targets)
-        : targets;
-  }
-
   /** Splits a job by the first of some labels, if all current targets have one of them. */
-  private static List<Target> by(List<String> labels, List<Target> targets) {
+  static List<Target> by(List<String> labels, List<Target> targets) {
     Collection<List<Target>> parts = parts(targets, labels);
     if (!areSeveral(parts)
         || targets.stream()

@@ -56,6 +56,10 @@ record Target(Job job, Labels labels, String host, State state) {
     return Coverage.first(Coverage.NAMESPACE, labels);
   }
 
+  String workloadName() {
+    return Workload.ofPod(labels).map(Workload::name).orElse("");
+  }
+
   /** Returns the workload that all targets belong to. */
   static Optional<Workload> workload(List<Target> targets) {
     List<Optional<Workload>> all =

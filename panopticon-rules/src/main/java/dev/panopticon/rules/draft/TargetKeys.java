@@ -39,14 +39,14 @@ final class TargetKeys {
   }
 
   /**
-   * Limits a service or store to the namespace of its pods, so that a later namesake is a new
-   * component.
+   * Limits a store to the namespace of its pods, so that a later namesake is not taken for a second
+   * primary. For a service, that would hide its later callers in other namespaces.
    */
   static DraftComponent inItsNamespace(DraftComponent component, Inventory inventory) {
     List<Job> jobs = component.jobs();
     List<Target> targets = inventory.targets(jobs);
     boolean isWorkload =
-        (component.isApplication() || component.kind() == Kind.STORE)
+        component.kind() == Kind.STORE
             && jobs.stream().noneMatch(Job::pushes)
             && targets.stream().allMatch(Target::isPod)
             && Target.common(targets, Target::namespace).isPresent();

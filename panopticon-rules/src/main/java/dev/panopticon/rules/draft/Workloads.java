@@ -212,7 +212,13 @@ final class Workloads {
         ? component
         : component
             .withPack(Objects.requireNonNull(additions.get("workloads")))
-            .withParameter("workloads", Line.list(names, ""))
+            .withParameter(
+                "workloads",
+                Line.list(
+                    names,
+                    Target.workload(targets).filter(KnownWorkloads::isExporter).isPresent()
+                        ? "a guess, by the name of its exporter"
+                        : ""))
             .withParameter("workload_namespace", Line.of(YamlValues.name(namespace)))
             .withCheckKey(
                 "ready-pods", VOTERS, new Line("0", "a dead kube-state-metrics is reported once"));

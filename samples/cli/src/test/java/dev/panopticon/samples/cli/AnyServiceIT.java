@@ -217,7 +217,7 @@ class AnyServiceIT {
       delimiter = '|',
       textBlock =
           """
-    second-team        | write `where: { team: shop }`
+    second-namespace   | write `where: { namespace: shop }` to keep cart-shop
     well-known-renamed | service_requests: till_responses_total
     one-job-of-jvms    | cart has new instances; write `where: { instance: [
     """)
@@ -233,6 +233,23 @@ class AnyServiceIT {
 
       assertThat(ClusterDraft.of("test", after, where).comparedWith(file))
           .anyMatch(line -> line.contains(edit));
+    }
+  }
+
+  @Test
+  void update_renamedContainer_namesTheEditAndAddsNoDuplicate(@TempDir Path folder)
+      throws IOException, DraftException {
+    try (PrometheusSource source = source()) {
+      SampleSource after = queries -> fetch(source, queries, Instant.ofEpochSecond(end));
+      ClusterDraft draft = ClusterDraft.of("test", after, Map.of("cluster", "one-pod-monitor"));
+      String old = draft.text().replace("container: cart", "container: basket");
+      Path file = Files.writeString(folder.resolve("cluster.yaml"), old);
+
+      assertThat(draft.addedTo(file)).isEqualTo(old);
+      assertThat(draft.comparedWith(file))
+          .singleElement()
+          .asString()
+          .endsWith("write `where: { container: cart }`");
     }
   }
 
