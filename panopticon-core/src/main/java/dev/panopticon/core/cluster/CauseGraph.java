@@ -2,14 +2,12 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.evidence.Signs;
-import dev.panopticon.core.node.Machines;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +31,7 @@ final class CauseGraph {
   private final List<Trouble> troubles = new ArrayList<>();
   private final Map<Integer, List<Trouble>> byComponent = new HashMap<>();
   private final Map<Fault.Cause, Trouble> endedCauses = new HashMap<>();
-  private final Map<String, Machines> machines = new HashMap<>();
+  private final FaultPlaces places;
 
   private final GuessedCalls calls;
 
@@ -89,6 +87,7 @@ final class CauseGraph {
     this.at = snapshot.at();
     this.checks = checks;
     this.nodes = nodes;
+    this.places = new FaultPlaces(cluster, nodes, checks);
     this.followsOwnChange = followsOwnChange;
     this.calls = cluster.graph().guessedCalls();
     SameWorkloads workloads = new SameWorkloads(snapshot);
@@ -319,9 +318,8 @@ final class CauseGraph {
 
   private List<Trouble> ofProxies(Trouble fault, Predicate<Trouble> kind) {
     return fault.component().position().proxies().stream()
-        .flatMap(
-            proxy ->
-                byComponent.getOrDefault(cluster.graph().index(proxy.id()), List.of()).stream())
+        .flatMap(proxy -> cluster.component(proxy.id()).stream())
+        .flatMap(proxy -> byComponent.getOrDefault(index(proxy), List.of()).stream())
         .filter(one -> one.isOpen() && kind.test(one) && !fault.rating().isWorseThan(one.rating()))
         .toList();
   }
@@ -433,39 +431,7 @@ final class CauseGraph {
           || fault.rating() != Rating.WARNING
           || !Signs.isLiveness(effect.check());
     }
-    String id = trouble.component().id();
-    Machines hosts = machines.computeIfAbsent(id, key -> new Machines(nodes.get(), checks(key)));
-    Collection<String> own = hosts.placesOf(effect, checks(fault.component().id()));
-    if (fault.isSymptom()
-        && fault.component().isServiceOfStack()
-        && !own.stream().allMatch(hosts::contains)) {
-      own =
-          hosts.placesOf(
-              checks(fault.component().id())); // a route is served by the service's instances
-    }
-    return hosts.concerns(
-        cause,
-        Timing.recentInstances(trouble, fault),
-        fault.isSymptom() ? onPath(fault.component(), own, id, hosts) : own);
-  }
-
-  /**
-   * Returns the places of a symptom, and of all that its component depends on. A place that matches
-   * no machine only counts for a component that says that it runs on them.
-   */
-  private Set<String> onPath(Component start, Collection<String> own, String id, Machines hosts) {
-    Set<String> path = new HashSet<>(cluster.graph().neededBy(start::equals));
-    path.add(start.id());
-    Set<String> places = new HashSet<>();
-    for (String name : path) {
-      Component one = cluster.component(name).orElseThrow();
-      if (name.equals(start.id()) || !one.representsMachines()) {
-        boolean runsThere = one.dependencies().stream().anyMatch(edge -> edge.on().equals(id));
-        (name.equals(start.id()) ? own : hosts.placesOf(checks(name)))
-            .stream().filter(place -> runsThere || hosts.contains(place)).forEach(places::add);
-      }
-    }
-    return places;
+    return places.match(trouble, cause, fault, effect);
   }
 
   /**

@@ -33,12 +33,12 @@ public record Workload(String namespace, String kind, String name) {
   private static final List<String> KINDS = List.of(DEPLOYMENT, STATEFUL_SET, DAEMON_SET);
 
   /**
-   * A group for each kind. The hash of a replica set is no long word, unlike "exporter" in
+   * A group for each kind. The hash of a replica set is no word, unlike "exporter" in
    * node-exporter-x2x4b.
    */
   private static final Pattern POD_NAME =
       Pattern.compile(
-          "(?<deployment>.+)-(?:[a-z]*[0-9][a-z0-9]*|[a-z]{1,4}|[a-f]+|[^aeiou-]+)-[a-z0-9]{5}"
+          "(?<deployment>.+)-(?:[a-z]*[0-9][a-z0-9]*|[a-f]{3,}|[^aeiou-]{5,})-[a-z0-9]{5}"
               + "|(?<statefulset>.+)-[0-9]{1,4}|(?<daemonset>.+)-[a-z0-9]{5}");
 
   /** Returns the workload that a series of kube-state-metrics describes. */

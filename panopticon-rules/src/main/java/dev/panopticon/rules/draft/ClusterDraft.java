@@ -37,7 +37,6 @@ import java.util.stream.Stream;
 public final class ClusterDraft {
   private static final int MAX_NAMED = 50;
   private static final int MAX_JOB_LINES = 16;
-
   private static final int MAX_UNFINISHED = 5;
 
   private final String cluster;

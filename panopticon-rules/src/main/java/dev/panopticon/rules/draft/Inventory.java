@@ -156,7 +156,6 @@ final class Inventory {
       split = JobParts.of(server, pack, split, systemsOf);
     }
     split = SharedJobs.splitEach(split, SharedJobs::byNamespace);
-
     split = ProbedPorts.split(packs, split, systemsOf);
     add(JobParts.withoutSidecars(server, split));
     attribute(now, jobs());

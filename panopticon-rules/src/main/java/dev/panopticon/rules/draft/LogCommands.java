@@ -30,6 +30,14 @@ final class LogCommands {
         .orElse(component);
   }
 
+  /** The pods of a daemon set fail one by one, so the log of an arbitrary one would not help. */
+  private static Optional<String> argument(Workload workload) {
+    String kind = workload.is(Workload.DEPLOYMENT) ? "deploy" : workload.kind();
+    return workload.is(Workload.DAEMON_SET)
+        ? Optional.empty()
+        : Optional.of(kind + "/" + workload.name());
+  }
+
   private static Optional<String> command(Job job, List<Target> targets) {
     if (targets.stream().anyMatch(Target::isPod)) {
       return Optional.of(
@@ -39,12 +47,7 @@ final class LogCommands {
                       .filter(PLAIN.asMatchPredicate())
                       .orElse("NAMESPACE"),
                   Target.workload(targets)
-                      .filter(one -> !one.is(Workload.DAEMON_SET)) // its pods fail one by one
-                      .map(
-                          one ->
-                              (one.is(Workload.DEPLOYMENT) ? "deploy" : one.kind())
-                                  + "/"
-                                  + one.name())
+                      .flatMap(LogCommands::argument)
                       .filter(PLAIN.asMatchPredicate())
                       .orElse("POD")));
     }

@@ -231,12 +231,12 @@ final class SimulatedKubernetes {
     for (int i = 0; i < 3; i++) {
       double age = minute - SHOP_ROLLS_OUT - 4 * i;
       if (age < 4) {
-        pods.add(new Pod("shop-old-aaaa" + i, 1, true, LONG_AGO));
+        pods.add(new Pod("shop-5d8f7c-aaaa" + i, 1, true, LONG_AGO));
       }
       if (age >= 0) {
         updated++;
         boolean isDown = SHOP_CRASHES.has(minute) || (i == 0 && POD_ON_CORDONED_NODE.has(minute));
-        Pod pod = new Pod("shop-new-aaaa" + i, 1, age >= 4 && !isDown, age);
+        Pod pod = new Pod("shop-7b6c9d-aaaa" + i, 1, age >= 4 && !isDown, age);
         pods.add(i == 2 ? onThirdNode(pod) : pod);
       }
     }
