@@ -30,7 +30,7 @@ final class SameWorkloads {
   /** Stands for anything that is no workload. A fault that includes it repeats nothing. */
   private static final Workload UNKNOWN = new Workload("", "", "");
 
-  /** How a component knows of a workload, the most distant first. */
+  /** The ways in which a component knows of a workload, the most distant first. */
   private enum Closeness {
     RATES_ALL,
     SCRAPES,

@@ -264,10 +264,27 @@ final class Counterparts {
   private boolean isNeeded(String job) {
     PromqlExpression.Selector selector = (PromqlExpression.Selector) PromqlParser.parse(job);
     String matcher = job.substring(1, selector.matchers().get(0).end());
+    // A new file would read such a job too, and only switch off the check on its scrapes.
+    boolean isOptional = wanted.stream().flatMap(this::absentDefaults).anyMatch(matcher::equals);
     return file.cluster().components().stream()
         .flatMap(component -> component.checks().stream())
+        .filter(
+            check ->
+                !isOptional
+                    || check.queries().stream()
+                        .anyMatch(one -> one.text().startsWith("up{" + matcher)))
         .map(check -> check.question().inputs().get(0).alternatives())
         .anyMatch(queries -> queries.stream().allMatch(query -> query.text().contains(matcher)));
+  }
+
+  /**
+   * Returns matchers for the further jobs of a component's packs that the server has under no name.
+   */
+  private Stream<String> absentDefaults(DraftComponent component) {
+    return component.packs().stream()
+        .flatMap(pack -> pack.parameters().stream())
+        .filter(one -> Inventory.isJob(one) && draft.inventory().jobs(one).isEmpty())
+        .map(one -> Job.whole(one.byDefault(), Job.UP).matchers());
   }
 
   List<DraftComponent> wanted() {

@@ -33,7 +33,7 @@ final class Stacks {
   private static final Pattern ENTRANCE =
       Pattern.compile("(.*-)?(front|frontend|storefront|gateway|web|www|ui|bff)(-.*)?");
 
-  /** What the guesses need to know of the family of a member. */
+  /** The family of a member, and whether it has found any calls. */
   record Membership(Family family, boolean hasCalls) {}
 
   private record Part(

@@ -169,6 +169,7 @@ class AnyServiceIT {
           .filteredOn(line -> line.startsWith("?"))
           .allSatisfy(line -> assertThat(text + fitted.summary()).contains(line.substring(2)));
       assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH)).isEmpty();
+      assertThat(fitted.comparedWith(file)).as("the edits to a new file").isEmpty();
       String sentences = "";
       List<String> verdicts = new ArrayList<>();
       TrackerState state = TrackerState.empty();
