@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.sample.Selector;
 import dev.panopticon.rules.trial.RuleTests;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -15,6 +17,9 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The key {@code where}: queries that are limited to the series of one cluster. */
 class WhereTest {
@@ -87,6 +92,36 @@ class WhereTest {
             "up{job=\"db\",cluster=\"east\",site=\"x-a\\\"b\"}",
             "ready{job=\"db\",cluster=\"\",site=\"x-a\\\"b\"}");
     assertThat(queries("own")).containsExactly("up{cluster=\"all\",site=\"x-a\\\"b\",rack=\"7\"}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cart-7d9f8b6c5-x2x4b, true",
+    "cart-canary-7d9f8b6c5-x2x4b, true",
+    "cart-0, true",
+    "cart-x2x4b, true",
+    "cart-api-7d9f8b6c5-x2x4b, false",
+    "cart-v2-7d9f8b6c5-x2x4b, false",
+    "cart-db-0, false",
+    "cart-agent-x2x4b, false",
+    "carts-0, false"
+  })
+  void where_podWithAWildcard_selectsOneWorkload(String pod, boolean isSelected) {
+    folder.cluster("components: { cart: { jobs: apps, voters: 1, where: { pod: cart-* } } }");
+
+    assertThat(
+            Selector.parse(queries("cart").get(0))
+                .matches(Labels.of("up", "job", "apps", "pod", pod)))
+        .isEqualTo(isSelected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cart*", "cart-.*", "cart-*-*", "*"})
+  void where_podWithAnotherPattern_saysWhatToWrite(String pod) {
+    folder.cluster(
+        "components: { cart: { jobs: apps, voters: 1, where: { pod: '%s' } } }".formatted(pod));
+
+    assertThat(folder.problems()).singleElement().asString().endsWith("like cart-*");
   }
 
   @Test

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 final class HangingExporters {
   private static final double MIN_SECONDS = 1;
-  private static final Pattern UP = Pattern.compile("up\\{[^{}]*}");
+  private static final Pattern UP = Pattern.compile("up\\{(?:[^{}\"]++|\"[^\"]*+\")*+}");
 
   private HangingExporters() {}
 

@@ -10,6 +10,7 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Selector;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.text.PodNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -158,21 +159,28 @@ public record Coverage(List<Check> targets, Set<String> ignored, List<String> sw
 
   /** Returns whether a target needs no rules. */
   public boolean ignores(Labels target) {
-    return ignored.contains(target.value(JOB)) || ignored.contains(part(target));
+    String job = target.value(JOB);
+    return Stream.of(job, job + "/" + first(NAMESPACE, target), part(target))
+        .anyMatch(ignored::contains);
   }
 
   private static String part(Labels target) {
-    return Stream.of(target.value(JOB), first(NAMESPACE, target), first(APPLICATION, target))
+    return Stream.of(target.value(JOB), first(NAMESPACE, target), application(target))
         .filter(word -> !word.isEmpty())
         .distinct()
         .collect(Collectors.joining("/"));
+  }
+
+  private static String application(Labels target) {
+    String named = first(APPLICATION, target);
+    return named.isEmpty() ? PodNames.stem(first(PodNames.LABELS, target)) : named;
   }
 
   /** Returns the id that a component for a whole job, or for the part with a target, would have. */
   private static String id(Labels target, boolean isWhole) {
     // OpenTelemetry and the Prometheus operator put a namespace before the name of a job.
     String job = target.value(JOB).replaceFirst(".*/", "");
-    String application = first(APPLICATION, target);
+    String application = application(target);
     String part =
         application.isEmpty() || application.equals(job)
             ? job + "-" + first(NAMESPACE, target)

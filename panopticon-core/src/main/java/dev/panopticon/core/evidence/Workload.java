@@ -1,7 +1,11 @@
 package dev.panopticon.core.evidence;
 
+import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.text.PodNames;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -26,19 +30,14 @@ public record Workload(String namespace, String kind, String name) {
   /** The label for the container of a target. */
   public static final String CONTAINER = "container";
 
-  /** The labels that name the pod of a target. */
-  public static final List<String> POD =
-      List.of("pod", "kubernetes_pod_name", "k8s_pod_name", "k8s.pod.name");
-
   private static final List<String> KINDS = List.of(DEPLOYMENT, STATEFUL_SET, DAEMON_SET);
 
-  /**
-   * A group for each kind. The hash of a replica set is no word, unlike "exporter" in
-   * node-exporter-x2x4b.
-   */
+  /** A group for each kind. A long name is cut after 58 characters. */
   private static final Pattern POD_NAME =
       Pattern.compile(
-          "(?<deployment>.+)-(?:[a-z]*[0-9][a-z0-9]*|[a-f]{3,}|[^aeiou-]{5,})-[a-z0-9]{5}"
+          "(?<deployment>.+)-"
+              + PodNames.HASH
+              + "(?:-|(?<=.{58}))[a-z0-9]{5}"
               + "|(?<statefulset>.+)-[0-9]{1,4}|(?<daemonset>.+)-[a-z0-9]{5}");
 
   /** Returns the workload that a series of kube-state-metrics describes. */
@@ -48,10 +47,18 @@ public record Workload(String namespace, String kind, String name) {
 
   /** Returns the owner of the pod of a series, as far as the name of the pod shows it. */
   public static Optional<Workload> ofPod(Labels series) {
-    Matcher pod = POD_NAME.matcher(Coverage.first(POD, series));
+    Matcher pod = POD_NAME.matcher(Coverage.first(PodNames.LABELS, series));
     return pod.matches()
         ? first(series, kind -> Objects.toString(pod.group(kind), ""))
         : Optional.empty();
+  }
+
+  /** Returns the deployment that a selector with a namespace and a pattern for pods stands for. */
+  public static Optional<Workload> selectedBy(PromqlExpression.Selector selector) {
+    Map<String, String> values = new HashMap<>();
+    selector.matchers().forEach(one -> values.put(one.unquotedLabel(), one.unquotedValue()));
+    Labels labels = Labels.of(values);
+    return first(labels, kind -> PodNames.ofPattern(Coverage.first(PodNames.LABELS, labels)));
   }
 
   private static Optional<Workload> first(Labels series, UnaryOperator<String> nameByKind) {
@@ -64,7 +71,20 @@ public record Workload(String namespace, String kind, String name) {
 
   /** Returns whether targets have a label that kube-state-metrics does not give their workload. */
   public static boolean lacksLabel(String label) {
-    return Coverage.namesApplication(label) || label.equals("endpoint") || label.equals(CONTAINER);
+    return Coverage.namesApplication(label) || label.equals("endpoint") || selectsPods(label);
+  }
+
+  /** Returns whether a label selects pods or their containers. */
+  public static boolean selectsPods(String label) {
+    return label.equals(CONTAINER) || PodNames.LABELS.contains(label);
+  }
+
+  /**
+   * Returns whether a label of a service applies to its callers. They run in other pods, and in any
+   * namespace.
+   */
+  public static boolean limitsCallers(String label) {
+    return !selectsPods(label) && !Coverage.NAMESPACE.contains(label);
   }
 
   /** Returns whether it is of this kind. */

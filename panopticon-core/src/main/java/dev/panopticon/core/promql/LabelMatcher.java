@@ -1,6 +1,7 @@
 package dev.panopticon.core.promql;
 
 import dev.panopticon.core.text.Names;
+import dev.panopticon.core.text.PodNames;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -8,7 +9,8 @@ import java.util.stream.Collectors;
  * A condition on a label that is added to selectors.
  *
  * @param label the label
- * @param values the allowed values, at least one; the empty string matches series without the label
+ * @param values the allowed values, at least one; the empty string matches series without the
+ *     label, and the name of a pod may end in the {@linkplain PodNames#WILDCARD wildcard}
  */
 public record LabelMatcher(String label, List<String> values) {
   private static final String SPECIAL = "\\.+*?()|[]{}^$";
@@ -23,7 +25,7 @@ public record LabelMatcher(String label, List<String> values) {
 
   /** Returns whether a series may have this value of the label. */
   public boolean allows(String value) {
-    return values.contains(value);
+    return hasWildcard() ? value.matches(pattern()) : values.contains(value);
   }
 
   /** Returns it as PromQL: {@code cluster="east"} or {@code cluster=~"east|west"}. */
@@ -39,12 +41,28 @@ public record LabelMatcher(String label, List<String> values) {
 
   private String print(String forOne, String forSeveral) {
     String name = Names.label(label);
-    return values.size() == 1
+    return values.size() == 1 && !hasWildcard()
         ? name + forOne + Names.quoted(values.get(0))
-        : name
-            + forSeveral
-            + Names.quoted(
-                values.stream().map(LabelMatcher::literal).collect(Collectors.joining("|")));
+        : name + forSeveral + Names.quoted(pattern());
+  }
+
+  private boolean hasWildcard() {
+    return values.stream().anyMatch(this::hasWildcard);
+  }
+
+  private boolean hasWildcard(String value) {
+    return PodNames.LABELS.contains(label) && value.endsWith(PodNames.WILDCARD);
+  }
+
+  /** Returns a regular expression for its values. */
+  public String pattern() {
+    return values.stream()
+        .map(
+            value ->
+                hasWildcard(value)
+                    ? PodNames.pattern(literal(value.substring(0, value.lastIndexOf('-'))))
+                    : literal(value))
+        .collect(Collectors.joining("|"));
   }
 
   /** Returns a regular expression that matches only this string. */

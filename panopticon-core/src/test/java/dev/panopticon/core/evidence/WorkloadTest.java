@@ -13,6 +13,7 @@ class WorkloadTest {
     "cart-bcdffdcb-24567, deployment, cart",
     "orders-db-0, statefulset, orders-db",
     "kafka-12, statefulset, kafka",
+    "payments-reconciliation-and-settlement-worker-europe-7d9f8x2x4b, deployment, payments-reconciliation-and-settlement-worker-europe",
     "promtail-24567, daemonset, promtail",
     "fluent-bit-x2x4b, daemonset, fluent-bit",
     "calico-node-x2x4b, daemonset, calico-node",

@@ -88,7 +88,7 @@ record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean i
     for (ValueMatcher matcher : pick(matchers, indexes)) {
       text.add(query.text().substring(copied, matcher.written().start()));
       text.add(matcher.label());
-      text.add(matcher.domain());
+      text.add(matcher.suffix());
       copied = matcher.written().end();
     }
     // A copy, because the whole text would keep its own entry in the cache alive.

@@ -5,6 +5,7 @@ import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.promql.PromqlExpression.Selector;
 import dev.panopticon.core.text.Names;
+import dev.panopticon.core.text.PodNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -15,14 +16,15 @@ import java.util.stream.Collectors;
 
 /**
  * A matcher that selects one value of a label, so that no series matches it for two values: {@code
- * job="cart"}, {@code job=~"cart"}, or a host name with an optional domain, such as {@code
- * host=~"(cart)([.].+)?"}.
+ * job="cart"}, {@code job=~"cart"}, the pods of one workload, or a host name with an optional
+ * domain, such as {@code host=~"(cart)([.].+)?"}.
  *
  * @param index its position among all matchers of the query, which rewriting does not change
  * @param value the value, which is not empty. It has no dot if there is a domain
- * @param domain the pattern for the optional domain, or the empty string
+ * @param suffix the pattern for the optional domain or for the generated part of a name, or the
+ *     empty string
  */
-record ValueMatcher(int index, Matcher written, String label, String value, String domain) {
+record ValueMatcher(int index, Matcher written, String label, String value, String suffix) {
   private static final String SPECIAL = "\\.+*?()|[]{}^$";
 
   /** Functions of histograms combine the series that differ in these labels. */
@@ -64,11 +66,11 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
       }
       java.util.regex.Matcher group = IN_GROUP.matcher(text);
       boolean isGroup = group.matches();
-      String domain = isGroup ? group.group(2) : "";
+      String suffix = isGroup ? group.group(2) : "";
       return onlyValue(
               isGroup ? group.group(1) : text, text.contains("|") && needsName(selector, matcher))
-          .filter(value -> domain.isEmpty() || (isDomain(domain) && !value.contains(".")))
-          .map(value -> new ValueMatcher(index, matcher, label, value, domain));
+          .filter(value -> isUnambiguous(value, suffix))
+          .map(value -> new ValueMatcher(index, matcher, label, value, suffix));
     } catch (PromqlException invalidEscape) {
       return Optional.empty();
     }
@@ -85,6 +87,12 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
                 other.label().equals(matcher.label())
                     && other.operator().equals("=~")
                     && other.unquotedValue().equals("[^.].*"));
+  }
+
+  private static boolean isUnambiguous(String value, String suffix) {
+    return suffix.equals(PodNames.SUFFIX)
+        ? PodNames.isStem(value)
+        : suffix.isEmpty() || (isDomain(suffix) && !value.contains("."));
   }
 
   private static boolean hasRareEscape(String quoted) {
@@ -153,7 +161,7 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
   /** Returns a matcher that selects the series of all these values. */
   String widened(Collection<String> values) {
     String any = values.stream().map(ValueMatcher::literal).collect(Collectors.joining("|"));
-    return written.label() + "=~" + Names.quoted(domain.isEmpty() ? any : "(" + any + ")" + domain);
+    return written.label() + "=~" + Names.quoted(suffix.isEmpty() ? any : "(" + any + ")" + suffix);
   }
 
   private static String literal(String value) {
@@ -168,6 +176,9 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
 
   /** Returns a pattern whose first group finds the value in the label of a selected series. */
   String valuePattern() {
-    return domain.isEmpty() ? "(.+)" : "(?s)([^.]+).*";
+    if (suffix.equals(PodNames.SUFFIX)) {
+      return PodNames.PARTS;
+    }
+    return suffix.isEmpty() ? "(.+)" : "(?s)([^.]+).*";
   }
 }

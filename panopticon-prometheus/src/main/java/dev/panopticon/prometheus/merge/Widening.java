@@ -97,7 +97,7 @@ final class Widening {
       Collection<String> values) {
     String label = matchers.get(0).label();
     Optional<Widened> direct =
-        matchers.stream().allMatch(one -> one.label().equals(label) && one.domain().isEmpty())
+        matchers.stream().allMatch(one -> one.label().equals(label) && one.suffix().isEmpty())
             ? new Widening(query, matchers, values, label).widen(whole)
             : Optional.empty();
     return direct.or(() -> new Widening(query, matchers, values, unusedLabel(query)).widen(whole));
@@ -178,7 +178,7 @@ final class Widening {
     StringBuilder text = new StringBuilder();
     int copied = selector.start();
     for (ValueMatcher matcher : own) {
-      if (!matcher.label().equals(first.label()) || !matcher.domain().equals(first.domain())) {
+      if (!matcher.label().equals(first.label()) || !matcher.suffix().equals(first.suffix())) {
         return Optional.empty(); // a series could have one value here and another one there
       }
       text.append(query, copied, matcher.written().start()).append(matcher.widened(values));

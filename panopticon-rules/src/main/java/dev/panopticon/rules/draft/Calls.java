@@ -1,15 +1,18 @@
 package dev.panopticon.rules.draft;
 
+import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.machine.MachineNames;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.probe.Selectors;
+import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads from the labels of proxies and HTTP clients where they send their requests. */
 final class Calls {
@@ -160,6 +164,11 @@ final class Calls {
     Map<String, Set<String>> hosts = new HashMap<>();
     Map<String, Set<Job>> callers = new HashMap<>();
     for (DraftComponent caller : services) {
+      Job job = caller.jobs().get(0);
+      // The name of a shared job is no host name.
+      Target.common(inventory.targets(List.of(job)), Target::workloadName)
+          .filter(name -> job.selectsPods() && !name.equals(job.label()))
+          .ifPresent(name -> hosts.computeIfAbsent(caller.id(), key -> new TreeSet<>()).add(name));
       for (String name : names(caller)) {
         List<DraftComponent> found = resolve(name, components);
         if (found.size() == 1) {
@@ -184,20 +193,22 @@ final class Calls {
         || component.packs().stream().noneMatch(pack -> pack.checks().contains(CALLERS))) {
       return component;
     }
-    Set<Job> all = new TreeSet<>(callers);
-    all.addAll(component.jobs());
-    List<Job> jobs = component.jobs();
-    Line own = component.keys().get(TargetKeys.WHERE);
-    Line wider =
-        TargetKeys.inNamespaces(jobs, inventory.targets(jobs)).equals(own)
-            ? TargetKeys.inNamespaces(jobs, inventory.targets(all))
-            : Line.of(TargetKeys.where(jobs, inventory.targets(all)));
-    return wider.equals(own)
+    List<Target> own = inventory.targets(component.jobs());
+    List<Target> all = Stream.concat(own.stream(), inventory.targets(callers).stream()).toList();
+    Map<String, String> wider = new LinkedHashMap<>();
+    for (String label : component.jobs().get(0).where().keySet()) {
+      List<String> values = Target.values(all, one -> one.labels().value(label));
+      if (Workload.limitsCallers(label)
+          && !values.equals(Target.values(own, one -> one.labels().value(label)))) {
+        wider.put(label, YamlValues.names(values));
+      }
+    }
+    return wider.isEmpty()
         ? component
         : component.withCheckKey(
             CALLERS,
             TargetKeys.WHERE,
-            new Line(wider.yaml(), "this service and those that call it"));
+            new Line(YamlValues.map(wider), "this service and those that call it"));
   }
 
   private static DraftComponent withHostNames(DraftComponent component, Set<String> hosts) {

@@ -235,7 +235,8 @@ final class Counterparts {
         askingAbout(component).stream()
             .flatMap(one -> jobs.getOrDefault(one.component().id(), Map.of()).values().stream())
             .toList();
-    return (read.isEmpty() || component.jobs().get(0).where().containsKey("instance"))
+    Job job = component.jobs().get(0);
+    return (read.isEmpty() || job.listsInstances() || job.selectsPods())
         && draft.inventory().targets(component.jobs()).stream()
             .anyMatch(target -> read.stream().noneMatch(one -> one.matches(target.labels())));
   }

@@ -7,6 +7,7 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.text.Names;
+import dev.panopticon.core.text.PodNames;
 import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
@@ -100,7 +101,7 @@ final class DraftComparison {
     lines.addAll(edits);
 
     for (String job : counterparts.gone()) {
-      lines.add("no targets any more: " + job);
+      lines.add("no targets any more: " + job.replace(PodNames.SUFFIX, "-..."));
       file.components().stream()
           .filter(one -> counterparts.selects(one, job))
           .forEach(one -> lines.addAll(removal(one)));

@@ -155,6 +155,7 @@ final class Inventory {
     for (Pack pack : packs) {
       split = JobParts.of(server, pack, split, systemsOf);
     }
+    split = SharedJobs.splitEach(split, new WorkloadParts(systemsOf, metrics.ofStores())::split);
     split = SharedJobs.splitEach(split, SharedJobs::byNamespace);
     split = ProbedPorts.split(packs, split, systemsOf);
     add(JobParts.withoutSidecars(server, split));
@@ -211,7 +212,7 @@ final class Inventory {
     }
   }
 
-  private static List<String> key(Labels labels) {
+  static List<String> key(Labels labels) {
     return List.of(labels.value("job"), labels.value("instance"));
   }
 

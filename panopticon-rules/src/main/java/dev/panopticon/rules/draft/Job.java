@@ -1,8 +1,10 @@
 package dev.panopticon.rules.draft;
 
+import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.promql.StoreLimits;
+import dev.panopticon.core.text.PodNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -90,6 +92,17 @@ record Job(String label, String name, Map<String, List<String>> where, String pr
       }
     }
     return fitting.isEmpty() ? ANY : ANY + "," + new LabelMatcher("job", fitting).negated();
+  }
+
+  /** Returns whether it is selected by the names of its instances, which new ones do not have. */
+  boolean listsInstances() {
+    return where.containsKey("instance")
+        || where.getOrDefault("pod", List.of()).stream()
+            .anyMatch(pod -> !pod.endsWith(PodNames.WILDCARD));
+  }
+
+  boolean selectsPods() {
+    return where.keySet().stream().anyMatch(Workload::selectsPods);
   }
 
   /** Returns whether its instances push their samples, and so have no {@code up}. */

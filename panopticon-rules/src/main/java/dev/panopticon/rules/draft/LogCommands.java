@@ -1,14 +1,15 @@
 package dev.panopticon.rules.draft;
 
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Gives a service a runbook with the command that shows its log. That of the packs suits a service
- * outside Kubernetes that is named like its job.
+ * Gives a service or proxy a runbook with the command that shows its log. That of the packs suits a
+ * service outside Kubernetes that is named like its job.
  */
 final class LogCommands {
   /** Names come from samples, so only plain ones may be part of a command. */
@@ -16,12 +17,12 @@ final class LogCommands {
 
   private LogCommands() {}
 
-  /** Returns the component with a runbook, if it is a service whose targets show where it runs. */
+  /** Returns the component with a runbook, if its targets show where it runs. */
   static DraftComponent add(DraftComponent component, Inventory inventory) {
-    boolean isUnknownPod =
-        component.packs().isEmpty()
+    boolean isOtherPod =
+        (component.packs().isEmpty() || component.kind() == Kind.PROXY)
             && inventory.targets(component.jobs()).stream().anyMatch(Target::isPod);
-    if (!(component.isApplication() || isUnknownPod) || component.jobs().size() != 1) {
+    if (!(component.isApplication() || isOtherPod) || component.jobs().size() != 1) {
       return component;
     }
     return command(component.jobs().get(0), inventory.targets(component.jobs()))

@@ -112,6 +112,14 @@ final class MetricSearch {
           .forEach(one -> ofTargets.addAll(one.labels().asMap().keySet()));
     }
     ofTargets.remove(Labels.NAME);
+    // With honor_labels, a program may use this label for something else than its own place.
+    List<String> namespaces =
+        Target.values(inventory.targets(List.of(job)), one -> one.labels().value("namespace"));
+    if (!found.values().stream()
+        .flatMap(List::stream)
+        .allMatch(one -> namespaces.contains(one.labels().value("namespace")))) {
+      ofTargets.remove("namespace");
+    }
     List<Metric> metrics = new ArrayList<>();
     found.forEach(
         (name, series) -> {

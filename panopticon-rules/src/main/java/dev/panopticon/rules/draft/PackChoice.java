@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Chooses the packs that know the metrics of a server, and the values of their parameters. */
@@ -335,7 +336,10 @@ final class PackChoice {
         new LinkedHashMap<>(TargetKeys.selecting(inventory, namedJobs(choice)));
     boolean hasPeers = choices.stream().filter(one -> one.base().equals(choice.base())).count() > 1;
     if (hasPeers && choice.kind() != Kind.PROBE) {
-      keys.put("title", Line.of(YamlValues.name(title(choice, targets))));
+      String namespace = Target.common(targets, Target::namespace).map(Ids::of).orElse("");
+      keys.put(
+          "title",
+          Line.of(YamlValues.name(title(choice.base(), choice.jobs().get(0).name(), namespace))));
     }
     if (hasPeers && !choice.base().selectsJob()) {
       Job job = choice.jobs().get(0);
@@ -367,13 +371,12 @@ final class PackChoice {
   }
 
   /** Returns a title such as "PostgreSQL orders-db in shop". */
-  private static String title(Choice choice, List<Target> targets) {
-    String name = Ids.ofUnknownJob(choice.jobs().get(0).name().replaceFirst(".*/", ""));
-    String namespace = Target.common(targets, Target::namespace).map(Ids::of).orElse("");
+  static String title(Pack pack, String job, String namespace) {
     String own =
-        name.replaceFirst("(-metrics)?(-" + namespace + ")?$", "")
-            .replaceFirst("^" + choice.base().id() + "(-|$)", "");
-    String system = choice.base().about().title();
+        Ids.ofUnknownJob(job.replaceFirst(".*/", ""))
+            .replaceFirst("(-metrics)?(-" + Pattern.quote(namespace) + ")?$", "")
+            .replaceFirst("^" + pack.id() + "(-|$)", "");
+    String system = pack.about().title();
     return (own.equalsIgnoreCase(system) ? system : system + " " + own).strip()
         + (namespace.isEmpty() ? "" : " in " + namespace);
   }

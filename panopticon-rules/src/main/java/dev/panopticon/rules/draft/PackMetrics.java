@@ -8,6 +8,7 @@ import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.probe.Selectors;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,6 +39,7 @@ final class PackMetrics {
   private final ServerQueries server;
   private final List<String> selectors;
   private final Set<String> ofSystems = new LinkedHashSet<>();
+  private final Set<String> ofStores = new HashSet<>();
   private final Set<String> ofSingles = new LinkedHashSet<>();
   private final Set<String> ofRequests = new LinkedHashSet<>();
 
@@ -50,6 +52,9 @@ final class PackMetrics {
       all.addAll(own);
       if (!pack.isAddition() && pack.kind() != Kind.SERVICE) {
         ofSystems.addAll(own);
+      }
+      if (pack.kind() == Kind.STORE) {
+        ofStores.addAll(own);
       }
       if (!pack.hints().single().isEmpty()) {
         ofSingles.add(pack.hints().single());
@@ -70,6 +75,10 @@ final class PackMetrics {
   /** Returns whether a selector only finds single servers, so that another pack may suit better. */
   boolean isOfSingle(String selector) {
     return ofSingles.contains(selector);
+  }
+
+  Set<String> ofStores() {
+    return ofStores;
   }
 
   /** Returns the selectors that find services whose requests a pack rates. */

@@ -43,7 +43,7 @@ final class SharedJobs {
     return label.equals(PushedJobs.EXPORTED_JOB)
         || NAMESPACE.contains(label)
         || Coverage.TEAM.contains(label)
-        || label.equals(Workload.CONTAINER)
+        || Workload.selectsPods(label)
         || Coverage.namesApplication(label);
   }
 
@@ -51,7 +51,7 @@ final class SharedJobs {
   List<Target> split(List<Target> targets) {
     Collection<List<Target>> parts = parts(targets, APPLICATION);
     if (!isShared(targets.get(0).job().label())) {
-      return areSeveral(parts) && !areOneSystem(parts) ? flatten(parts) : byContainer(targets);
+      return areSeveral(parts) && !areOneSystem(parts) ? flatten(parts) : targets;
     }
     List<Target> all = flatten(parts);
     for (List<String> labels : List.of(RELEASE, NAMESPACE, COMPONENT)) {
@@ -64,26 +64,6 @@ final class SharedJobs {
       all = finer;
     }
     return all;
-  }
-
-  /** A PodMonitor may select several workloads, and copies none of the labels of their pods. */
-  private List<Target> byContainer(List<Target> targets) {
-    Collection<List<Target>> parts = parts(targets, List.of(Workload.CONTAINER));
-    List<String> workloads =
-        parts.stream()
-            .map(part -> part.stream().filter(Target::isCurrent).toList())
-            .flatMap(part -> Target.values(part, Target::workloadName).stream())
-            .toList();
-    boolean areApart = !workloads.contains("") && Set.copyOf(workloads).size() == workloads.size();
-    return areApart && areSeveral(parts) && targets.stream().map(systems).allMatch(Set::isEmpty)
-        ? splitEach(flatten(parts), SharedJobs::namedAfterWorkload)
-        : targets;
-  }
-
-  private static List<Target> namedAfterWorkload(List<Target> part) {
-    Job job = part.get(0).job();
-    Job named = job.part(Target.common(part, Target::workloadName).orElse(job.name()), Map.of());
-    return part.stream().map(one -> one.in(named)).toList();
   }
 
   /** Splits the pods of a job by namespace: a ServiceMonitor gives all namespaces the same job. */
@@ -148,7 +128,7 @@ final class SharedJobs {
   /**
    * Returns whether all parts that answer belong to the same system, as machines of any role do.
    */
-  private boolean areOneSystem(Collection<List<Target>> parts) {
+  boolean areOneSystem(Collection<List<Target>> parts) {
     List<Set<String>> found =
         parts.stream()
             .filter(part -> part.stream().anyMatch(Target::isUp))

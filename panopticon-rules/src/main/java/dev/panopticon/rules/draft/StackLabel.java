@@ -110,7 +110,7 @@ final class StackLabel {
         Set<String> lacking = new TreeSet<>(stacks);
         components.stream()
             .filter(store::isSameSystem)
-            .map(one -> values(label, one.jobs()))
+            .map(this::values)
             .forEach(lacking::removeAll);
         share(store, lacking);
       }
@@ -148,9 +148,16 @@ final class StackLabel {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
+  private Set<String> values(DraftComponent component) {
+    Line namespace = component.parameters().get(Workloads.NAMESPACE);
+    return namespace != null && label.contains("namespace")
+        ? new TreeSet<>(Set.of(namespace.yaml()))
+        : values(label, component.jobs());
+  }
+
   /** Returns the stacks of a component. A group without a service is shared by all. */
   List<String> of(DraftComponent component) {
-    Set<String> own = values(label, component.jobs());
+    Set<String> own = values(component);
     // These serve other namespaces than the one in which they run.
     boolean isShared =
         label.contains("namespace")

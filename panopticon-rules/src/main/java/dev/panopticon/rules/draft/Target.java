@@ -4,6 +4,7 @@ import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.machine.MachineNames;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.text.PodNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -49,15 +50,28 @@ record Target(Job job, Labels labels, String host, State state) {
 
   /** Returns whether it is a pod, which comes and goes with releases. */
   boolean isPod() {
-    return !Coverage.first(Workload.POD, labels).isEmpty();
+    return !pod().isEmpty();
+  }
+
+  String pod() {
+    return Coverage.first(PodNames.LABELS, labels);
   }
 
   String namespace() {
     return Coverage.first(Coverage.NAMESPACE, labels);
   }
 
+  /**
+   * Returns the name of its workload, without an ending such as -canary; empty if that is not
+   * known.
+   */
   String workloadName() {
-    return Workload.ofPod(labels).map(Workload::name).orElse("");
+    return Workload.ofPod(labels).isPresent() ? PodNames.stem(pod()) : "";
+  }
+
+  /** Returns the value that selects the pods of its workload, or else its own pod. */
+  String podPattern() {
+    return workloadName().isEmpty() ? pod() : workloadName() + PodNames.WILDCARD;
   }
 
   /** Returns the workload that all targets belong to. */

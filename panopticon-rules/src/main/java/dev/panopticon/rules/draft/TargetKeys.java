@@ -1,6 +1,6 @@
 package dev.panopticon.rules.draft;
 
-import dev.panopticon.rules.internal.loader.Kind;
+import dev.panopticon.core.text.PodNames;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -17,9 +17,7 @@ final class TargetKeys {
 
   /** Returns {@code where} if one of the jobs is a part of a shared job. */
   static Map<String, Line> selecting(Inventory inventory, Collection<Job> jobs) {
-    boolean isList =
-        jobs.stream()
-            .anyMatch(job -> job.where().containsKey("pod") || job.where().containsKey("instance"));
+    boolean isList = jobs.stream().anyMatch(Job::listsInstances);
     String remark = isList ? "no other label selects them, so add new instances here" : "";
     return jobs.stream().allMatch(job -> job.where().isEmpty())
         ? Map.of()
@@ -31,25 +29,33 @@ final class TargetKeys {
     Map<String, String> where = new LinkedHashMap<>();
     for (Job job : jobs) {
       for (String label : job.where().keySet()) {
+        boolean isOfWorkloads = PodNames.LABELS.contains(label) && !job.listsInstances();
         where.put(
-            label, YamlValues.names(Target.values(targets, one -> one.labels().value(label))));
+            label,
+            YamlValues.names(
+                Target.values(
+                    targets,
+                    isOfWorkloads ? Target::podPattern : one -> one.labels().value(label))));
       }
     }
     return YamlValues.map(where);
   }
 
   /**
-   * Limits a store to the namespace of its pods, so that a later namesake is not taken for a second
-   * primary. For a service, that would hide its later callers in other namespaces.
+   * Limits a service or store to the namespace of its pods, so that a later namesake is not taken
+   * for further instances. The series of a proxy may have the namespace of a backend.
    */
   static DraftComponent inItsNamespace(DraftComponent component, Inventory inventory) {
     List<Job> jobs = component.jobs();
     List<Target> targets = inventory.targets(jobs);
     boolean isWorkload =
-        component.kind() == Kind.STORE
+        (component.isStore() || component.isApplication())
             && jobs.stream().noneMatch(Job::pushes)
             && targets.stream().allMatch(Target::isPod)
-            && Target.common(targets, Target::namespace).isPresent();
+            && Target.common(targets, Target::namespace).isPresent()
+            && inventory.applications().metrics(jobs.get(0)).stream()
+                .flatMap(metric -> metric.series().stream())
+                .allMatch(one -> one.labels().value("namespace").isEmpty());
     Line old = component.keys().get(WHERE);
     return isWorkload && (old == null || old.equals(Line.of(where(jobs, targets))))
         ? component.withKey(WHERE, inNamespaces(jobs, targets))

@@ -28,6 +28,9 @@ import java.util.stream.Collectors;
  * that workload, so that both are one cause.
  */
 final class Workloads {
+  /** The parameter for the namespace of a store, which need not be that of its exporter. */
+  static final String NAMESPACE = "workload_namespace";
+
   private static final String NODES = "count by (node) (kube_node_info)";
 
   private static final String AVAILABLE =
@@ -95,7 +98,7 @@ final class Workloads {
         }
       } else if ((own.kind() == Kind.STORE || workload.is(Workload.STATEFUL_SET))
           && canJoin(own, "workloads")) {
-        own = withReadyPods(own, targets, namespace);
+        own = withReadyPods(own, targets);
       }
       // A component with the id of a member adds to it, in all namespaces of that member.
       boolean isOnly = known.named(name).equals(List.of(workload));
@@ -192,6 +195,7 @@ final class Workloads {
     return additions.containsKey(addsTo)
         && component.jobs().size() == 1
         && !component.jobs().get(0).pushes()
+        && !component.jobs().get(0).listsInstances()
         && (!component.keys().containsKey(TargetKeys.WHERE)
             || (!labels.isEmpty()
                 && labels.stream()
@@ -199,29 +203,32 @@ final class Workloads {
         && inventory.targets(component.jobs()).stream().noneMatch(one -> one.namespace().isEmpty());
   }
 
-  private DraftComponent withReadyPods(
-      DraftComponent component, List<Target> targets, String namespace) {
-    List<String> names =
-        targets.stream()
-            .flatMap(one -> known.measuredBy(one).stream())
-            .filter(one -> one.namespace().equals(namespace))
-            .map(Workload::name)
-            .distinct()
-            .toList();
-    return names.isEmpty()
-        ? component
-        : component
+  private DraftComponent withReadyPods(DraftComponent component, List<Target> targets) {
+    List<Workload> measured =
+        targets.stream().flatMap(one -> known.measuredBy(one).stream()).distinct().toList();
+    if (measured.stream().map(Workload::namespace).distinct().count() != 1) {
+      return component;
+    }
+    String namespace = measured.get(0).namespace();
+    boolean isGuess = Target.workload(targets).filter(KnownWorkloads::isExporter).isPresent();
+    DraftComponent joined =
+        component
             .withPack(Objects.requireNonNull(additions.get("workloads")))
             .withParameter(
                 "workloads",
                 Line.list(
-                    names,
-                    Target.workload(targets).filter(KnownWorkloads::isExporter).isPresent()
-                        ? "a guess, by the name of its exporter"
-                        : ""))
-            .withParameter("workload_namespace", Line.of(YamlValues.name(namespace)))
+                    measured.stream().map(Workload::name).toList(),
+                    isGuess ? "a guess at what its exporter measures" : ""))
+            .withParameter(NAMESPACE, Line.of(YamlValues.name(namespace)))
             .withCheckKey(
                 "ready-pods", VOTERS, new Line("0", "a dead kube-state-metrics is reported once"));
+    return isGuess && component.kind() == Kind.STORE
+        ? joined.withKey(
+            "title",
+            Line.of(
+                YamlValues.name(
+                    PackChoice.title(component.packs().get(0), measured.get(0).name(), namespace))))
+        : joined;
   }
 
   private DraftComponent withDeployment(DraftComponent component, String name) {

@@ -44,6 +44,7 @@ final class ComponentReader {
   private final MappingReader fields;
   private final Context context;
   private final Dependencies dependencies;
+  private final PodRunbooks runbooks;
   private final List<LoadedCheck> checks = new ArrayList<>();
   private boolean isMember;
 
@@ -51,7 +52,8 @@ final class ComponentReader {
       ComponentSource source, Mapping cluster, Context context, Dependencies dependencies) {
     this.source = source;
     this.cluster = cluster;
-    this.fields = context.reader(source.map()).allowing(Level.COMPONENT);
+    this.runbooks = PodRunbooks.of(source.map(), context);
+    this.fields = context.reader(runbooks.adapt(source.map())).allowing(Level.COMPONENT);
     this.context = context;
     this.dependencies = dependencies;
   }
@@ -171,7 +173,7 @@ final class ComponentReader {
   private Optional<LoadedCheck> check(Scalar id, Mapping check, Context ofChecks) {
     Mapping map = around(id.text());
     Mapping whole = inherit(inherit(withVoters(check), map, INHERITED), map, List.of("runbook"));
-    return new CheckReader(id, whole, ofChecks, size(check, map))
+    return new CheckReader(id, runbooks.adapt(whole), ofChecks, size(check, map))
         .read()
         .map(read -> AbsentTargets.excuse(read, cluster, context))
         .map(read -> mayBeIdle(whole) ? AbsentTargets.idleWithoutTargets(read) : read)

@@ -169,10 +169,13 @@ final class CounterReader {
 
   /** Returns a query with its parameters, and with the matchers of {@code where}. */
   Optional<Query> query(Scalar text) {
+    boolean isOfCallers = fields.node(REQUESTS).filter(PackScopes::readsCallers).isPresent();
+    List<LabelMatcher> matchers = isOfCallers ? PackScopes.ofCallers(where) : where;
     return new QueryTemplate(text, context)
         .build()
         .map(query -> HostGroupings.adapt(query, text.place(), context.hostLabel()))
-        .flatMap(query -> new WhereReader(fields, context).limit(query, where, text));
+        .map(query -> isOfCallers ? PackScopes.intoNamespace(query, text, where) : query)
+        .flatMap(query -> new WhereReader(fields, context).limit(query, matchers, text));
   }
 
   /** Calls the builder, and reports what it rejects. */

@@ -1,15 +1,13 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.evidence.Coverage;
-import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.text.PodNames;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
 import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
-import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
@@ -24,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Reads the key {@code where}, and limits queries to the series that have its labels. */
 record WhereReader(MappingReader fields, Context context) {
@@ -55,6 +52,15 @@ record WhereReader(MappingReader fields, Context context) {
     List<LabelMatcher> matchers = new ArrayList<>();
     for (Entry label : fields.section(KEY)) {
       List<String> values = values(label.name(), label.value());
+      if (PodNames.LABELS.contains(label.name())
+          && values.size() == 1
+          && values.get(0).replaceFirst("-\\*$", "").contains("*")) {
+        context.report(
+            Code.VALUE,
+            label.value().place(),
+            "'%s' matches no pod; write the whole name of a workload and then -*, like cart-*"
+                .formatted(values.get(0)));
+      }
       if (isLabel(label.key()) && !values.isEmpty()) {
         matchers.add(new LabelMatcher(LabelNames.of(label.key()), values));
       }
@@ -146,19 +152,7 @@ record WhereReader(MappingReader fields, Context context) {
 
   /** Returns a query that is limited to these labels, or nothing if it cannot be read. */
   Optional<Query> limit(Query query, List<LabelMatcher> where, Scalar text) {
-    // kube-state-metrics describes a workload without the labels of its pods.
-    boolean isOfWorkload =
-        Stream.of("${deployment}", "${workloads}").anyMatch(text.text()::contains)
-            && Packs.contain(text.place());
-    List<LabelMatcher> matchers =
-        where.stream()
-            .filter(one -> !(isOfWorkload && Workload.lacksLabel(one.label())))
-            .map(
-                one ->
-                    isOfWorkload && Coverage.NAMESPACE.contains(one.label())
-                        ? new LabelMatcher("namespace", one.values())
-                        : one)
-            .toList();
+    List<LabelMatcher> matchers = PackScopes.ofQuery(text, where);
     if (matchers.isEmpty()) {
       return Optional.of(query);
     }

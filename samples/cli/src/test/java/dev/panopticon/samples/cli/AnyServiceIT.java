@@ -2,6 +2,7 @@ package dev.panopticon.samples.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
@@ -182,7 +183,9 @@ class AnyServiceIT {
         sentences =
             round.status().unmeasured()
                 + summary.users()
-                + round.status().rootCauses().stream().map(summary::firstStep).toList();
+                + round.status().rootCauses().stream().map(summary::firstStep).toList()
+                + " causes "
+                + round.status().causes().stream().map(Cause::id).toList();
         verdicts.add(verdict(round.status()));
       }
       assertThat(verdicts).as(text).startsWith("healthy").endsWith(scene.verdict());
@@ -196,8 +199,8 @@ class AnyServiceIT {
   void init_ofOneNamespace_ratesOnlyItsWorkloads(@TempDir Path folder)
       throws IOException, DraftException {
     try (PrometheusSource source = source()) {
-      SampleSource before = queries -> fetch(source, queries, Instant.ofEpochSecond(end - 900));
-      SampleSource after = queries -> fetch(source, queries, Instant.ofEpochSecond(end));
+      SampleSource before = earlier(source, 900);
+      SampleSource after = earlier(source, 0);
       List<String> verdicts = new ArrayList<>();
       for (String namespace : List.of("shop", "bank")) {
         ClusterDraft draft =
@@ -218,7 +221,8 @@ class AnyServiceIT {
       delimiter = '|',
       textBlock =
           """
-    second-namespace   | write `where: { namespace: shop }` to keep cart-shop
+    second-namespace   | where: { namespace: bank }
+          later-workload     | where: { pod: "cart-api-*", namespace: shop }
     well-known-renamed | service_requests: till_responses_total
     one-job-of-jvms    | cart has new instances; write `where: { instance: [
     """)
@@ -226,8 +230,8 @@ class AnyServiceIT {
       throws IOException, DraftException {
     Map<String, String> where = Map.of("cluster", scene);
     try (PrometheusSource source = source()) {
-      SampleSource before = queries -> fetch(source, queries, Instant.ofEpochSecond(end - 900));
-      SampleSource after = queries -> fetch(source, queries, Instant.ofEpochSecond(end));
+      SampleSource before = earlier(source, 900);
+      SampleSource after = earlier(source, 0);
       Path file =
           Files.writeString(
               folder.resolve("cluster.yaml"), ClusterDraft.of("test", before, where).text());
@@ -238,19 +242,34 @@ class AnyServiceIT {
   }
 
   @Test
-  void update_renamedContainer_namesTheEditAndAddsNoDuplicate(@TempDir Path folder)
+  void update_renamedWorkload_namesTheEditAndAddsNoDuplicate(@TempDir Path folder)
       throws IOException, DraftException {
     try (PrometheusSource source = source()) {
-      SampleSource after = queries -> fetch(source, queries, Instant.ofEpochSecond(end));
+      SampleSource after = earlier(source, 0);
       ClusterDraft draft = ClusterDraft.of("test", after, Map.of("cluster", "one-pod-monitor"));
-      String old = draft.text().replace("container: cart", "container: basket");
+      String old = draft.text().replace("cart-*", "basket-*");
       Path file = Files.writeString(folder.resolve("cluster.yaml"), old);
 
       assertThat(draft.addedTo(file)).isEqualTo(old);
       assertThat(draft.comparedWith(file))
           .singleElement()
           .asString()
-          .endsWith("write `where: { container: cart }`");
+          .endsWith("write `where: { pod: \"cart-*\", namespace: shop }`");
+    }
+  }
+
+  @Test
+  void comparedWith_serviceWithoutItsNamespace_saysHowToSplitIt(@TempDir Path folder)
+      throws IOException, DraftException {
+    try (PrometheusSource source = source()) {
+      Map<String, String> where = Map.of("cluster", "second-namespace");
+      String text = ClusterDraft.of("test", earlier(source, 900), where).text();
+      Path file =
+          Files.writeString(
+              folder.resolve("cluster.yaml"), text.replace("where: { namespace: shop }", ""));
+
+      assertThat(ClusterDraft.of("test", earlier(source, 0), where).comparedWith(file))
+          .anyMatch(line -> line.contains("write `where: { namespace: shop }` to keep cart-shop"));
     }
   }
 
@@ -273,7 +292,7 @@ class AnyServiceIT {
       throws IOException, DraftException {
     String text;
     try (PrometheusSource source = source()) {
-      SampleSource before = queries -> fetch(source, queries, Instant.ofEpochSecond(end - 900));
+      SampleSource before = earlier(source, 900);
       text = ClusterDraft.of("test", before, Map.of("cluster", "weeks-later")).text();
     }
     String tail = "# mine\noverride:\n  web/latency: { healthy: 3 }";
@@ -322,8 +341,8 @@ class AnyServiceIT {
       throws IOException, DraftException {
     Map<String, String> where = Map.of("cluster", scene);
     try (PrometheusSource source = source()) {
-      SampleSource before = queries -> fetch(source, queries, Instant.ofEpochSecond(end - 900));
-      SampleSource after = queries -> fetch(source, queries, Instant.ofEpochSecond(end));
+      SampleSource before = earlier(source, 900);
+      SampleSource after = earlier(source, 0);
       Path file =
           Files.writeString(
               folder.resolve("cluster.yaml"), ClusterDraft.of("test", before, where).text());
@@ -358,6 +377,10 @@ class AnyServiceIT {
       assertThat(draft.text()).contains("jobs: mailer").doesNotContain("service.yaml");
       assertThat(draft.summary()).anyMatch(line -> line.startsWith("left out: request counters"));
     }
+  }
+
+  private SampleSource earlier(PrometheusSource source, int seconds) {
+    return queries -> fetch(source, queries, Instant.ofEpochSecond(end - seconds));
   }
 
   private PrometheusSource source() {

@@ -258,6 +258,26 @@ class MergedQueriesIT {
     assertThat(compared.withSamples()).isGreaterThan(count * 2);
   }
 
+  @Test
+  void podsOfWorkloads_withNamesThatOverlap_getTheSameSamples() throws Exception {
+    RemoteWrite request = new RemoteWrite(NOW);
+    Set<Query> queries = new LinkedHashSet<>();
+    for (String name :
+        List.of("cart", "cart-api", "cart-db", "cart-v2", "cart-blue", "cart-v2-api")) {
+      for (String ending : List.of("-0", "-x2x4b", "-7d9f8b6c5-x2x4b")) {
+        request.add("of_pod", Map.of("pod", name + ending), AGE, 0, age -> name.length());
+      }
+      String selector = "of_pod{%s}".formatted(new LabelMatcher("pod", List.of(name + "-*")));
+      queries.addAll(List.of(Query.of(selector), Query.of("sum(" + selector + ")")));
+    }
+    send(request, "pod_series", SERVERS.keySet());
+
+    // The pattern for cart also selects pods of cart-v2 and cart-blue, so those two are sent alone.
+    assertThat(SERVERS.keySet())
+        .allSatisfy(
+            server -> assertThat(compare(server, List.of(queries)).withSamples()).isEqualTo(8));
+  }
+
   /**
    * How many queries were compared.
    *

@@ -1,0 +1,83 @@
+package dev.panopticon.core.cluster;
+
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.node.Nodes;
+import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.Snapshot;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads from the samples of a check which Kubernetes workloads it finds at fault. */
+record CheckedWorkloads(Snapshot snapshot) {
+  /** Stands for anything that is no workload. */
+  static final Workload UNKNOWN = new Workload("", "", "");
+
+  private static final Pattern BY_NAME = Pattern.compile("[{,](deployment|statefulset|pod)=");
+
+  /** Returns the deployment whose pods a check selects, if it has no target. */
+  Stream<Workload> vanished(CheckStatus check) {
+    return queries(check)
+        .filter(query -> check.check().isUp() && Nodes.unnamed(check) > 0)
+        .flatMap(query -> PromqlParser.tryParse(query.text()).stream())
+        .flatMap(query -> query.selectors().stream().limit(1))
+        .flatMap(selector -> Workload.selectedBy(selector).stream());
+  }
+
+  static boolean isByName(CheckStatus check) {
+    return stateQueries(check).anyMatch(query -> BY_NAME.matcher(query.text()).find());
+  }
+
+  /** Returns the main queries of a check if they read kube-state-metrics. */
+  private static Stream<Query> stateQueries(CheckStatus check) {
+    return queries(check)
+        .filter(
+            query ->
+                check.check().voters().by().contains("namespace")
+                    && query.text().contains("kube_"));
+  }
+
+  private static Stream<Query> queries(CheckStatus check) {
+    return check.check().question().inputs().get(0).alternatives().stream();
+  }
+
+  /** Returns the workloads of the pods that do not answer scrapes. */
+  Stream<Workload> unanswered(CheckStatus check) {
+    return samples(check.check().isUp() ? queries(check) : Stream.empty())
+        .filter(up -> up.value() == 0)
+        .map(up -> Workload.ofPod(up.labels()).orElse(UNKNOWN));
+  }
+
+  /** On the series of a workload, the label {@code pod} is that of kube-state-metrics itself. */
+  Stream<Workload> failing(CheckStatus check) {
+    if (stateQueries(check).findAny().isEmpty()) {
+      return Stream.empty();
+    }
+    List<String> by = check.check().voters().by();
+    Set<List<String>> voters =
+        check.voters().stream()
+            .filter(VoterStatus::provesFault)
+            .map(VoterStatus::identity)
+            .collect(Collectors.toSet());
+    return samples(stateQueries(check))
+        .map(Sample::labels)
+        .filter(labels -> voters.contains(by.stream().map(labels::value).toList()))
+        .map(
+            labels ->
+                (by.contains("pod") ? Workload.ofPod(labels) : Workload.describedBy(labels))
+                    .orElse(UNKNOWN));
+  }
+
+  private Stream<Sample> samples(Stream<Query> queries) {
+    return queries
+        .map(snapshot::answer)
+        .flatMap(one -> one instanceof Answer.Samples all ? all.samples().stream() : Stream.of());
+  }
+}

@@ -1,0 +1,138 @@
+package dev.panopticon.rules.draft;
+
+import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.text.PodNames;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Splits a job by the names of its pods. A PodMonitor may select several workloads, and copies none
+ * of their labels.
+ *
+ * @param systems the selectors that find a system, rather than a service, among the series of a
+ *     target
+ * @param stores those of the selectors that find a store
+ */
+record WorkloadParts(Function<Target, Set<String>> systems, Set<String> stores) {
+  private static final Pattern SIDECAR =
+      Pattern.compile("(istio|linkerd|sql|queue)-proxy|envoy|daprd|sidecar");
+
+  /** Returns the targets of one job, each in the part of the job to which it belongs. */
+  List<Target> split(List<Target> targets) {
+    Job job = targets.get(0).job();
+    List<Target> present =
+        targets.stream().filter(one -> one.state() != Target.State.GONE).toList();
+    if (job.listsInstances()
+        || !targets.stream().allMatch(Target::isPod)
+        || targets.stream().allMatch(WorkloadParts::isSidecar)) {
+      return targets;
+    }
+    if (needsParts(job, groups(present))) {
+      return groups(targets).stream()
+          .flatMap(group -> inPart(name(group).isEmpty() ? job.name() : name(group), group))
+          .toList();
+    }
+    // Once the pod of an exporter has no target, only the rules show which workload is missing.
+    boolean isExporter =
+        Target.workload(present).filter(KnownWorkloads::isExporter).isPresent()
+            && !Collections.disjoint(systems(present), stores);
+    return isExporter ? inPart(job.name(), targets).toList() : targets;
+  }
+
+  /** The same program runs beside many workloads. */
+  private static boolean isSidecar(Target target) {
+    return SIDECAR
+        .matcher(target.job().label() + " " + target.labels().value(Workload.CONTAINER))
+        .find();
+  }
+
+  /** A monitor that is not named after its only service may select further ones later. */
+  private boolean needsParts(Job job, List<List<Target>> groups) {
+    List<List<Target>> named = groups.stream().filter(group -> !name(group).isEmpty()).toList();
+    List<String> namespaces =
+        named.stream().flatMap(group -> Target.values(group, Target::namespace).stream()).toList();
+    String monitor = job.name().replaceFirst(".*/", "");
+    boolean isGeneral =
+        job.name().contains("/")
+            && named.stream()
+                .anyMatch(
+                    group ->
+                        systems(group).isEmpty()
+                            && !name(group).contains(monitor)
+                            && !monitor.contains(name(group)));
+    return isGeneral || Set.copyOf(namespaces).size() < namespaces.size();
+  }
+
+  private List<List<Target>> groups(List<Target> targets) {
+    List<List<Target>> groups = new ArrayList<>();
+    for (List<Target> workload :
+        targets.stream()
+            .collect(Collectors.groupingBy(Target::workloadName, TreeMap::new, Collectors.toList()))
+            .values()) {
+      groups.stream()
+          .filter(group -> belongTogether(group, workload))
+          .findFirst()
+          .ifPresentOrElse(
+              group -> group.addAll(workload), () -> groups.add(new ArrayList<>(workload)));
+    }
+    return groups;
+  }
+
+  /** Workloads belong together if they are behind one Service, or are the roles of one system. */
+  private boolean belongTogether(List<Target> one, List<Target> other) {
+    List<Target> both = Stream.concat(one.stream(), other.stream()).toList();
+    boolean areNamedAlike =
+        Target.common(both, target -> target.pod().replaceFirst("-.*", "")).isPresent();
+    Set<String> found = systems(both);
+    if (found.isEmpty()) {
+      return Target.common(both, target -> target.labels().value("service"))
+          .filter(
+              service ->
+                  both.stream()
+                      .allMatch(
+                          target ->
+                              target
+                                  .pod()
+                                  .startsWith(
+                                      service.replaceFirst(
+                                          "-(metrics|svc|service|headless)$", ""))))
+          .isPresent();
+    }
+    boolean isOneApplication =
+        Target.common(both, target -> Coverage.first(Coverage.APPLICATION, target.labels()))
+            .isPresent();
+    boolean arePlatforms =
+        Collections.disjoint(found, stores) && !systems(one).isEmpty() && !systems(other).isEmpty();
+    return isOneApplication
+        || ((areNamedAlike || arePlatforms)
+            && new SharedJobs(systems).areOneSystem(List.of(one, other)));
+  }
+
+  private Set<String> systems(List<Target> targets) {
+    return targets.stream().map(systems).flatMap(Set::stream).collect(Collectors.toSet());
+  }
+
+  private static String name(List<Target> group) {
+    return group.get(0).workloadName();
+  }
+
+  private static Stream<Target> inPart(String name, List<Target> group) {
+    Target first = group.get(0);
+    String label =
+        PodNames.LABELS.stream()
+            .filter(one -> !first.labels().value(one).isEmpty())
+            .findFirst()
+            .orElseThrow();
+    Job part = first.job().selecting(name, Map.of(label, Target.values(group, Target::podPattern)));
+    return group.stream().map(one -> one.in(part));
+  }
+}

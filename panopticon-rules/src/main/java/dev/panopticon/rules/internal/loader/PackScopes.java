@@ -1,0 +1,80 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.text.Names;
+import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.yaml.Node;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Adapts {@code where} to the queries of packs that read other targets than those of their
+ * component.
+ */
+final class PackScopes {
+  private static final Pattern HOST_LABEL = Pattern.compile("(\\w+)=~\"[^\"]*\\$\\{service_names}");
+  private static final String CLUSTER_DOMAIN = "[.]svc([.].+)?";
+
+  private PackScopes() {}
+
+  /**
+   * Returns the matchers for a query. kube-state-metrics describes a workload without the labels of
+   * its pods.
+   */
+  static List<LabelMatcher> ofQuery(Scalar query, List<LabelMatcher> where) {
+    if (!uses(query, "deployment") && !uses(query, "workloads")) {
+      return where;
+    }
+    return where.stream()
+        .filter(one -> !Workload.lacksLabel(one.label()))
+        .filter(one -> !(isNamespace(one) && uses(query, "workload_namespace")))
+        .map(one -> isNamespace(one) ? new LabelMatcher("namespace", one.values()) : one)
+        .toList();
+  }
+
+  /** Returns whether the counters of a check are those that the callers of a service have. */
+  static boolean readsCallers(Node counters) {
+    return counters.scalars().anyMatch(counter -> uses(counter, "service_names"));
+  }
+
+  /** Returns the matchers that callers must fit. */
+  static List<LabelMatcher> ofCallers(List<LabelMatcher> where) {
+    return where.stream().filter(one -> Workload.limitsCallers(one.label())).toList();
+  }
+
+  /**
+   * Limits a counter of calls to those that reach the namespace of a service. The host {@code
+   * cart.shop.svc} is in shop, and {@code cart} is in the namespace of its caller.
+   */
+  static Query intoNamespace(Query calls, Scalar written, List<LabelMatcher> where) {
+    LabelMatcher namespace =
+        where.stream().filter(PackScopes::isNamespace).findFirst().orElse(null);
+    Matcher host = HOST_LABEL.matcher(written.text());
+    if (namespace == null || !host.find()) {
+      return calls;
+    }
+    String local = "%s,%s!~\".+%s\"".formatted(namespace, host.group(1), CLUSTER_DOMAIN);
+    String qualified =
+        host.group(1)
+            + "=~"
+            + Names.quoted("[^.]+[.](%s)(%s)?".formatted(namespace.pattern(), CLUSTER_DOMAIN));
+    return Query.of(
+        MatcherInserter.insert(local, calls.text())
+            + " or "
+            + MatcherInserter.insert(qualified, calls.text()));
+  }
+
+  private static boolean isNamespace(LabelMatcher matcher) {
+    return Coverage.NAMESPACE.contains(matcher.label());
+  }
+
+  private static boolean uses(Scalar query, String parameter) {
+    return query.text().contains("${" + parameter + "}") && Packs.contain(query.place());
+  }
+}

@@ -1,0 +1,99 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.yaml.Node;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Adapts the runbooks of packs to a component that runs on Kubernetes, so that the first command
+ * says where. Those that a user wrote stay as they are.
+ *
+ * @param namespace the namespace of the component; empty if it is not known to have one
+ * @param workload the name of its workload; empty if it is not known, or there are several
+ */
+record PodRunbooks(String namespace, String workload) {
+  private static final String KEY = "runbook";
+  private static final String FIRST = "First: ";
+  private static final String NAME = "[a-z0-9][a-z0-9.-]*";
+  private static final Pattern KUBECTL =
+      Pattern.compile("First: `kubectl -n (%1$s) [^`]*?(?:/(%1$s))?`".formatted(NAME));
+
+  /**
+   * Takes the place from the component's own runbook, from its parameters, or from {@code where}.
+   */
+  static PodRunbooks of(Mapping component, Context context) {
+    Matcher own = KUBECTL.matcher(component.text(KEY));
+    if (own.lookingAt() && ofPack(component).isEmpty()) {
+      return new PodRunbooks(own.group(1), Objects.toString(own.group(2), ""));
+    }
+    Map<String, Object> parameters = context.parameters(component.place());
+    if (parameters.get("workload_namespace") instanceof String namespace
+        && parameters.get("workloads") instanceof List<?> names) {
+      return new PodRunbooks(namespace, names.size() == 1 ? names.get(0).toString() : "");
+    }
+    boolean isStore =
+        component.has(Stacks.KEY) && component.section("init").text("kind").equals("store");
+    Mapping where = component.section(WhereReader.KEY);
+    return new PodRunbooks(
+        isStore ? Coverage.NAMESPACE.stream().map(where::text).collect(Collectors.joining()) : "",
+        "");
+  }
+
+  private static Optional<Scalar> ofPack(Mapping keys) {
+    return keys.get(KEY).stream()
+        .flatMap(Node::scalars)
+        .filter(text -> Packs.contain(text.place()))
+        .findFirst();
+  }
+
+  /** Returns the keys of the component, or of one of its checks, with the adapted runbook. */
+  Mapping adapt(Mapping keys) {
+    return ofPack(keys)
+        .filter(text -> namespace.matches(NAME) && text.text().startsWith(FIRST + "`"))
+        .map(
+            text ->
+                keys.with(
+                    Scalar.of(KEY, keys.keyPlace(KEY)),
+                    Scalar.of(adapt(text.text().substring(FIRST.length())), text.place())))
+        .orElse(keys);
+  }
+
+  private String adapt(String steps) {
+    String flag = "-n " + namespace;
+    if (steps.startsWith("`kubectl ")) {
+      int end = steps.indexOf('`', 1);
+      return FIRST + withNamespace(steps.substring(0, end), flag) + steps.substring(end);
+    }
+    String pods =
+        "`kubectl %s get pods -o wide%s`"
+            .formatted(flag, workload.matches(NAME) ? " | grep " + workload : "");
+    boolean needsMachine = steps.matches("(?s)`(journalctl|systemctl|docker) .*");
+    return FIRST
+        + pods
+        + ", and "
+        + (needsMachine ? "`kubectl %s logs POD` of the one that fails.".formatted(flag) : steps);
+  }
+
+  /**
+   * The placeholder NAMESPACE of a proxy stands for that of a backend, and is filled in from its
+   * voters.
+   */
+  private static String withNamespace(String command, String flag) {
+    if (command.contains("${deployment}") || command.contains("-n NAMESPACE POD")) {
+      return command.replaceFirst("-n NAMESPACE|-A\\b", flag);
+    }
+    if (command.contains(" -n ") || command.contains(" -A")) {
+      return command.replaceFirst("-n " + NAME, flag);
+    }
+    return command.replaceFirst("kubectl( cnpg \\w+)?", "$0 " + flag);
+  }
+}
