@@ -2,6 +2,7 @@ package dev.panopticon.core.check;
 
 import dev.panopticon.core.lazy.Memoized;
 import dev.panopticon.core.machine.NodeSamples;
+import dev.panopticon.core.machine.UnreadyPods;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
@@ -357,7 +358,7 @@ public final class Check {
     }
     List<Query> queries = checks.stream().flatMap(check -> check.queries().stream()).toList();
     UnaryOperator<String> nodeName =
-        new NodeSamples(snapshot, queries, hostLabel, Set.of())
+        new NodeSamples(snapshot, queries, hostLabel, Set.of(), UnreadyPods.NONE)
             .naming(maintenance.stream().map(NodeMaintenance::node).toList());
     return rateAll(checks, snapshot, hostLabel, maintenance, nodeName);
   }

@@ -1,5 +1,6 @@
 package dev.panopticon.core.cluster;
 
+import dev.panopticon.core.machine.UnreadyPods;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.NodeMaintenance;
@@ -82,7 +83,12 @@ final class CheckStages {
         declared.addAll(check.voters().names());
       }
     }
-    return new NodeSamples(scenario.snapshot(), queries, cluster.hostLabel(), declared);
+    return new NodeSamples(
+        scenario.snapshot(),
+        queries,
+        cluster.hostLabel(),
+        declared,
+        UnreadyPods.in(scenario.snapshot(), cluster.coverage().pods()));
   }
 
   private List<CheckStatus> rate(Component component) {

@@ -443,7 +443,10 @@ public final class Cluster {
                 components.values().stream().flatMap(component -> component.checks().stream()),
                 settings.coverage.targets().stream())
             .toList(),
-        components.values().stream().flatMap(Cluster::clues).toList());
+        Stream.concat(
+                components.values().stream().flatMap(Cluster::clues),
+                settings.coverage.pods().stream())
+            .toList());
   }
 
   /** Returns the queries that help to name a cause, but change no rating. */

@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -20,6 +22,7 @@ import java.util.function.Predicate;
 final class LostNodeFinder {
   private final ClusterStatus status;
   private final Nodes nodes;
+  private final StrandedWorkloads workloads;
 
   /** One lost node. The lists mean the same as those of a {@link Cause}. */
   record Loss(
@@ -32,6 +35,7 @@ final class LostNodeFinder {
   private LostNodeFinder(ClusterStatus status) {
     this.status = status;
     this.nodes = status.nodes();
+    this.workloads = new StrandedWorkloads(status);
   }
 
   static List<Loss> find(ClusterStatus status) {
@@ -46,7 +50,9 @@ final class LostNodeFinder {
     Map<String, Map<ComponentStatus, List<CheckStatus>>> byNode = new TreeMap<>();
     for (ComponentStatus component : status.components()) {
       for (CheckStatus check : component.troubled()) {
-        for (String node : nodes.missedBy(check)) {
+        Set<String> missed = new HashSet<>(nodes.missedBy(check));
+        missed.addAll(workloads.nodesBehind(check, component));
+        for (String node : missed) {
           byNode
               .computeIfAbsent(node, key -> new LinkedHashMap<>())
               .put(component, explained.computeIfAbsent(component, this::explained));
@@ -77,8 +83,11 @@ final class LostNodeFinder {
                 && !check.rating().isWorseThan(ofScrapes);
     return component.troubled().stream()
         .filter(
-            isSeenByProxy.or(
-                c -> c.evidence() == CheckStatus.Evidence.UNPROVED ? isAllLost : isExplained(c)))
+            isSeenByProxy
+                .or(check -> !workloads.nodesBehind(check, component).isEmpty())
+                .or(
+                    c ->
+                        c.evidence() == CheckStatus.Evidence.UNPROVED ? isAllLost : isExplained(c)))
         .toList();
   }
 

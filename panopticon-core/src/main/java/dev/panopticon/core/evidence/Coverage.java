@@ -1,6 +1,7 @@
 package dev.panopticon.core.evidence;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.machine.UnreadyPods;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -22,15 +24,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a status needs to say which parts of a site its rules leave out.
+ * What a status knows of a site beyond its checks: the parts that they leave out, and where pods
+ * run.
  *
  * @param targets checks that are fetched but not rated, with a sample for each target of the site
  * @param ignored the jobs and parts of jobs that need no rules
  * @param switchedOff the paths of the checks that are disabled for lack of metrics
+ * @param pods the query for the pods that a failed Kubernetes node may account for
  */
-public record Coverage(List<Check> targets, Set<String> ignored, List<String> switchedOff) {
+public record Coverage(
+    List<Check> targets, Set<String> ignored, List<String> switchedOff, Optional<Query> pods) {
   /** For rules that do not claim to cover a site. */
-  public static final Coverage NONE = new Coverage(List.of(), Set.of(), List.of());
+  public static final Coverage NONE =
+      new Coverage(List.of(), Set.of(), List.of(), Optional.empty());
 
   /** The labels that name the application of a target, the best one first. */
   public static final List<String> APPLICATION =
@@ -140,6 +146,8 @@ public record Coverage(List<Check> targets, Set<String> ignored, List<String> sw
     }
     return List.copyOf(names);
   }
+
+  
 
   private List<Labels> targets(Snapshot snapshot) {
     return targets.stream()

@@ -43,7 +43,17 @@ public final class NodeSamples {
    * @param declared the names of machines that the rules expect, which need not have samples
    */
   public NodeSamples(
-      Snapshot snapshot, Collection<Query> queries, String hostLabel, Set<String> declared) {
+      Snapshot snapshot,
+      Collection<Query> queries,
+      String hostLabel,
+      Set<String> declared,
+      UnreadyPods pods) {
+    for (Labels pod : pods.stranded()) {
+      String address = pod.value("pod_ip");
+      if (!address.isEmpty()) {
+        nodeByHost.put(address.contains(":") ? "[" + address + "]" : address, pod.value(NODE));
+      }
+    }
     List<SampleList> answers = new ArrayList<>();
     for (Query query : new LinkedHashSet<>(queries)) {
       if (snapshot.answer(query) instanceof Answer.Samples answer) {

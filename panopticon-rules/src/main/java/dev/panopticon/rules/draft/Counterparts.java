@@ -85,7 +85,8 @@ final class Counterparts {
   }
 
   private boolean isLeftOut(DraftComponent component) {
-    Coverage coverage = new Coverage(List.of(), UnratedJobs.ignored(file.root()), List.of());
+    Coverage coverage =
+        new Coverage(List.of(), UnratedJobs.ignored(file.root()), List.of(), Optional.empty());
     List<LabelMatcher> where = new ArrayList<>(file.where());
     where.removeIf(
         one -> draft.where().containsKey(one.label()) && component.kind() != Kind.MACHINES);

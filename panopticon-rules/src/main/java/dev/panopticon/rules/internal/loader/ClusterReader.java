@@ -5,7 +5,10 @@ import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.machine.UnreadyPods;
 import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.text.Durations;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
@@ -104,7 +107,8 @@ final class ClusterReader {
                 new Coverage(
                     fields.has(UnratedJobs.IGNORED) ? UnratedJobs.targets(where) : List.of(),
                     ignored,
-                    checks(components, CommonKeysReader::isUnmeasured)))
+                    checks(components, CommonKeysReader::isUnmeasured),
+                    unreadyPods(components, where)))
             .withAbout(about)
             .withHostLabel(hostLabel)
             .withLabels(labels);
@@ -152,6 +156,20 @@ final class ClusterReader {
       }
     }
     return paths;
+  }
+
+  /** Nodes have no namespace, so the query covers all of them. */
+  private static Optional<Query> unreadyPods(
+      List<LoadedComponent> components, List<LabelMatcher> where) {
+    List<LabelMatcher> ofSite =
+        where.stream().filter(one -> !Coverage.NAMESPACE.contains(one.label())).toList();
+    return components.stream()
+        .filter(
+            one ->
+                one.source().map().has(Stacks.KEY)
+                    && one.parameters().values().containsKey("kubernetes_state_job"))
+        .findAny()
+        .map(any -> Query.of(MatcherInserter.insert(ofSite, UnreadyPods.QUERY)));
   }
 
   private About about() {
