@@ -15,7 +15,20 @@ final class Symptoms {
 
   /** Returns whether all symptoms are measured as healthy, and one of them sees real traffic. */
   static boolean isSeenWorking(List<CheckStatus> checks) {
-    return !hasBadSymptom(checks) && symptoms(checks).anyMatch(Symptoms::seesTraffic);
+    return !hasBadSymptom(checks)
+        && !hasNoTargets(checks)
+        && symptoms(checks).anyMatch(Symptoms::seesTraffic);
+  }
+
+  /** The symptoms of a service that may be scaled to zero stay healthy without any instance. */
+  private static boolean hasNoTargets(List<CheckStatus> checks) {
+    List<CheckStatus> scrapes = checks.stream().filter(one -> one.check().isUp()).toList();
+    return !scrapes.isEmpty()
+        && scrapes.stream()
+            .allMatch(
+                one ->
+                    one.check().exporter().isEmpty()
+                        && one.votes().filter(votes -> votes.expected() == 0).isPresent());
   }
 
   /** Returns whether a symptom is measured as not healthy, even if a hold time delays that. */
@@ -28,7 +41,11 @@ final class Symptoms {
   }
 
   static ServiceState ofComponent(List<CheckStatus> checks) {
-    if (has(checks, Rating.CRITICAL)) {
+    boolean isGone =
+        checks.stream().anyMatch(one -> one.rating() == Rating.CRITICAL)
+            && symptoms(checks).findAny().isPresent()
+            && hasNoTargets(checks);
+    if (isGone || has(checks, Rating.CRITICAL)) {
       return ServiceState.FAILING;
     }
     if (has(checks, Rating.WARNING)) {

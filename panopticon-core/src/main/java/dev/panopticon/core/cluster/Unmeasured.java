@@ -184,14 +184,14 @@ final class Unmeasured {
             || (!check.isRecorded() && hasNoSeries(check.check())));
   }
 
-  /** Returns whether this is a request check, and no window has a series of its counter. */
+  /** Returns whether this is a request check, and its counter has had no series for minutes. */
   boolean hasNoSeries(Check check) {
     TrafficRule rule = rule(check).orElse(null);
     if (rule == null) {
       return false;
     }
     List<String> counts =
-        Stream.of(Window.recent(rule.window()), Window.MEDIUM, Window.LONG)
+        Stream.of(Window.recent(rule.window()), Window.MEDIUM)
             .map(window -> window.name(Window.REQUESTS))
             .toList();
     return check.question().inputs().stream()

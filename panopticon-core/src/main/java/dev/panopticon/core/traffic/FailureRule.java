@@ -4,6 +4,7 @@ import static dev.panopticon.core.traffic.Window.LONG;
 import static dev.panopticon.core.traffic.Window.MEDIUM;
 
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.text.Numbers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -187,7 +188,9 @@ public record FailureRule(
   public boolean provesWork(Numbers numbers) {
     Window newest = Window.newest(window, numbers);
     double succeeded = succeeded(newest, numbers);
+    // If only the long window has series, the counter has been gone for minutes.
     return successesProveWork
+        && !newest.equals(LONG)
         && succeeded > Math.max(NOTHING, newest.failed(numbers))
         && newest.perSecond(succeeded) >= FAIR_SHARE * LONG.perSecond(LONG.requests(numbers));
   }
