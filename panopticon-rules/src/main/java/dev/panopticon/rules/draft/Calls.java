@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,6 +63,10 @@ final class Calls {
   private static final String CALLERS = "callers";
 
   private static final int KINDS_OF_MATCH = 4;
+
+  /** The address of a Kubernetes Service, with a group for its namespace. */
+  private static final Pattern IN_NAMESPACE =
+      Pattern.compile("[^.]+\\.([^.:]+)(\\.svc\\b[^:]*)?(:[0-9]+)?");
 
   private record Label(Job job, String name, String value) {}
 
@@ -174,7 +180,8 @@ final class Calls {
         if (found.size() == 1) {
           String id = found.get(0).id();
           callers.computeIfAbsent(id, key -> new TreeSet<>()).addAll(caller.jobs());
-          if (!Job.labels(found.get(0).jobs()).contains(name)) {
+          if (!Job.labels(found.get(0).jobs())
+              .contains(name.replaceFirst("\\.[^.]+\\.svc(\\..+)?$", ""))) {
             hosts.computeIfAbsent(id, key -> new TreeSet<>()).add(name);
           }
         }
@@ -233,7 +240,13 @@ final class Calls {
    * the address of a target, the name of a job, the machine of a target, or a part of a name.
    */
   List<DraftComponent> resolve(String name, Collection<DraftComponent> candidates) {
-    return resolve(List.of(name), candidates);
+    Matcher host = IN_NAMESPACE.matcher(Target.addressOf(name));
+    String namespace = host.matches() ? host.group(1) : null;
+    List<DraftComponent> there =
+        candidates.stream()
+            .filter(one -> hasTarget(one, target -> target.namespace().equals(namespace)))
+            .toList();
+    return resolve(List.of(name), there.isEmpty() ? candidates : there);
   }
 
   /** Returns the components with the best kind of match for any of several names. */
@@ -279,7 +292,15 @@ final class Calls {
     List<String> words = words(machine.replaceFirst("@.*", ""));
     List<Predicate<DraftComponent>> matches = new ArrayList<>();
     matches.add(one -> hasTarget(one, target -> target.instance().equals(address)));
-    matches.add(one -> hasName(one, words::equals));
+    matches.add(
+        one ->
+            hasName(one, words::equals)
+                || hasTarget(
+                    one,
+                    target ->
+                        target.isPod()
+                            && target.pod().startsWith(machine)
+                            && target.workloadName().equals(machine)));
     matches.add(one -> hasTarget(one, target -> target.machine().equals(machine)));
     matches.add(one -> hasName(one, own -> words.containsAll(own) || own.containsAll(words)));
     if (isExternal(name)) {
