@@ -40,6 +40,8 @@ checks:
       available: kube_deployment_status_replicas_available{deployment="${name}"}
       # Kubernetes' own condition: at least the wanted pods less maxUnavailable. A rolling restart keeps it.
       enough: kube_deployment_status_condition{deployment="${name}",condition="Available",status="true"}
+      # Users can do without a canary, and without the exporter of a store.
+      spare: kube_deployment_spec_replicas{deployment="${name}",namespace!~"${kubernetes_ignored}",deployment=~".+-canary|(.+-)?(db|pg|postgres(ql)?|mysqld?|redis|memcached|mongodb|elasticsearch|kafka|rabbitmq)-exporter(-.+)?"}
     by: namespace
     join-on: [instance, namespace]
     voters: any
@@ -47,7 +49,7 @@ checks:
     absent: 0
     value: available
     healthy: enough == 1 && available > 0 || available >= wanted
-    warning: available > 0
+    warning: available > 0 || spare > 0
     combine: worst
     for: 5m               # as in kubernetes-workloads.yaml; failed requests that this explains end the wait
   missing-pods:

@@ -95,13 +95,15 @@ checks:
       available: kube_deployment_status_replicas_available{job="${kubernetes_state_job}"}
       # Kubernetes' own condition: at least the wanted pods less maxUnavailable. A rolling restart keeps it.
       enough: kube_deployment_status_condition{job="${kubernetes_state_job}",condition="Available",status="true"}
+      # Users can do without a canary, and without the exporter of a store.
+      spare: kube_deployment_spec_replicas{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}",deployment!~"${kubernetes_rated_apart}",deployment=~".+-canary|(.+-)?(db|pg|postgres(ql)?|mysqld?|redis|memcached|mongodb|elasticsearch|kafka|rabbitmq)-exporter(-.+)?"}
     by: [namespace, deployment]
     join-on: [instance, namespace, deployment]
     voters: 0
     absent: 0
     value: available
     healthy: enough == 1 && available > 0 || available >= wanted
-    warning: available > 0
+    warning: available > 0 || spare > 0
     combine: worst
     for: 5m               # ours: with one pod, or the strategy Recreate, none is left during a restart
   missing-pods:
