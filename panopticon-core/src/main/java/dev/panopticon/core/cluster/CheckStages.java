@@ -1,11 +1,11 @@
 package dev.panopticon.core.cluster;
 
-import dev.panopticon.core.machine.UnreadyPods;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.lazy.Memoized;
 import dev.panopticon.core.machine.NodeSamples;
+import dev.panopticon.core.machine.UnreadyPods;
 import dev.panopticon.core.node.DownInstances;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.sample.Query;

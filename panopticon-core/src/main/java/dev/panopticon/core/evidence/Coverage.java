@@ -1,7 +1,6 @@
 package dev.panopticon.core.evidence;
 
 import dev.panopticon.core.check.Check;
-import dev.panopticon.core.machine.UnreadyPods;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
@@ -146,8 +145,6 @@ public record Coverage(
     }
     return List.copyOf(names);
   }
-
-  
 
   private List<Labels> targets(Snapshot snapshot) {
     return targets.stream()

@@ -1,12 +1,12 @@
 package dev.panopticon.core.machine;
 
-import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.sample.Snapshot;
-import java.util.Optional;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.Snapshot;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The pods that are not ready while a Kubernetes node is not, each as the labels of its {@code
@@ -27,7 +27,11 @@ public record UnreadyPods(List<Labels> stranded, List<Labels> others) {
           .formatted("kube_node_status_condition{condition=\"Ready\",status=\"true\"} == 0");
 
   /** Reads the answer to the query, if a cluster has it. */
- public static UnreadyPods in(Snapshot snapshot, Optional<Query> query) { List<Sample> all = query.map(snapshot::answer).orElse(null) instanceof Answer.Samples found ? found.samples() : List.of();
+  public static UnreadyPods in(Snapshot snapshot, Optional<Query> query) {
+    List<Sample> all =
+        query.map(snapshot::answer).orElse(null) instanceof Answer.Samples found
+            ? found.samples()
+            : List.of();
     return new UnreadyPods(
         all.stream().filter(one -> one.value() == 1).map(Sample::labels).toList(),
         all.stream().filter(one -> one.value() != 1).map(Sample::labels).toList());

@@ -47,6 +47,11 @@ public final class PodNames {
         : "";
   }
 
+  /** Shortens the patterns in a selector that is only shown to people. */
+  public static String abbreviate(String selector) {
+    return selector.replace(SUFFIX, "-.+");
+  }
+
   /** Returns whether a name is the stem of all pods that it selects with the wildcard. */
   public static boolean isStem(String name) {
     return stem(name + "-bcdfg").equals(name);

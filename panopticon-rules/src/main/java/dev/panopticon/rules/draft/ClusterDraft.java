@@ -84,7 +84,8 @@ public final class ClusterDraft {
     List<DraftComponent> sized =
         new Workloads(inventory, server, packs).apply(families.choose(all, inventory), families);
     if (!server.isOneNamespace()) {
-      sized.replaceAll(one -> TargetKeys.inItsNamespace(one, inventory));
+      sized.replaceAll(
+          one -> LogCommands.removeIfImplied(TargetKeys.inItsNamespace(one, inventory)));
     }
     sized.sort(Comparator.comparing(DraftComponent::kind).thenComparing(DraftComponent::id));
     Calls calls = Calls.of(inventory, server, sized);

@@ -101,7 +101,7 @@ final class DraftComparison {
     lines.addAll(edits);
 
     for (String job : counterparts.gone()) {
-      lines.add("no targets any more: " + job.replace(PodNames.SUFFIX, "-..."));
+      lines.add("no targets any more: " + PodNames.abbreviate(job));
       file.components().stream()
           .filter(one -> counterparts.selects(one, job))
           .forEach(one -> lines.addAll(removal(one)));

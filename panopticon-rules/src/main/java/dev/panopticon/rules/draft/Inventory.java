@@ -155,8 +155,8 @@ final class Inventory {
     for (Pack pack : packs) {
       split = JobParts.of(server, pack, split, systemsOf);
     }
-    split = SharedJobs.splitEach(split, new WorkloadParts(systemsOf, metrics.ofStores())::split);
-    split = SharedJobs.splitEach(split, SharedJobs::byNamespace);
+    split = WorkloadParts.of(server, packs, split, systemsOf);
+    split = SharedJobs.namedApart(SharedJobs.splitEach(split, SharedJobs::byNamespace));
     split = ProbedPorts.split(packs, split, systemsOf);
     add(JobParts.withoutSidecars(server, split));
     attribute(now, jobs());

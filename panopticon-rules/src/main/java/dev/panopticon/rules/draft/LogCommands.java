@@ -1,6 +1,7 @@
 package dev.panopticon.rules.draft;
 
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.text.PodNames;
 import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.List;
@@ -31,6 +32,21 @@ final class LogCommands {
         .orElse(component);
   }
 
+  /** The packs give the same command to a service that names its deployment and its namespace. */
+  static DraftComponent removeIfImplied(DraftComponent component) {
+    Line deployment = component.parameters().get("deployment");
+    boolean isImplied =
+        component.isApplication()
+            && deployment != null
+            && PodNames.isStem(deployment.yaml())
+            && component
+                .keys()
+                .getOrDefault(TargetKeys.WHERE, Line.of(""))
+                .yaml()
+                .contains("namespace: ");
+    return isImplied ? component.withoutKey("runbook") : component;
+  }
+
   /** The pods of a daemon set fail one by one, so the log of an arbitrary one would not help. */
   private static Optional<String> argument(Workload workload) {
     String kind = workload.is(Workload.DEPLOYMENT) ? "deploy" : workload.kind();
@@ -41,16 +57,23 @@ final class LogCommands {
 
   private static Optional<String> command(Job job, List<Target> targets) {
     if (targets.stream().anyMatch(Target::isPod)) {
+      String kubectl =
+          "`kubectl -n "
+              + Target.common(targets, Target::namespace)
+                  .filter(PLAIN.asMatchPredicate())
+                  .orElse("NAMESPACE");
+      String name =
+          Target.common(targets, Target::workloadName).filter(PLAIN.asMatchPredicate()).orElse("");
+      // After the next release, cart-blue may have no pods.
       return Optional.of(
-          "`kubectl -n %s logs --since=10m %s`"
-              .formatted(
-                  Target.common(targets, Target::namespace)
-                      .filter(PLAIN.asMatchPredicate())
-                      .orElse("NAMESPACE"),
-                  Target.workload(targets)
-                      .flatMap(LogCommands::argument)
-                      .filter(PLAIN.asMatchPredicate())
-                      .orElse("POD")));
+          Target.workload(targets)
+              .filter(one -> one.name().equals(name))
+              .flatMap(LogCommands::argument)
+              .map(workload -> kubectl + " logs --since=10m " + workload + "`")
+              .orElse(
+                  kubectl
+                      + " get pods -o wide%s`, and the log of the pod that fails"
+                          .formatted(name.isEmpty() ? "" : " | grep " + name)));
     }
     String name = job.name().replaceFirst(".*/", "");
     String unit = PLAIN.matcher(name).matches() ? name : "UNIT";

@@ -8,7 +8,6 @@ import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.probe.Selectors;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +38,6 @@ final class PackMetrics {
   private final ServerQueries server;
   private final List<String> selectors;
   private final Set<String> ofSystems = new LinkedHashSet<>();
-  private final Set<String> ofStores = new HashSet<>();
   private final Set<String> ofSingles = new LinkedHashSet<>();
   private final Set<String> ofRequests = new LinkedHashSet<>();
 
@@ -52,9 +50,6 @@ final class PackMetrics {
       all.addAll(own);
       if (!pack.isAddition() && pack.kind() != Kind.SERVICE) {
         ofSystems.addAll(own);
-      }
-      if (pack.kind() == Kind.STORE) {
-        ofStores.addAll(own);
       }
       if (!pack.hints().single().isEmpty()) {
         ofSingles.add(pack.hints().single());
@@ -75,10 +70,6 @@ final class PackMetrics {
   /** Returns whether a selector only finds single servers, so that another pack may suit better. */
   boolean isOfSingle(String selector) {
     return ofSingles.contains(selector);
-  }
-
-  Set<String> ofStores() {
-    return ofStores;
   }
 
   /** Returns the selectors that find services whose requests a pack rates. */

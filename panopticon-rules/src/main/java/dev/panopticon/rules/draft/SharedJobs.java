@@ -71,6 +71,28 @@ final class SharedJobs {
     return targets.stream().allMatch(Target::isPod) ? by(NAMESPACE, targets) : targets;
   }
 
+  /** Adds the namespace to the names that parts of different jobs have in different namespaces. */
+  static List<Target> namedApart(List<Target> all) {
+    Map<String, List<Target>> byName =
+        all.stream()
+            .filter(one -> one.isPod() && one.state() != Target.State.GONE)
+            .collect(Collectors.groupingBy(one -> one.job().name()));
+    return splitEach(
+        all,
+        part -> {
+          Job job = part.get(0).job();
+          boolean isAmbiguous =
+              Target.values(byName.getOrDefault(job.name(), List.of()), Target::namespace).size()
+                  > 1;
+          Job named =
+              Target.common(part, Target::namespace)
+                  .filter(any -> isAmbiguous)
+                  .map(namespace -> job.part(job.name() + "-" + namespace, Map.of()))
+                  .orElse(job);
+          return part.stream().map(one -> one.in(named)).toList();
+        });
+  }
+
   /** Splits a job by the first of some labels, if all current targets have one of them. */
   static List<Target> by(List<String> labels, List<Target> targets) {
     Collection<List<Target>> parts = parts(targets, labels);

@@ -11,6 +11,7 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.text.PodNames;
 import dev.panopticon.rules.internal.probe.Selectors;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -70,7 +71,7 @@ final class UnseenMetrics {
         Check check = query.check();
         boolean isDecisive =
             check.bands().otherwise() == Rating.CRITICAL && check.atMost().isEmpty();
-        String why = "no series for a day: " + query.selectors().get(0);
+        String why = "no series for a day: " + PodNames.abbreviate(query.selectors().get(0));
         query.reasons().putIfAbsent(check.id(), new Line(isDecisive ? "unmeasured" : "false", why));
       }
     }

@@ -2,9 +2,14 @@ package dev.panopticon.rules.draft;
 
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.text.PodNames;
+import dev.panopticon.rules.internal.loader.InitHints;
+import dev.panopticon.rules.internal.loader.Kind;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,13 +26,73 @@ import java.util.stream.Stream;
  * @param systems the selectors that find a system, rather than a service, among the series of a
  *     target
  * @param stores those of the selectors that find a store
+ * @param independent those that find a store whose servers in this job do not copy each other
  */
-record WorkloadParts(Function<Target, Set<String>> systems, Set<String> stores) {
+record WorkloadParts(
+    Function<Target, Set<String>> systems, Set<String> stores, Set<String> independent) {
   private static final Pattern SIDECAR =
       Pattern.compile("(istio|linkerd|sql|queue)-proxy|envoy|daprd|sidecar");
 
-  /** Returns the targets of one job, each in the part of the job to which it belongs. */
-  List<Target> split(List<Target> targets) {
+  private static final String ROLE = "-(master|secondary|replicas?|slave|read|standby|arbiter)$";
+
+  /** Returns all targets, each in the part of its job to which it belongs. */
+  static List<Target> of(
+      ServerQueries server,
+      Collection<Pack> packs,
+      List<Target> all,
+      Function<Target, Set<String>> systems)
+      throws DraftException {
+    Set<String> ofStores =
+        packs.stream()
+            .filter(pack -> pack.kind() == Kind.STORE)
+            .flatMap(pack -> selectors(pack).stream())
+            .collect(Collectors.toSet());
+    List<Target> split = new ArrayList<>();
+    for (List<Target> targets : SharedJobs.byJob(all)) {
+      Set<String> independent = new HashSet<>();
+      boolean staysWhole = false;
+      for (Pack pack : targets.stream().allMatch(Target::isPod) ? packs : List.<Pack>of()) {
+        List<String> selectors = selectors(pack);
+        List<Target> own =
+            targets.stream()
+                .filter(one -> !Collections.disjoint(systems.apply(one), selectors))
+                .toList();
+        staysWhole |= !own.isEmpty() && isDedicated(own.get(0).job(), pack);
+        if (areIndependent(own, pack.hints(), server)) {
+          independent.addAll(selectors);
+        }
+      }
+      split.addAll(
+          staysWhole ? targets : new WorkloadParts(systems, ofStores, independent).split(targets));
+    }
+    return split;
+  }
+
+  /** The job of a system such as Flux has workloads that its pack rates, but does not look for. */
+  private static boolean isDedicated(Job job, Pack pack) {
+    return !pack.isAddition()
+        && (pack.kind() != Kind.STORE || !pack.hints().clustersBy().isEmpty())
+        && job.name().contains(pack.name().replaceFirst("-.*", ""));
+  }
+
+  private static boolean areIndependent(List<Target> servers, InitHints hints, ServerQueries server)
+      throws DraftException {
+    return !hints.requireAll().isEmpty()
+        && !hints.when().isEmpty()
+        && Target.values(servers, Target::workloadName).size() > 1
+        && !server
+            .ask(MatcherInserter.insert(servers.get(0).job().matchers(), hints.when()))
+            .isEmpty();
+  }
+
+  private static List<String> selectors(Pack pack) {
+    return pack.parameters().stream()
+        .filter(Inventory::isJob)
+        .map(RulePack.Parameter::foundBy)
+        .toList();
+  }
+
+  private List<Target> split(List<Target> targets) {
     Job job = targets.get(0).job();
     List<Target> present =
         targets.stream().filter(one -> one.state() != Target.State.GONE).toList();
@@ -55,14 +120,14 @@ record WorkloadParts(Function<Target, Set<String>> systems, Set<String> stores) 
         .find();
   }
 
-  /** A monitor that is not named after its only service may select further ones later. */
+  /** A monitor or label that is not named after its only service may select further ones later. */
   private boolean needsParts(Job job, List<List<Target>> groups) {
     List<List<Target>> named = groups.stream().filter(group -> !name(group).isEmpty()).toList();
     List<String> namespaces =
         named.stream().flatMap(group -> Target.values(group, Target::namespace).stream()).toList();
     String monitor = job.name().replaceFirst(".*/", "");
     boolean isGeneral =
-        job.name().contains("/")
+        (job.name().contains("/") || job.label().equals("kubernetes-pods"))
             && named.stream()
                 .anyMatch(
                     group ->
@@ -95,24 +160,23 @@ record WorkloadParts(Function<Target, Set<String>> systems, Set<String> stores) 
     Set<String> found = systems(both);
     if (found.isEmpty()) {
       return Target.common(both, target -> target.labels().value("service"))
-          .filter(
-              service ->
-                  both.stream()
-                      .allMatch(
-                          target ->
-                              target
-                                  .pod()
-                                  .startsWith(
-                                      service.replaceFirst(
-                                          "-(metrics|svc|service|headless)$", ""))))
+          .map(service -> service.replaceFirst("-(metrics|svc|service|headless)$", ""))
+          .filter(name -> both.stream().allMatch(target -> target.pod().startsWith(name)))
           .isPresent();
+    }
+    if (independent.containsAll(found)) {
+      return false;
     }
     boolean isOneApplication =
         Target.common(both, target -> Coverage.first(Coverage.APPLICATION, target.labels()))
             .isPresent();
     boolean arePlatforms =
         Collections.disjoint(found, stores) && !systems(one).isEmpty() && !systems(other).isEmpty();
+    // A pack may find only the replicas, or only the primary.
+    boolean areRoles =
+        Target.common(both, target -> target.workloadName().replaceFirst(ROLE, "")).isPresent();
     return isOneApplication
+        || areRoles
         || ((areNamedAlike || arePlatforms)
             && new SharedJobs(systems).areOneSystem(List.of(one, other)));
   }

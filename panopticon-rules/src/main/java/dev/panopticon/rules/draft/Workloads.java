@@ -234,14 +234,16 @@ final class Workloads {
   private DraftComponent withDeployment(DraftComponent component, String name) {
     String job = component.jobs().get(0).label();
     DraftComponent joined =
-        withMinimumOfOne(component)
+        component
             .withPack(Objects.requireNonNull(additions.get("deployments")))
             .withParameter("deployment", Line.of(YamlValues.name(name)))
             .withParameter("deployment_job", Line.of(YamlValues.name(job)));
     if (component.kind() != Kind.SERVICE && component.kind() != Kind.UNKNOWN) {
-      return joined; // others need a proxy or a name server, even if it was scaled to zero
+      // Others need a proxy or a name server, even if it was scaled to zero.
+      return withMinimum(joined, ONE);
     }
-    return joined.withKey(VOTERS, new Line("{ at-least: 0 }", "its deployment says how many"));
+    return withMinimum(joined, Line.of("1"))
+        .withKey(VOTERS, new Line("{ at-least: 0 }", "its deployment says how many"));
   }
 
   /** An added pack may rate something better than its base pack can with plain selectors. */
@@ -276,7 +278,7 @@ final class Workloads {
         UNSCRAPED.formatted(
             new LabelMatcher("daemonset", names),
             new LabelMatcher("job", Job.labels(component.jobs())));
-    return withMinimumOfOne(component)
+    return withMinimum(component, ONE)
         .withKey(VOTERS, Line.of("{ at-least: %s }".formatted(counts(component).get(0))))
         .withCheckKey(SCRAPED, "title", Line.of("Pods of the daemon set that are not scraped"))
         .withCheckKey(SCRAPED, "query", Line.of(YamlValues.restOfLine(query)))
@@ -287,10 +289,10 @@ final class Workloads {
         .withCheckKey(SCRAPED, "for", Line.of("5m"));
   }
 
-  private static DraftComponent withMinimumOfOne(DraftComponent component) {
+  private static DraftComponent withMinimum(DraftComponent component, Line one) {
     DraftComponent changed = component.withSize(1);
     for (String count : counts(component)) {
-      changed = changed.withParameter(count, ONE);
+      changed = changed.withParameter(count, one);
     }
     return changed;
   }

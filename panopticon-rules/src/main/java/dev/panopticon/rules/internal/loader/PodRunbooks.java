@@ -19,13 +19,14 @@ import java.util.stream.Collectors;
  *
  * @param namespace the namespace of the component; empty if it is not known to have one
  * @param workload the name of its workload; empty if it is not known, or there are several
+ * @param isDeployment whether that is known to be a deployment
  */
-record PodRunbooks(String namespace, String workload) {
+record PodRunbooks(String namespace, String workload, boolean isDeployment) {
   private static final String KEY = "runbook";
   private static final String FIRST = "First: ";
   private static final String NAME = "[a-z0-9][a-z0-9.-]*";
   private static final Pattern KUBECTL =
-      Pattern.compile("First: `kubectl -n (%1$s) [^`]*?(?:/(%1$s))?`".formatted(NAME));
+      Pattern.compile("First: `kubectl -n (%1$s) [^`]*?(?:(?:/|grep )(%1$s))?`".formatted(NAME));
 
   /**
    * Takes the place from the component's own runbook, from its parameters, or from {@code where}.
@@ -33,19 +34,23 @@ record PodRunbooks(String namespace, String workload) {
   static PodRunbooks of(Mapping component, Context context) {
     Matcher own = KUBECTL.matcher(component.text(KEY));
     if (own.lookingAt() && ofPack(component).isEmpty()) {
-      return new PodRunbooks(own.group(1), Objects.toString(own.group(2), ""));
+      return new PodRunbooks(own.group(1), Objects.toString(own.group(2), ""), false);
     }
     Map<String, Object> parameters = context.parameters(component.place());
     if (parameters.get("workload_namespace") instanceof String namespace
         && parameters.get("workloads") instanceof List<?> names) {
-      return new PodRunbooks(namespace, names.size() == 1 ? names.get(0).toString() : "");
+      return new PodRunbooks(namespace, names.size() == 1 ? names.get(0).toString() : "", false);
+    }
+    Mapping where = component.section(WhereReader.KEY);
+    String selected = Coverage.NAMESPACE.stream().map(where::text).collect(Collectors.joining());
+    if (parameters.get("deployment") instanceof String name
+        && name.matches(NAME)
+        && parameters.containsKey("deployment_job")) {
+      return new PodRunbooks(selected, name, true);
     }
     boolean isStore =
         component.has(Stacks.KEY) && component.section("init").text("kind").equals("store");
-    Mapping where = component.section(WhereReader.KEY);
-    return new PodRunbooks(
-        isStore ? Coverage.NAMESPACE.stream().map(where::text).collect(Collectors.joining()) : "",
-        "");
+    return new PodRunbooks(isStore ? selected : "", "", false);
   }
 
   private static Optional<Scalar> ofPack(Mapping keys) {
@@ -77,6 +82,11 @@ record PodRunbooks(String namespace, String workload) {
         "`kubectl %s get pods -o wide%s`"
             .formatted(flag, workload.matches(NAME) ? " | grep " + workload : "");
     boolean needsMachine = steps.matches("(?s)`(journalctl|systemctl|docker) .*");
+    if (needsMachine && isDeployment) {
+      return FIRST
+          + "`kubectl %s logs --since=10m deploy/%s`, then look at the last release."
+              .formatted(flag, workload);
+    }
     return FIRST
         + pods
         + ", and "

@@ -184,6 +184,8 @@ class AnyServiceIT {
             round.status().unmeasured()
                 + summary.users()
                 + round.status().rootCauses().stream().map(summary::firstStep).toList()
+                + " service "
+                + round.status().service()
                 + " causes "
                 + round.status().causes().stream().map(Cause::id).toList();
         verdicts.add(verdict(round.status()));
