@@ -136,7 +136,9 @@ public record Coverage(
               job, key -> read.stream().filter(one -> one.job().matches(bare)).toList());
       List<Selector> parts = own.stream().flatMap(one -> one.up().stream()).toList();
       boolean isRead =
-          (parts.isEmpty() || !target.metric().equals("up"))
+          (parts.isEmpty()
+                  || !target.metric().equals("up")
+                  || PodNames.isOfCronJob(first(PodNames.LABELS, target)))
               ? !own.isEmpty()
               : parts.stream().anyMatch(one -> one.matches(target));
       if (!isRead && !ignores(target) && !isKnown.test(id(target, own.isEmpty()))) {

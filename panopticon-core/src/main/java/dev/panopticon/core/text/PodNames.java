@@ -27,7 +27,18 @@ public final class PodNames {
 
   private static final Pattern NAME = Pattern.compile(PARTS);
 
+  /**
+   * A cron job puts the minutes since 1970 where a deployment has a hash, which never starts with
+   * these digits.
+   */
+  private static final Pattern OF_CRON_JOB = Pattern.compile(".+-[23][0-9]{7}-[a-z0-9]{5}");
+
   private PodNames() {}
+
+  /** Returns whether a pod is one run of a cron job. */
+  public static boolean isOfCronJob(String pod) {
+    return OF_CRON_JOB.matcher(pod).matches();
+  }
 
   /** Returns the shortest name that selects a pod with the wildcard; empty if there is none. */
   public static String stem(String pod) {

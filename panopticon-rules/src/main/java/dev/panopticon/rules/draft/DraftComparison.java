@@ -114,7 +114,12 @@ final class DraftComparison {
     Mapping keys = old.source().map();
     String id = old.component().id();
     String at = at(old.source().place());
-    Line proxies = entries.behind(component).orElse(null);
+    // The backend of one part does not measure a component that still rates several.
+    Line proxies =
+        entries
+            .behind(component)
+            .filter(any -> !counterparts.ratesMore(old, component))
+            .orElse(null);
     if (proxies != null
         && keys.has(STACK)
         && !keys.has(Edges.BEHIND)

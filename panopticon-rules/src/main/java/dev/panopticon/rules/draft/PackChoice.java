@@ -1,6 +1,7 @@
 package dev.panopticon.rules.draft;
 
 import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.draft.RulePack.Parameter;
 import dev.panopticon.rules.internal.loader.InitHints;
 import dev.panopticon.rules.internal.loader.Kind;
@@ -203,7 +204,7 @@ final class PackChoice {
       return Optional.empty();
     }
     if (parameter.foundBy().isEmpty()) {
-      return Optional.of(sizes.countOf(choice.jobs()));
+      return Optional.of(inItsNamespace(choice, sizes.countOf(choice.jobs())));
     }
     String query = parameter.foundBy();
     for (Parameter other : choice.parameters()) {
@@ -216,7 +217,19 @@ final class PackChoice {
     return Optional.of(
         named.size() == 1 && (!named.get(0).where().isEmpty() || !choice.base().selectsJob())
             ? MatcherInserter.insert(named.get(0).matchers(), query)
-            : query);
+            : inItsNamespace(choice, query));
+  }
+
+  /**
+   * The servers of a namesake that has vanished from another namespace are not missing from a
+   * store.
+   */
+  private String inItsNamespace(Choice choice, String count) {
+    return Target.common(
+            inventory.targets(namedJobs(choice)), one -> one.labels().value("namespace"))
+        .filter(any -> choice.kind() == Kind.STORE && sizes.arePods(choice.jobs()))
+        .map(namespace -> MatcherInserter.insert("namespace=" + Names.quoted(namespace), count))
+        .orElse(count);
   }
 
   /** Returns the jobs that any parameter names. */

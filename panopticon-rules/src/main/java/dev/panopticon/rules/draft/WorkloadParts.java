@@ -3,6 +3,7 @@ package dev.panopticon.rules.draft;
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.text.PodNames;
 import dev.panopticon.rules.internal.loader.InitHints;
 import dev.panopticon.rules.internal.loader.Kind;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,6 +35,8 @@ record WorkloadParts(
   private static final Pattern SIDECAR =
       Pattern.compile("(istio|linkerd|sql|queue)-proxy|envoy|daprd|sidecar");
 
+  private static final String BATCH_PODS =
+      "group by (pod) (last_over_time(kube_pod_info{created_by_kind=\"Job\"}[1h]))";
   private static final String ROLE = "-(master|secondary|replicas?|slave|read|standby|arbiter)$";
 
   /** Returns all targets, each in the part of its job to which it belongs. */
@@ -47,6 +51,7 @@ record WorkloadParts(
             .filter(pack -> pack.kind() == Kind.STORE)
             .flatMap(pack -> selectors(pack).stream())
             .collect(Collectors.toSet());
+    Predicate<Target> isBatch = batchPods(server, all);
     List<Target> split = new ArrayList<>();
     for (List<Target> targets : SharedJobs.byJob(all)) {
       Set<String> independent = new HashSet<>();
@@ -63,9 +68,20 @@ record WorkloadParts(
         }
       }
       split.addAll(
-          staysWhole ? targets : new WorkloadParts(systems, ofStores, independent).split(targets));
+          staysWhole
+              ? targets
+              : new WorkloadParts(systems, ofStores, independent).split(targets, isBatch));
     }
     return split;
+  }
+
+  /** The pods of a Kubernetes Job end by design, so they get no part of their own. */
+  private static Predicate<Target> batchPods(ServerQueries server, List<Target> all)
+      throws DraftException {
+    List<Sample> found = all.stream().anyMatch(Target::isPod) ? server.ask(BATCH_PODS) : List.of();
+    Set<String> pods =
+        found.stream().map(one -> one.labels().value("pod")).collect(Collectors.toSet());
+    return target -> pods.contains(target.pod()) || PodNames.isOfCronJob(target.pod());
   }
 
   /** The job of a system such as Flux has workloads that its pack rates, but does not look for. */
@@ -92,17 +108,18 @@ record WorkloadParts(
         .toList();
   }
 
-  private List<Target> split(List<Target> targets) {
+  private List<Target> split(List<Target> targets, Predicate<Target> isBatch) {
     Job job = targets.get(0).job();
+    List<Target> lasting = targets.stream().filter(isBatch.negate()).toList();
     List<Target> present =
-        targets.stream().filter(one -> one.state() != Target.State.GONE).toList();
+        lasting.stream().filter(one -> one.state() != Target.State.GONE).toList();
     if (job.listsInstances()
         || !targets.stream().allMatch(Target::isPod)
         || targets.stream().allMatch(WorkloadParts::isSidecar)) {
       return targets;
     }
     if (needsParts(job, groups(present))) {
-      return groups(targets).stream()
+      return groups(lasting).stream()
           .flatMap(group -> inPart(name(group).isEmpty() ? job.name() : name(group), group))
           .toList();
     }

@@ -63,7 +63,7 @@ record PodRunbooks(String namespace, String workload, boolean isDeployment) {
   /** Returns the keys of the component, or of one of its checks, with the adapted runbook. */
   Mapping adapt(Mapping keys) {
     return ofPack(keys)
-        .filter(text -> namespace.matches(NAME) && text.text().startsWith(FIRST + "`"))
+        .filter(text -> namespace.matches(NAME) && text.text().matches(FIRST + "(?s)`[^`]+`.*"))
         .map(
             text ->
                 keys.with(

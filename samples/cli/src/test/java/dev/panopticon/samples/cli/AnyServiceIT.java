@@ -276,6 +276,28 @@ class AnyServiceIT {
   }
 
   @Test
+  void comparedWith_componentForSeveralWorkloads_getsNoBackendOfOne(@TempDir Path folder)
+      throws IOException, DraftException {
+    Path file =
+        Files.writeString(
+            folder.resolve("cluster.yaml"),
+            """
+            panopticon: 1
+            cluster: test
+            components:
+              apps: { extends: classpath:http-service.yaml, with: { http_job: ops/apps, http_instances: 1 }, stack: shop }
+            """);
+    try (PrometheusSource source = source()) {
+      ClusterDraft draft =
+          ClusterDraft.of("test", earlier(source, 0), Map.of("cluster", "backend-in-a-monitor"));
+
+      assertThat(String.join("\n", draft.comparedWith(file)))
+          .contains("apps rates several")
+          .doesNotContain("add `behind");
+    }
+  }
+
+  @Test
   void init_ofOneNamespace_keepsTheNodes() throws DraftException {
     try (PrometheusSource source = source()) {
       ClusterDraft draft =
