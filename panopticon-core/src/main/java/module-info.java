@@ -20,7 +20,8 @@ module dev.panopticon.core {
   exports dev.panopticon.core.pairing to
       dev.panopticon.rules;
   exports dev.panopticon.core.plan to
-      dev.panopticon.prometheus;
+      dev.panopticon.prometheus,
+      dev.panopticon.rules;
   exports dev.panopticon.core.promql to
       dev.panopticon.prometheus,
       dev.panopticon.rules;

@@ -34,7 +34,7 @@ class CoreArchitectureTest {
       rating text promql
       machine text sample
       pairing text promql sample
-      traffic lazy text promql purpose sample rating
+      traffic lazy text promql sample rating
       check lazy text promql sample rating machine pairing traffic
       plan promql purpose sample rating traffic check
       evidence lazy text promql sample rating traffic check
@@ -43,7 +43,7 @@ class CoreArchitectureTest {
       series sample rating check cluster
       insight text promql sample rating machine check evidence node cluster
       incident rating cluster
-      watch text promql purpose sample rating machine traffic check evidence node cluster insight incident
+      watch text promql sample rating machine traffic check plan evidence node cluster insight incident
       """
           .lines()
           .map(line -> List.of(line.split(" ", -1)))

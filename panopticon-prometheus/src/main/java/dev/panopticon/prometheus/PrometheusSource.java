@@ -54,7 +54,7 @@ import java.util.stream.Stream;
  * <p><b>Merged queries.</b> Queries that differ only in the values of equality matchers are sent as
  * one, and the result is split again. See {@link #withQueryMerging}.
  *
- * <p><b>Skipped queries.</b> Given the queries from {@code Cluster.queries()}, the source reads the
+ * <p><b>Skipped queries.</b> Given the queries from {@code Cluster.plan()}, the source reads the
  * short windows of request checks first, and the rest only where it can change a rating. A skipped
  * query gets an empty answer, or one from the last 5 minutes.
  *
@@ -346,7 +346,8 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
         queriesOfEachCluster.stream()
             .map(own -> all.with(AnswerMaps.of(own, all::answer)))
             .toList();
-    return new DataHistory(ask.andThen(old -> Collections.nCopies(each.size(), old))).explain(each);
+    return new DataHistory(ask.andThen(old -> Collections.nCopies(each.size(), old)), steps.ages())
+        .explain(each);
   }
 
   /**
@@ -388,7 +389,7 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
    * fault that started long ago is not blamed for a new one. All ratings stay the same.
    *
    * <pre>{@code
-   * ClusterStatus status = source.lookBack(cluster.evaluate(source.fetch(cluster.queries())));
+   * ClusterStatus status = source.lookBack(cluster.evaluate(source.fetch(cluster.plan())));
    * }</pre>
    *
    * <p>Range queries are sent only for the checks that are not healthy, so a healthy status costs

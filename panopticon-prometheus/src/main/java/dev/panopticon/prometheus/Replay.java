@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus;
 
+import dev.panopticon.core.plan.QueryAges;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -79,7 +80,7 @@ public final class Replay {
             asked -> range(part, Function::apply, asked),
             (time, asked) -> at(time, Function::apply, asked).answers(),
             (time, asked) -> fetch.merge(at(time, fetch::replayed, asked), asked).answers());
-    return new DataHistory(asked -> range(part, fetch::replayed, asked))
+    return new DataHistory(asked -> range(part, fetch::replayed, asked), new QueryAges())
         .explain(gaps.revise(merged(part, queries), queries));
   }
 

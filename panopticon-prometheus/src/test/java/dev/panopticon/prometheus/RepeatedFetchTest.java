@@ -2,12 +2,14 @@ package dev.panopticon.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.plan.PlannedQueries;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.testing.Polling;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
@@ -25,10 +27,11 @@ class RepeatedFetchTest {
   void past_thatHangs_blocksNoRound_andIsSentOnce(int maxInFlight, int count) throws IOException {
     CountDownLatch read = new CountDownLatch(1);
     List<Query> past =
-        IntStream.range(0, count)
-            .mapToObj(i -> Query.of("b" + i + " offset 1d").withAge(Age.LATEST_IF_QUICK))
-            .toList();
-    List<Query> all = Stream.concat(Stream.of(PRESENT), past.stream()).toList();
+        IntStream.range(0, count).mapToObj(i -> Query.of("b" + i + " offset 1d")).toList();
+    Collection<Query> all =
+        PlannedQueries.of(
+            Stream.concat(Stream.of(PRESENT), past.stream()).toList(),
+            query -> past.contains(query) ? Age.LATEST_IF_QUICK : Age.NOW);
     try (FakeServer server =
             FakeServer.replying(
                 request -> {

@@ -46,6 +46,7 @@ public final class Check {
   private final Optional<ExporterSignal> exporter;
   private final Optional<Condition> undercount;
   private final String unknownBecause;
+  private final Set<Query> trends;
   private final Supplier<Boolean> isUp = new Memoized<>(this::readsUp);
   private final Supplier<String> definition = new Memoized<>(this::printDefinition);
 
@@ -69,6 +70,7 @@ public final class Check {
     exporter = builder.exporter;
     undercount = builder.undercount;
     unknownBecause = builder.unknownBecause;
+    trends = builder.trends;
   }
 
   /**
@@ -264,6 +266,16 @@ public final class Check {
   }
 
   /**
+   * Returns the queries whose results change so slowly that a slow server may answer them a round
+   * late.
+   *
+   * @hidden
+   */
+  public Set<Query> trends() {
+    return trends;
+  }
+
+  /**
    * Returns the queries and thresholds as a string. Trackers store it to notice changed rules, so
    * its form must not change.
    *
@@ -409,6 +421,7 @@ public final class Check {
     private Optional<ExporterSignal> exporter = Optional.empty();
     private Optional<Condition> undercount = Optional.empty();
     private String unknownBecause = "";
+    private Set<Query> trends = Set.of();
 
     private Builder(String id, Question question, Voters voters, Bands bands) {
       this.id = Ids.check("check", id);
@@ -607,6 +620,16 @@ public final class Check {
     }
 
     /**
+     * Sets the queries that a slow server may answer a round late.
+     *
+     * @hidden
+     */
+    public Builder trends(Collection<Query> slowlyChanging) {
+      trends = Set.copyOf(slowlyChanging);
+      return this;
+    }
+
+    /**
      * Copies every setting of another check except its id, question, voters and thresholds.
      *
      * @hidden
@@ -626,6 +649,7 @@ public final class Check {
       exporter = other.exporter;
       undercount = other.undercount;
       unknownBecause = other.unknownBecause;
+      trends = other.trends;
       return this;
     }
 

@@ -26,11 +26,13 @@ import dev.panopticon.core.traffic.Window;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 
 /**
  * Builds a check on failed requests, latency or steady traffic from a counter and limits. Not
@@ -370,7 +372,7 @@ public final class RequestCheck {
     TrafficFormula formula =
         new TrafficFormula(
             rule,
-            definition(rule),
+            definition(rule, inputs),
             inputs.stream().map(Input::name).toList(),
             rule instanceof FailureRule ? Optional.of(guard()) : Optional.empty());
     Question question =
@@ -396,13 +398,19 @@ public final class RequestCheck {
     return isSymptom ? check.symptom() : check;
   }
 
-  private RequestDefinition definition(TrafficRule rule) {
+  private RequestDefinition definition(TrafficRule rule, List<Input> inputs) {
     CounterQueries requests = queries(REQUESTS);
     if (rule instanceof SteadyRule) {
-      return new RequestDefinition(requests, Optional.empty(), Optional.of(requests.upperBound()));
+      Query bound = requests.upperBound();
+      Set<Query> inSteps = new HashSet<>(Set.of(bound));
+      inputs.stream()
+          .filter(input -> SteadyRule.ABOUT_THE_PAST.contains(input.name()))
+          .forEach(input -> inSteps.addAll(input.alternatives()));
+      return new RequestDefinition(
+          requests, Optional.empty(), Optional.of(bound), Set.copyOf(inSteps));
     }
     CounterQueries measured = queries(rule instanceof FailureRule ? FAILED : SECONDS);
-    return new RequestDefinition(requests, Optional.of(measured), Optional.empty());
+    return new RequestDefinition(requests, Optional.of(measured), Optional.empty(), Set.of());
   }
 
   private FailureGuard guard() {

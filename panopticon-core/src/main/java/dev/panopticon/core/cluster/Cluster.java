@@ -6,7 +6,7 @@ import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.ProbeSteps;
-import dev.panopticon.core.plan.QueryPlan;
+import dev.panopticon.core.plan.PlannedQueries;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -432,13 +433,23 @@ public final class Cluster {
   }
 
   /**
-   * Returns the queries of all checks, without duplicates. Each knows when this cluster needs it,
-   * so that a Prometheus source can skip those that cannot change a rating. To fetch several
-   * clusters at once, use {@link SampleSource#fetchEach} or a list: a set would keep only one of
-   * two equal queries.
+   * Returns the queries of all checks, without duplicates. A source reads all of them anew, so they
+   * can be joined with those of other clusters. Fetching the {@link #plan()} costs a server less.
    */
   public Set<Query> queries() {
-    return QueryPlan.queries(
+    return new LinkedHashSet<>(plan());
+  }
+
+  /**
+   * Returns the {@linkplain #queries() queries} together with a plan that says when this cluster
+   * needs each of them. Given this collection, a Prometheus source skips the queries that cannot
+   * change a rating, and keeps answers about the past for some minutes. Rate only this cluster with
+   * the resulting snapshot.
+   *
+   * <p>The collection is immutable. A copy of it has no plan, so all of its queries are read.
+   */
+  public Collection<Query> plan() {
+    return PlannedQueries.of(
         Stream.concat(
                 components.values().stream().flatMap(component -> component.checks().stream()),
                 settings.coverage.targets().stream())
@@ -476,7 +487,7 @@ public final class Cluster {
    */
   public ClusterStatus evaluate(SampleSource source) {
     Cluster found = discover(source);
-    return found.evaluate(source.fetch(found.queries()));
+    return found.evaluate(source.fetch(found.plan()));
   }
 
   /**

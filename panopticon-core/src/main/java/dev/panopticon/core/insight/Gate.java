@@ -136,7 +136,7 @@ public final class Gate {
   }
 
   private ClusterStatus evaluate(Cluster discovered) {
-    return discovered.evaluate(source.fetch(discovered.queries()));
+    return discovered.evaluate(source.fetch(discovered.plan()));
   }
 
   private static Decision decide(ClusterStatus now, List<String> names) {

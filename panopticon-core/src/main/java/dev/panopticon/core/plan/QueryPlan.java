@@ -1,10 +1,8 @@
 package dev.panopticon.core.plan;
 
-import dev.panopticon.core.check.Check;
 import dev.panopticon.core.promql.ExcusedTargets;
 import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.purpose.Age;
-import dev.panopticon.core.purpose.Purpose;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
@@ -12,13 +10,10 @@ import dev.panopticon.core.traffic.Need;
 import dev.panopticon.core.traffic.SteadyRule;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,52 +27,22 @@ public final class QueryPlan {
   private final List<RequestPlan> requests = new ArrayList<>();
   private final Map<Query, Query> substitutes = new HashMap<>();
 
-  /**
-   * Returns the distinct queries of some checks, each with the plans of the checks that read it.
-   *
-   * @param others further queries, which are always needed
-   */
-  public static Set<Query> queries(List<Check> checks, List<Query> others) {
-    Map<Query, Purpose> purposes = new LinkedHashMap<>();
-    for (Check check : checks) {
-      List<Purpose.Reader> readers =
-          RequestPlan.of(check).map(List::<Purpose.Reader>of).orElse(List.of());
-      List<Query> own = new ArrayList<>(check.queries());
-      // That list has only one of two equal queries, whose ages may differ.
-      check.question().inputs().forEach(input -> own.addAll(input.alternatives()));
-      for (Query query : own) {
-        purposes.merge(query, new Purpose(query.purpose().age(), readers), Purpose::and);
-      }
-    }
-    others.forEach(query -> purposes.merge(query, query.purpose(), Purpose::and));
-    Set<Query> queries = new LinkedHashSet<>();
-    purposes.forEach(
-        (query, purpose) ->
-            queries.add(purpose.equals(query.purpose()) ? query : query.withPurpose(purpose)));
-    return queries;
-  }
-
-  /** Plans a fetch. The plan of a check only counts if all queries of that check are asked for. */
+  /** Plans one fetch for several clusters. A query is sent if any of them needs it. */
   public QueryPlan(List<? extends Collection<Query>> queriesOfEachCluster) {
-    List<Query> all = queriesOfEachCluster.stream().<Query>flatMap(Collection::stream).toList();
-    Set<Query> asked = new HashSet<>(all);
-    Set<Purpose.Reader> followed = Collections.newSetFromMap(new IdentityHashMap<>());
-    for (Query query : all) {
-      List<Purpose.Reader> readers = query.purpose().readers();
-      for (Purpose.Reader reader : readers) {
-        if (reader instanceof RequestPlan plan
-            && asked.containsAll(plan.check().queries())
-            && followed.add(plan)) {
-          requests.add(plan);
-          unconditional(Stage.PRESENT).addAll(plan.queries(Stage.PRESENT));
-        }
-      }
-      if (readers.isEmpty() || !followed.containsAll(readers)) {
-        unconditional(stage(query)).add(query);
-        unconditionalAges.merge(query, query.purpose().age(), Age::stricter);
+    for (Collection<Query> queries : queriesOfEachCluster) {
+      PlannedQueries planned = PlannedQueries.from(queries);
+      planned.unconditional().forEach((query, age) -> require(stage(query, age), query, age));
+      for (RequestPlan plan : planned.requests()) {
+        requests.add(plan);
+        plan.queries(Stage.PRESENT).forEach(query -> require(Stage.PRESENT, query, Age.NOW));
       }
     }
     steady().forEach(plan -> substitutes.put(plan.yesterday(), plan.bound()));
+  }
+
+  private void require(Stage stage, Query query, Age age) {
+    unconditional(stage).add(query);
+    unconditionalAges.merge(query, age, Age::stricter);
   }
 
   private List<SteadyPlan> steady() {
@@ -103,8 +68,8 @@ public final class QueryPlan {
    * Returns the stage of a query by itself. Only the text tells what a user's query costs, but that
    * decides no more than when it is sent.
    */
-  static Stage stage(Query query) {
-    if (query.purpose().age() != Age.NOW) {
+  static Stage stage(Query query, Age age) {
+    if (age != Age.NOW) {
       return Stage.PAST;
     }
     return RangeDurations.hasLongRange(ExcusedTargets.withoutFilter(query.text()))
@@ -123,7 +88,8 @@ public final class QueryPlan {
    */
   public Map<Query, Age> needs(Stage stage, Snapshot current) {
     Map<Query, Age> ages = new LinkedHashMap<>();
-    unconditional(stage).forEach(query -> ages.merge(query, query.purpose().age(), Age::stricter));
+    unconditional(stage)
+        .forEach(query -> ages.put(query, unconditionalAges.getOrDefault(query, Age.NOW)));
     for (RequestPlan plan : requests) {
       plan.needs(stage, current)
           .forEach(
@@ -131,7 +97,7 @@ public final class QueryPlan {
                 if (need != Need.NOTHING) {
                   ages.merge(
                       query,
-                      need == Need.EARLIER_RESULT ? Age.MINUTES : query.purpose().age(),
+                      need == Need.EARLIER_RESULT ? Age.MINUTES : plan.age(query),
                       Age::stricter);
                 }
               });

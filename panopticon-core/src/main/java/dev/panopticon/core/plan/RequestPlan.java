@@ -2,7 +2,7 @@ package dev.panopticon.core.plan;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question.Input;
-import dev.panopticon.core.purpose.Purpose;
+import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The stages of the queries of one request check, and what its voters need from them. */
-sealed interface RequestPlan extends Purpose.Reader permits WindowPlan, SteadyPlan {
+sealed interface RequestPlan permits WindowPlan, SteadyPlan {
   /** Returns the plan of a check, or nothing if all of its queries are always needed. */
   static Optional<RequestPlan> of(Check check) {
     Optional<TrafficRule> rule =
@@ -33,6 +33,10 @@ sealed interface RequestPlan extends Purpose.Reader permits WindowPlan, SteadyPl
 
   /** Returns the need for each query that is sent in a stage, besides the unconditional ones. */
   Map<Query, Need> needs(Stage stage, Snapshot current);
+
+  default Age age(Query query) {
+    return PlannedQueries.age(check(), query);
+  }
 
   default Stream<Input> inputs(Stage stage) {
     return check().question().inputs().stream().filter(input -> stage(input) == stage);

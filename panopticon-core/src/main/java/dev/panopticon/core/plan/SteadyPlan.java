@@ -36,21 +36,21 @@ record SteadyPlan(Check check, SteadyRule rule, Query yesterday, Query bound)
         .filter(input -> input.name().equals(SteadyRule.USUAL))
         .map(input -> input.alternatives().get(0))
         .findFirst()
-        .filter(usual -> usual.purpose().age() == Age.STEP) // not replaced by an application
+        // An application may have replaced the query.
+        .filter(usual -> PlannedQueries.age(check, usual) == Age.STEP)
         .map(usual -> new SteadyPlan(check, rule, usual, bound.orElse(usual)));
   }
 
   @Override
   public Stage stage(Input input) {
-    return switch (input.name()) {
-      case SteadyRule.USUAL, SteadyRule.EARLIER, SteadyRule.QUIET_LAST_WEEK, SteadyRule.QUIETEST ->
-          Stage.LOW_TRAFFIC;
-      case SteadyRule.UNLESS ->
-          input.alternatives().stream().anyMatch(query -> QueryPlan.stage(query) != Stage.PRESENT)
-              ? Stage.EXCUSES
-              : Stage.PRESENT;
-      default -> Stage.PRESENT;
-    };
+    if (SteadyRule.ABOUT_THE_PAST.contains(input.name())) {
+      return Stage.LOW_TRAFFIC;
+    }
+    boolean isExpensiveExcuse =
+        input.name().equals(SteadyRule.UNLESS)
+            && input.alternatives().stream()
+                .anyMatch(query -> QueryPlan.stage(query, age(query)) != Stage.PRESENT);
+    return isExpensiveExcuse ? Stage.EXCUSES : Stage.PRESENT;
   }
 
   List<Query> aboutThePast() {
@@ -81,9 +81,7 @@ record SteadyPlan(Check check, SteadyRule rule, Query yesterday, Query bound)
     // An excuse that a user wrote may be skipped, but is never old.
     needs.replaceAll(
         (query, need) ->
-            need == Need.EARLIER_RESULT && query.purpose().age() == Age.NOW
-                ? Need.CURRENT_RESULT
-                : need);
+            need == Need.EARLIER_RESULT && age(query) == Age.NOW ? Need.CURRENT_RESULT : need);
     return needs;
   }
 

@@ -4,7 +4,9 @@ import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -15,6 +17,8 @@ public final class RangeDurations {
 
   private static final Pattern RANGE_OR_OFFSET = Pattern.compile("(?:\\[|offset\\s)\\s*(\\d\\w+)");
   private static final WeakCache<String, Duration> LONGEST = new WeakCache<>();
+
+  private static final WeakCache<String, Duration> LEAST_OFFSET = new WeakCache<>();
 
   private RangeDurations() {}
 
@@ -34,6 +38,27 @@ public final class RangeDurations {
   /** Returns whether a query has a range or an offset of two hours or more. */
   public static boolean hasLongRange(String query) {
     return longest(query).toHours() >= 2;
+  }
+
+  /** Returns whether offsets keep a query from reading any sample of a recent period. */
+  public static boolean endsBefore(Duration recent, String query) {
+    return query.contains("offset")
+        && LEAST_OFFSET.get(query, RangeDurations::leastOffset).compareTo(recent) > 0;
+  }
+
+  private static Duration leastOffset(String query) {
+    List<PromqlExpression> parts =
+        PromqlParser.tryParse(query).map(PromqlExpression::all).orElse(List.of());
+    Map<PromqlExpression, Duration> offsets = new HashMap<>();
+    for (PromqlExpression part : parts) {
+      if (part instanceof PromqlExpression.Selector) {
+        offsets.putIfAbsent(part, Duration.ZERO);
+      } else if (part instanceof PromqlExpression.Shifted shifted) {
+        Duration offset = longest(query.substring(shifted.operand().end(), shifted.end()));
+        shifted.selectors().forEach(selector -> offsets.merge(selector, offset, Duration::plus));
+      }
+    }
+    return offsets.values().stream().min(Duration::compareTo).orElse(Duration.ZERO);
   }
 
   /**

@@ -1,7 +1,7 @@
 /**
- * What a query is for: how old its answer may be, and who decides whether it is needed. Not API.
+ * How old the answer to a query may be. Not API.
  *
- * <p>Start with {@link dev.panopticon.core.purpose.Purpose}.
+ * <p>Start with {@link dev.panopticon.core.purpose.Age}.
  */
 @NullMarked
 package dev.panopticon.core.purpose;

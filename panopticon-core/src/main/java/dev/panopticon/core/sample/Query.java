@@ -2,7 +2,6 @@ package dev.panopticon.core.sample;
 
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.purpose.Purpose;
-import dev.panopticon.core.purpose.Purposes;
 
 /**
  * A PromQL query. The source of samples receives the text unchanged.
@@ -57,36 +56,39 @@ public record Query(String text, boolean isTimed) {
   }
 
   /**
-   * Returns a copy whose answer may have this age.
+   * Returns this query.
    *
+   * @deprecated The plan of a cluster says how old an answer may be.
    * @hidden
    */
-  @SuppressWarnings("exports") // for the other modules of Panopticon
+  @Deprecated
+  @SuppressWarnings({"exports", "InlineMeSuggester"})
   public Query withAge(Age age) {
-    Purpose old = purpose();
-    return age == old.age() ? this : withPurpose(new Purpose(age, old.readers()));
+    return this;
   }
 
   /**
-   * Returns an equal query that tells a source when it is needed, and how old its answer may be.
+   * Returns this query.
    *
+   * @deprecated The plan of a cluster says when a query is needed.
    * @hidden
    */
-  @SuppressWarnings("exports") // for the other modules of Panopticon
+  @Deprecated
+  @SuppressWarnings({"exports", "InlineMeSuggester"})
   public Query withPurpose(Purpose purpose) {
-    Query copy = new Query(text, isTimed);
-    Purposes.attach(copy, purpose);
-    return copy;
+    return this;
   }
 
   /**
-   * Returns the purpose, which does not count for equality.
+   * Returns the purpose of a query that is read in every fetch.
    *
+   * @deprecated The plan of a cluster says when a query is needed.
    * @hidden
    */
-  @SuppressWarnings("exports") // for the other modules of Panopticon
+  @Deprecated
+  @SuppressWarnings({"exports", "InlineMeSuggester"})
   public Purpose purpose() {
-    return Purposes.of(this);
+    return new Purpose(Age.NOW);
   }
 
   // Written by hand, because linking the generated method adds 5 ms to the start of a process.

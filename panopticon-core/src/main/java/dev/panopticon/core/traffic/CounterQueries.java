@@ -1,7 +1,6 @@
 package dev.panopticon.core.traffic;
 
 import dev.panopticon.core.lazy.WeakCache;
-import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.text.Durations;
@@ -64,7 +63,7 @@ public record CounterQueries(List<Counter> alternatives, List<String> labels, St
    * series had disappeared in the hours before, because some exporters drop idle series.
    */
   public Query yesterday() {
-    return inSteps(
+    return Query.of(
         "%s or 0 * count_over_time((%s)[4h:1h] offset 24h30m)"
             .formatted(lowest(6, " offset 23h30m"), sum("rate", Duration.ofMinutes(10), labels)));
   }
@@ -74,19 +73,19 @@ public record CounterQueries(List<Counter> alternatives, List<String> labels, St
    * an upper bound of that, and reads far fewer samples.
    */
   public Query upperBound() {
-    return inSteps(
+    return Query.of(
         "min_over_time((%s)[10m:10m] offset 1d)"
             .formatted(sum("rate", Duration.ofMinutes(10), labels)));
   }
 
   /** Returns a query that is 1 if the rate was below a limit around this time a week ago. */
   public Query quietLastWeek(double limit) {
-    return inSteps(lowest(6, " offset 167h30m") + " < bool " + SampleText.number(limit));
+    return Query.of(lowest(6, " offset 167h30m") + " < bool " + SampleText.number(limit));
   }
 
   /** Returns the query for the highest rate that lasted half an hour, in the last three hours. */
   public Query earlier() {
-    return inSteps("max_over_time((%s)[3h:10m] offset 10m)".formatted(lowest(3, "")));
+    return Query.of("max_over_time((%s)[3h:10m] offset 10m)".formatted(lowest(3, "")));
   }
 
   /**
@@ -95,16 +94,11 @@ public record CounterQueries(List<Counter> alternatives, List<String> labels, St
    * traffic fell sharply at this time a week ago too.
    */
   public Query quietest() {
-    return inSteps(
+    return Query.of(
         ("quantile_over_time(0.1, (%1$s)[24h:10m] offset 6h) and count_over_time((%1$s)[60m:10m] offset 23h30m)"
                 + " unless 2 * max_over_time((%1$s)[20m:10m] offset 167h40m)"
                 + " < min_over_time((%1$s)[20m:10m] offset 191h40m)")
             .formatted(sum("rate", Duration.ofMinutes(10), labels)));
-  }
-
-  /** A server evaluates these subqueries at multiples of ten minutes, whenever it is asked. */
-  private static Query inSteps(String text) {
-    return Query.of(text).withAge(Age.STEP);
   }
 
   /** Returns the lowest rate of some steps of ten minutes. A step without a series counts as 0. */

@@ -3,6 +3,7 @@ package dev.panopticon.core.traffic;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The rule for steady traffic that stops. Requests are expected if they were steady at this time
@@ -31,6 +32,10 @@ public record SteadyRule(Duration window, Limits limits, double criticalFrom)
 
   /** The warning of an empty answer that stands in for one about the past. */
   public static final String UNREAD = "some earlier traffic could not be read";
+
+  /** The inputs that read earlier hours or days. */
+  public static final Set<String> ABOUT_THE_PAST =
+      Set.of(USUAL, EARLIER, QUIET_LAST_WEEK, QUIETEST);
 
   /** Traffic has collapsed below this share of both the usual and the quietest. */
   public static final double COLLAPSED = 0.25;

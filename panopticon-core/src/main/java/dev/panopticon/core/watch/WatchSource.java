@@ -4,14 +4,14 @@ import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Discovery;
-import dev.panopticon.core.purpose.Age;
+import dev.panopticon.core.plan.StagedDiscovery;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -39,7 +39,7 @@ sealed interface WatchSource {
     @Override
     public List<Reading> read(List<Request> requests) {
       List<Cluster> clusters = discover(requests);
-      List<Snapshot> snapshots = fetch(clusters.stream().map(Cluster::queries).toList());
+      List<Snapshot> snapshots = fetch(clusters.stream().map(Cluster::plan).toList());
       return IntStream.range(0, requests.size())
           .mapToObj(
               i -> Reading.of(clusters.get(i), snapshots.get(i), requests.get(i).maintenance()))
@@ -71,12 +71,12 @@ sealed interface WatchSource {
 
     /** Discovery asks for the past itself, in the few rounds in which it needs that. */
     private static Set<Query> aboutThePresent(Discovery discovery) {
-      Set<Query> queries = new LinkedHashSet<>(discovery.queries());
-      queries.removeIf(query -> query.purpose().age() != Age.NOW);
-      return queries;
+      return discovery instanceof StagedDiscovery staged
+          ? staged.firstQueries()
+          : discovery.queries();
     }
 
-    private List<Snapshot> fetch(List<Set<Query>> queries) {
+    private List<Snapshot> fetch(List<? extends Collection<Query>> queries) {
       return queries.size() == 1
           ? Collections.singletonList(source.fetch(queries.get(0)))
           : source.fetchEach(queries);

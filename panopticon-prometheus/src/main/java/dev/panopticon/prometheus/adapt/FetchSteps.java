@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.adapt;
 
+import dev.panopticon.core.plan.QueryAges;
 import dev.panopticon.core.plan.QueryPlan;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
@@ -65,6 +66,11 @@ public final class FetchSteps {
     this.staged = new StagedQueries(new QueryPlan(queriesOfEachCluster));
   }
 
+  /** Returns how old the answers of this fetch may be. */
+  public QueryAges ages() {
+    return staged.ages();
+  }
+
   /** Takes the queries of the clusters through all steps. */
   public Map<Query, Answer> live(Sender server, Set<Query> queries) {
     return chain(List.of(Step.values()), server).apply(queries);
@@ -106,14 +112,15 @@ public final class FetchSteps {
                 byTime.computeIfAbsent(time, first -> chain(rest, server.at(time))).apply(queries));
       }
       case SPLIT_REPLICAS -> {
-        ReplicaQueries ofReplicas = new ReplicaQueries(replicas);
+        ReplicaQueries ofReplicas = new ReplicaQueries(replicas, ages());
         yield queries -> ofReplicas.ask(next, queries);
       }
-      case FIND_PUSHED_JOBS -> new PushedJobs(next);
-      case READ_STORED_FORMS -> new HistogramQueries(next);
+      case FIND_PUSHED_JOBS -> new PushedJobs(next, ages());
+      case READ_STORED_FORMS -> new HistogramQueries(next, ages());
       case KEEP_ANSWERS ->
           cache.before(
-              new KeptAnswers.Connection(server.server(), next, server::start, server::await));
+              new KeptAnswers.Connection(
+                  server.server(), ages(), next, server::start, server::await));
     };
   }
 
@@ -128,6 +135,7 @@ public final class FetchSteps {
 
   /** Joins the answers of all replicas, and adds the scrape times to those of timed queries. */
   public Snapshot merge(Snapshot answered, Set<Query> queries) {
-    return MeasuredTimes.merge(new ReplicaQueries(replicas).merge(answered, queries), queries);
+    return MeasuredTimes.merge(
+        new ReplicaQueries(replicas, ages()).merge(answered, queries), queries);
   }
 }

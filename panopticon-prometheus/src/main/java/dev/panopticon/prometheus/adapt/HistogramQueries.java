@@ -1,6 +1,7 @@
 package dev.panopticon.prometheus.adapt;
 
 import dev.panopticon.core.lazy.WeakCache;
+import dev.panopticon.core.plan.QueryAges;
 import dev.panopticon.core.promql.StoreLimits;
 import dev.panopticon.core.promql.StoredForms;
 import dev.panopticon.core.promql.StoredForms.Form;
@@ -35,13 +36,15 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
   private static final WeakCache<String, List<Form>> FORMS = new WeakCache<>();
 
   private final Function<Set<Query>, Map<Query, Answer>> send;
+  private final QueryAges ages;
 
   private final Set<Form> probed = new HashSet<>();
   private final Set<Form> stored = new HashSet<>();
 
   /** Wraps a function that sends queries to one server, all for the same time. */
-  public HistogramQueries(Function<Set<Query>, Map<Query, Answer>> send) {
+  public HistogramQueries(Function<Set<Query>, Map<Query, Answer>> send, QueryAges ages) {
     this.send = send;
+    this.ages = ages;
   }
 
   @Override
@@ -87,9 +90,7 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
       List<Form> readable = readable(forms.getOrDefault(query, List.of()), stored);
       if (!readable.isEmpty()) {
         extended.put(
-            query,
-            Query.of(StoredForms.extend(query.text(), readable::contains))
-                .withAge(query.purpose().age()));
+            query, ages.rewrite(query, StoredForms.extend(query.text(), readable::contains)));
       }
     }
     AnswerMaps.ask(send, extended)

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.adapt;
 
+import dev.panopticon.core.plan.QueryAges;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
@@ -52,6 +53,7 @@ public final class KeptAnswers {
    */
   public record Connection(
       Object server,
+      QueryAges ages,
       Function<Set<Query>, Map<Query, Answer>> send,
       Function<Set<Query>, CompletableFuture<Map<Query, Answer>>> start,
       BiFunction<CompletableFuture<?>, Boolean, Answer> await) {}
@@ -75,7 +77,7 @@ public final class KeptAnswers {
       Set<Query> present = new LinkedHashSet<>();
       Set<Query> lenient = new LinkedHashSet<>();
       for (Query query : queries) {
-        boolean isNow = query.purpose().age() == Age.NOW;
+        boolean isNow = server.ages().of(query) == Age.NOW;
         if (isNow) {
           forget(new Key(server.server(), query.text()));
         }
@@ -113,7 +115,7 @@ public final class KeptAnswers {
       for (Query query : queries) {
         Entry entry =
             entries.computeIfAbsent(new Key(server.server(), query.text()), key -> new Entry(now));
-        Age age = query.purpose().age();
+        Age age = server.ages().of(query);
         entry.expire(age, now);
         own.put(query, entry);
         isBrief &= entry.answer != null || age == Age.LATEST_IF_QUICK;
@@ -129,7 +131,7 @@ public final class KeptAnswers {
                 CompletableFuture<?> kept =
                     sent.thenAccept(
                         answers -> {
-                          keep(batch, own, answers, asked);
+                          keep(batch, server.ages(), own, answers, asked);
                           fresh.putAll(answers);
                         });
                 batch.forEach(query -> Objects.requireNonNull(own.get(query)).running = kept);
@@ -148,11 +150,14 @@ public final class KeptAnswers {
   }
 
   private synchronized void keep(
-      Set<Query> batch, Map<Query, Entry> own, Map<Query, Answer> answers, Instant asked) {
+      Set<Query> batch,
+      QueryAges ages,
+      Map<Query, Entry> own,
+      Map<Query, Answer> answers,
+      Instant asked) {
     for (Query query : batch) {
       Answer answer = answers.getOrDefault(query, Answer.failed("not asked"));
-      Objects.requireNonNull(own.get(query))
-          .keep(answer, query.purpose().age(), asked, clock.instant());
+      Objects.requireNonNull(own.get(query)).keep(answer, ages.of(query), asked, clock.instant());
     }
   }
 
@@ -163,7 +168,7 @@ public final class KeptAnswers {
     // Sorting keeps the queries together that can be merged.
     List<Query> ofTraffic =
         queries.stream()
-            .filter(query -> query.purpose().age() == Age.STEP)
+            .filter(query -> server.ages().of(query) == Age.STEP)
             .sorted(Comparator.comparing(Query::text))
             .toList();
     CompletableFuture<Map<Query, Answer>> last = CompletableFuture.completedFuture(Map.of());

@@ -3,6 +3,7 @@ package dev.panopticon.prometheus.adapt;
 import static dev.panopticon.prometheus.query.ScrapedJobs.job;
 import static dev.panopticon.prometheus.query.ScrapedJobs.matchers;
 
+import dev.panopticon.core.plan.QueryAges;
 import dev.panopticon.core.promql.ExcusedTargets;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlExpression.Range;
@@ -46,6 +47,7 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
       "; the likely cause is that pushes are further apart than the limit of 3 minutes";
 
   private final Function<Set<Query>, Map<Query, Answer>> send;
+  private final QueryAges ages;
 
   /** The jobs found so far, by the matchers of their {@code up}. */
   private final Map<List<String>, Presence> pushed = new LinkedHashMap<>();
@@ -57,8 +59,9 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
   private final Set<String> unnamed = new HashSet<>();
 
   /** Wraps a function that sends queries to one server, all for the same time. */
-  public PushedJobs(Function<Set<Query>, Map<Query, Answer>> send) {
+  public PushedJobs(Function<Set<Query>, Map<Query, Answer>> send, QueryAges ages) {
     this.send = send;
+    this.ages = ages;
   }
 
   @Override
@@ -76,7 +79,7 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
       String asked = ExcusedTargets.withoutFilter(query.text());
       String text = withPresence(asked);
       if (!query.isTimed() && !text.equals(asked)) {
-        replaced.put(query, Query.of(text).withAge(query.purpose().age()));
+        replaced.put(query, ages.rewrite(query, text));
       }
     }
     answers.putAll(AnswerMaps.ask(send, replaced));

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.adapt;
 
+import dev.panopticon.core.plan.QueryAges;
 import dev.panopticon.core.plan.QueryPlan;
 import dev.panopticon.core.plan.Stage;
 import dev.panopticon.core.purpose.Age;
@@ -15,7 +16,12 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Asks only for the queries that a plan needs, one stage after the other. */
-public record StagedQueries(QueryPlan plan) {
+public record StagedQueries(QueryPlan plan, QueryAges ages) {
+  /** Prepares a fetch. The ages of its queries are noted as they become due. */
+  public StagedQueries(QueryPlan plan) {
+    this(plan, new QueryAges());
+  }
+
   /**
    * Returns the answers of one server to the queries that are needed. A query is asked for a second
    * time if its first answer may be too old for a later stage.
@@ -36,7 +42,8 @@ public record StagedQueries(QueryPlan plan) {
                 if ((before == null || age.compareTo(before) < 0)
                     && !(answers.get(query) instanceof Answer.Failed)) {
                   asked.put(query, age);
-                  due.add(query.withAge(age));
+                  ages.accept(query, age);
+                  due.add(query);
                 }
               });
       if (!due.isEmpty()) {

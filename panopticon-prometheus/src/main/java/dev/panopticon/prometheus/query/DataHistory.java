@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.query;
 
+import dev.panopticon.core.plan.QueryAges;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
@@ -34,13 +35,15 @@ public final class DataHistory {
   private static final List<String> OF_PUSHED_JOBS = List.of("target_info", "push_time_seconds");
 
   private final Function<Set<Query>, List<Snapshot>> ask;
+  private final QueryAges ages;
 
   /**
    * Creates a history that sends its queries with a function, which returns one snapshot per
    * instant or per cluster.
    */
-  public DataHistory(Function<Set<Query>, List<Snapshot>> ask) {
+  public DataHistory(Function<Set<Query>, List<Snapshot>> ask, QueryAges ages) {
     this.ask = ask;
+    this.ages = ages;
   }
 
   /**
@@ -55,8 +58,7 @@ public final class DataHistory {
     for (int i = 0; i < snapshots.size(); i++) {
       Set<Query> queries = snapshots.get(i).answers().keySet();
       // A search of the past often finds nothing, which needs no explanation.
-      if (snapshots.get(i).isEmpty()
-          && queries.stream().anyMatch(one -> one.purpose().age() == Age.NOW)) {
+      if (snapshots.get(i).isEmpty() && queries.stream().anyMatch(one -> ages.of(one) == Age.NOW)) {
         open.put(i, pastByQueries.computeIfAbsent(queries, DataHistory::past));
       }
     }
@@ -91,6 +93,7 @@ public final class DataHistory {
       Map<Integer, List<Query>> open, UnaryOperator<List<Query>> part) {
     Set<Query> queries = new LinkedHashSet<>();
     open.values().forEach(past -> queries.addAll(part.apply(past)));
+    queries.forEach(query -> ages.accept(query, Age.LATEST));
     queries.add(JOBS);
     List<Snapshot> found = ask.apply(queries);
     open.entrySet()
@@ -137,8 +140,7 @@ public final class DataHistory {
     }
     return selectors.stream()
         .sorted((one, other) -> Boolean.compare(isUp(other), isUp(one)))
-        .map(
-            selector -> Query.of("count(last_over_time(" + selector + "[1d]))").withAge(Age.LATEST))
+        .map(selector -> Query.of("count(last_over_time(" + selector + "[1d]))"))
         .toList();
   }
 

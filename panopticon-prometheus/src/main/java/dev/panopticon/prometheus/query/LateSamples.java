@@ -1,6 +1,6 @@
 package dev.panopticon.prometheus.query;
 
-import dev.panopticon.core.purpose.Age;
+import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Durations;
@@ -146,7 +146,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
   /** Returns whether the window of a query has enough samples since the last gap of its job. */
   private boolean isFilled(Query query, String job) {
     LastScrapes.Gap gap = gaps.get(job);
-    if (gap == null || query.purpose().age() == Age.STEP) {
+    if (gap == null || RangeDurations.endsBefore(ScrapedJobs.MAX_WINDOW, query.text())) {
       return true;
     }
     return ScrapedJobs.window(query)

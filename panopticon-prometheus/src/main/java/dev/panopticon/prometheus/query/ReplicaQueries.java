@@ -1,6 +1,7 @@
 package dev.panopticon.prometheus.query;
 
 import dev.panopticon.core.lazy.WeakCache;
+import dev.panopticon.core.plan.QueryAges;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.promql.PromqlException;
@@ -48,6 +49,7 @@ public final class ReplicaQueries {
   private static final WeakCache<String, Boolean> IS_COMPUTED = new WeakCache<>();
 
   private final ReplicaLabels labels;
+  private final QueryAges ages;
   private final Query servers;
   private final Query precheck;
 
@@ -57,8 +59,9 @@ public final class ReplicaQueries {
   private boolean hasNoLabels;
 
   /** Returns the queries for series in which these labels may tell servers apart. */
-  public ReplicaQueries(ReplicaLabels labels) {
+  public ReplicaQueries(ReplicaLabels labels, QueryAges ages) {
     this.labels = labels;
+    this.ages = ages;
     this.servers = Query.of(servers(labels));
     this.precheck = Query.of(precheck(labels));
   }
@@ -167,8 +170,7 @@ public final class ReplicaQueries {
       matchers.add(new LabelMatcher(name, value.isEmpty() ? List.of("") : List.of("", value)));
     }
     try {
-      return Optional.of(
-          Query.of(MatcherInserter.insert(matchers, query.text())).withAge(query.purpose().age()));
+      return Optional.of(ages.rewrite(query, MatcherInserter.insert(matchers, query.text())));
     } catch (PromqlException unreadable) {
       return Optional.empty();
     }

@@ -2,6 +2,7 @@ package dev.panopticon.prometheus.adapt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.plan.QueryAges;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleText;
@@ -27,16 +28,16 @@ class AdaptedQueriesTest {
 
   @Test
   void histogram_inNoOtherForm_needsOneRound() {
-    assertThat(new HistogramQueries(server(NONE, TIMEOUT)).apply(Set.of(RATE)))
+    assertThat(new HistogramQueries(server(NONE, TIMEOUT), new QueryAges()).apply(Set.of(RATE)))
         .isEqualTo(Map.of(RATE, NONE));
     assertThat(rounds).hasSize(1);
   }
 
   @Test
   void histogram_whoseProbeOrExtendedQueryFails_isNotTakenForNoRequests() {
-    assertThat(new HistogramQueries(server(TIMEOUT, NONE)).apply(Set.of(RATE)))
+    assertThat(new HistogramQueries(server(TIMEOUT, NONE), new QueryAges()).apply(Set.of(RATE)))
         .containsEntry(RATE, TIMEOUT);
-    assertThat(new HistogramQueries(server(NATIVE, TIMEOUT)).apply(Set.of(RATE)))
+    assertThat(new HistogramQueries(server(NATIVE, TIMEOUT), new QueryAges()).apply(Set.of(RATE)))
         .containsEntry(RATE, TIMEOUT);
   }
 
@@ -44,18 +45,19 @@ class AdaptedQueriesTest {
   void histogram_onAnEngineWithoutTheFunction_keepsItsOwnAnswer() {
     Answer refused = Answer.rejected("cannot evaluate: unknown func \"histogram_count\"");
 
-    assertThat(new HistogramQueries(server(NATIVE, refused)).apply(Set.of(RATE)))
+    assertThat(new HistogramQueries(server(NATIVE, refused), new QueryAges()).apply(Set.of(RATE)))
         .containsEntry(RATE, NONE);
   }
 
   @Test
   void up_whoseProbeFails_staysEmpty() {
-    assertThat(new PushedJobs(server(TIMEOUT, PUSHED)).apply(Set.of(UP))).containsEntry(UP, NONE);
+    assertThat(new PushedJobs(server(TIMEOUT, PUSHED), new QueryAges()).apply(Set.of(UP)))
+        .containsEntry(UP, NONE);
   }
 
   @Test
   void up_ofAPushedJobWhoseQueryFails_fails() {
-    assertThat(new PushedJobs(server(PUSHED, TIMEOUT)).apply(Set.of(UP)))
+    assertThat(new PushedJobs(server(PUSHED, TIMEOUT), new QueryAges()).apply(Set.of(UP)))
         .containsEntry(UP, TIMEOUT);
   }
 

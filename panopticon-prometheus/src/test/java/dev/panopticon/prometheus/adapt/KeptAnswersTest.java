@@ -2,6 +2,7 @@ package dev.panopticon.prometheus.adapt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.plan.QueryAges;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -22,9 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rounds on a server whose answers about the past are quick, late or failures. */
 class KeptAnswersTest {
-  private static final Query YESTERDAY =
-      Query.of("min_over_time(rate(a[10m])[1h:10m] offset 1d)").withAge(Age.STEP);
-  private static final Query TREND = Query.of("predict_linear(a[6h], 3600)").withAge(Age.LATEST);
+  private static final Query YESTERDAY = Query.of("min_over_time(rate(a[10m])[1h:10m] offset 1d)");
+  private static final Query TREND = Query.of("predict_linear(a[6h], 3600)");
   private static final Answer FOUND = Answer.of(new Sample(Labels.none(), 1, 0));
   private static final Answer SLOW = Answer.failed("slow");
   private static final Answer UNFINISHED = Answer.failed("unfinished");
@@ -34,6 +35,7 @@ class KeptAnswersTest {
   private final List<Integer> asked = new ArrayList<>();
   private final List<Integer> waited = new ArrayList<>();
   private Answer ofPresent = FOUND;
+  private Function<Query, Age> ageOf = query -> query.equals(TREND) ? Age.LATEST : Age.STEP;
 
   private static Map<Query, Answer> all(Set<Query> queries, Answer answer) {
     return queries.stream().collect(Collectors.toMap(query -> query, query -> answer));
@@ -45,9 +47,12 @@ class KeptAnswersTest {
 
   private Answer round(int at, List<Query> queries, CompletableFuture<Answer> answer) {
     second = at;
+    QueryAges ages = new QueryAges();
+    queries.forEach(query -> ages.accept(query, ageOf.apply(query)));
     KeptAnswers.Connection server =
         new KeptAnswers.Connection(
             "server",
+            ages,
             present -> all(present, ofPresent),
             batch -> {
               asked.add(at);
@@ -67,8 +72,9 @@ class KeptAnswersTest {
   @ParameterizedTest
   @CsvSource({"LATEST, 100 399 400 600", "MINUTES, 100 400", "STEP, 100 600"})
   void query_isReadAsOftenAsItsAgeDemands(Age age, String seconds) {
+    ageOf = query -> age;
     for (int at : List.of(100, 399, 400, 600)) {
-      assertThat(round(at, TREND.withAge(age), FOUND)).isEqualTo(FOUND);
+      assertThat(round(at, TREND, FOUND)).isEqualTo(FOUND);
     }
     assertThat(asked).map(String::valueOf).containsExactly(seconds.split(" "));
   }
@@ -77,7 +83,8 @@ class KeptAnswersTest {
   void queryOfAUser_getsNoKeptAnswer_whateverItsText() {
     assertThat(round(0, YESTERDAY, FOUND)).isEqualTo(FOUND);
     ofPresent = Answer.of();
-    assertThat(round(1, Query.of(YESTERDAY.text()), FOUND)).isEqualTo(ofPresent);
+    ageOf = query -> Age.NOW;
+    assertThat(round(1, YESTERDAY, FOUND)).isEqualTo(ofPresent);
   }
 
   @Test
@@ -99,9 +106,7 @@ class KeptAnswersTest {
   @CsvSource({"false, 3", "true, 1"})
   void manyQueries_areSentInBatches_untilOneFails(boolean fails, int batches) {
     List<Query> queries =
-        IntStream.range(0, 250)
-            .mapToObj(i -> Query.of(YESTERDAY + " * " + i).withAge(Age.STEP))
-            .toList();
+        IntStream.range(0, 250).mapToObj(i -> Query.of(YESTERDAY + " * " + i)).toList();
     CompletableFuture<Answer> late = new CompletableFuture<>();
     assertThat(round(0, queries, late)).isEqualTo(UNFINISHED);
     assertThat(asked).hasSize(1);

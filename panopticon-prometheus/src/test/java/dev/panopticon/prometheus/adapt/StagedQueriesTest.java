@@ -2,14 +2,17 @@ package dev.panopticon.prometheus.adapt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.check.Bands;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Condition;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.check.RequestCheck;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.plan.PlannedQueries;
 import dev.panopticon.core.plan.QueryPlan;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.rating.Rating;
@@ -21,6 +24,7 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.query.AnswerMaps;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,8 +60,7 @@ class StagedQueriesTest {
     Cluster cluster = Cluster.of("site", List.of(web.build()));
     now = Instant.ofEpochSecond(60L * minute);
     sent.clear();
-    StagedQueries staged =
-        new StagedQueries(new QueryPlan(List.of(List.copyOf(cluster.queries()))));
+    StagedQueries staged = new StagedQueries(new QueryPlan(List.of(cluster.plan())));
     Function<Set<Query>, Map<Query, Answer>> send =
         all -> {
           all.forEach(query -> sent.add(query.text()));
@@ -72,6 +75,7 @@ class StagedQueriesTest {
             cache.before(
                 new KeptAnswers.Connection(
                     "server",
+                    staged.ages(),
                     send,
                     all -> CompletableFuture.completedFuture(send.apply(all)),
                     (done, isBrief) -> Answer.failed("unfinished"))),
@@ -116,25 +120,40 @@ class StagedQueriesTest {
   @Test
   void queryOfAUser_thatEqualsAKeptOne_isReadNow() {
     Query own = Query.of("deriv(free[6h])");
-    Query kept = own.withAge(Age.LATEST);
-    Question old = errors.question();
-    List<Input> inputs = new ArrayList<>(old.inputs());
-    inputs.addAll(List.of(Input.of("kept", kept), Input.of("own", own)));
-    Question question = new Question(inputs, old.value(), old.joinOn(), old.fold(), old.absent());
-    Check both = Check.builder("both", question, errors.voters(), errors.bands()).build();
+    Check trend =
+        Check.builder("trend", own.text(), Voters.wholeCluster(), Bands.healthy(Condition.below(1)))
+            .trends(Set.of(own))
+            .build();
+    Collection<Query> kept = PlannedQueries.of(List.of(trend), List.of());
 
-    assertThat(QueryPlan.queries(List.of(both), List.of()))
-        .allMatch(query -> query.purpose().age() == Age.NOW);
-    assertThat(ages(own, List.of(Set.of(kept)))).containsOnly(Age.LATEST);
-    assertThat(ages(own, List.of(Set.of(kept), Set.of(own)))).containsOnly(Age.NOW);
-    assertThat(ages(own, List.of(QueryPlan.queries(List.of(), List.of(kept, own)))))
+    assertThat(ages(own, List.of(kept))).containsOnly(Age.LATEST);
+    assertThat(ages(own, List.of(kept, Set.of(own)))).containsOnly(Age.NOW);
+    assertThat(ages(own, List.of(PlannedQueries.of(List.of(trend), List.of(own)))))
         .containsOnly(Age.NOW);
+  }
+
+  @Test
+  void queries_withoutTheirPlan_areAllReadNow() {
+    Cluster cluster =
+        Cluster.of(
+            "site",
+            Component.builder("web")
+                .check(errors)
+                .check(counter("traffic").steady(0.2).build())
+                .build());
+
+    for (Collection<Query> plain :
+        List.of(cluster.queries(), Set.copyOf(cluster.plan()), List.copyOf(cluster.plan()))) {
+      assertThat(plain)
+          .isNotEmpty()
+          .allSatisfy(query -> assertThat(ages(query, List.of(plain))).containsExactly(Age.NOW));
+    }
   }
 
   @Test
   void queryOfAUser_thatEqualsOneOfARequestCheck_isNeitherSkippedNorKept() {
     List<Check> checks = List.of(errors, counter("traffic").steady(0.2).build());
-    Set<Query> generated = QueryPlan.queries(checks, List.of());
+    Collection<Query> generated = PlannedQueries.of(checks, List.of());
 
     assertThat(generated)
         .isNotEmpty()
@@ -142,22 +161,22 @@ class StagedQueriesTest {
             query -> {
               Query own = Query.of(query.text());
               assertThat(ages(own, List.of(generated, Set.of(own)))).containsOnly(Age.NOW);
-              assertThat(ages(own, List.of(QueryPlan.queries(checks, List.of(own)))))
+              assertThat(ages(own, List.of(PlannedQueries.of(checks, List.of(own)))))
                   .containsOnly(Age.NOW);
             });
   }
 
   /** Returns the age with which a query is passed on, each time that happens. */
-  private List<Age> ages(Query query, List<Set<Query>> clusters) {
+  private List<Age> ages(Query query, List<Collection<Query>> clusters) {
     List<Age> ages = new ArrayList<>();
+    StagedQueries staged = new StagedQueries(new QueryPlan(clusters));
     Map<Query, Answer> answers =
-        new StagedQueries(new QueryPlan(clusters))
-            .ask(
-                all -> {
-                  all.stream().filter(query::equals).forEach(one -> ages.add(one.purpose().age()));
-                  return AnswerMaps.of(all, StagedQueriesTest::answer);
-                },
-                all -> new Snapshot(now, all));
+        staged.ask(
+            all -> {
+              all.stream().filter(query::equals).forEach(one -> ages.add(staged.ages().of(one)));
+              return AnswerMaps.of(all, StagedQueriesTest::answer);
+            },
+            all -> new Snapshot(now, all));
     assertThat(answers).containsKey(query);
     return ages;
   }

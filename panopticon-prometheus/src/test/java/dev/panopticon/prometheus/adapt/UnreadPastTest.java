@@ -65,7 +65,7 @@ class UnreadPastTest {
 
   private Snapshot fetch(Store store) {
     now = now.plusSeconds(60);
-    StagedQueries staged = new StagedQueries(new QueryPlan(List.of(cluster.queries())));
+    StagedQueries staged = new StagedQueries(new QueryPlan(List.of(cluster.plan())));
     Answer up = Answer.of(new Sample(Labels.none(), 1, 0));
     Map<Query, Answer> answers =
         staged.ask(

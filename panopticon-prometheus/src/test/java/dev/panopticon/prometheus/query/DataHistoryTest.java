@@ -2,6 +2,7 @@ package dev.panopticon.prometheus.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.plan.QueryAges;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -39,7 +40,8 @@ class DataHistoryTest {
             more -> {
               asked.add(more);
               return List.of(snapshot(more));
-            });
+            },
+            new QueryAges());
     return history.explain(List.of(snapshot(queries))).get(0);
   }
 

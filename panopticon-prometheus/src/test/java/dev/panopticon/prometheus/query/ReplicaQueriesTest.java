@@ -2,6 +2,7 @@ package dev.panopticon.prometheus.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.plan.QueryAges;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.ReplicaLabels;
@@ -98,7 +99,7 @@ class ReplicaQueriesTest {
   }
 
   private Snapshot fetch(Function<Query, Answer> server, Query... queries) {
-    ReplicaQueries replicas = new ReplicaQueries(ReplicaLabels.known());
+    ReplicaQueries replicas = new ReplicaQueries(ReplicaLabels.known(), new QueryAges());
     Set<Query> set = new LinkedHashSet<>(List.of(queries));
     Map<Query, Answer> answers = replicas.ask(each -> answers(server, each), set);
     return replicas.merge(new Snapshot(Instant.EPOCH, answers), set);

@@ -121,7 +121,7 @@ public final class LiveCheck {
     try {
       if (rules.isPresent()) {
         LoadedCluster loaded = rules.get().discover(source);
-        Snapshot snapshot = withEmptyAnswers(source.fetch(loaded.cluster().queries()));
+        Snapshot snapshot = withEmptyAnswers(source.fetch(loaded.cluster().plan()));
         ClusterStatus status = loaded.cluster().evaluate(snapshot);
         Findings findings = Findings.of(loaded, today, problems);
         new LiveCheck(rules.get(), loaded, status, snapshot, source, findings, true).inspectAll();

@@ -8,12 +8,17 @@ import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Unit;
 import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.traffic.SteadyRule;
 import dev.panopticon.rules.internal.expression.Scope;
+import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Choices;
 import dev.panopticon.rules.internal.schema.Level;
+import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Code;
@@ -88,7 +93,26 @@ final class CheckReader {
     unit.ifPresent(builder::unit);
     atMost.ifPresent(builder::atMost);
     exporter.ifPresent(builder::exporter);
-    return Optional.of(builder.build());
+    return Optional.of(builder.trends(trends(defaults)).build());
+  }
+
+  /**
+   * A query of a shipped pack that reads hours is known to show a trend. Any other query may also
+   * show a sudden fault, so its answer must never be late.
+   */
+  private List<Query> trends(Check check) {
+    return check.question().inputs().stream()
+        .filter(input -> written(input).filter(text -> Packs.contain(text.place())).isPresent())
+        .flatMap(input -> input.alternatives().stream())
+        .filter(query -> RangeDurations.hasLongRange(query.text()))
+        .toList();
+  }
+
+  private Optional<Node> written(Question.Input input) {
+    if (fields.node("queries").orElse(null) instanceof Mapping named) {
+      return named.get(input.name());
+    }
+    return fields.node(input.name().equals(SteadyRule.UNLESS) ? "unless" : "query");
   }
 
   private static About withTitle(About own, String otherwise) {

@@ -2,6 +2,7 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
+import dev.panopticon.core.plan.StagedDiscovery;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.text.Text;
@@ -13,13 +14,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The discovery of a cluster that was loaded from rule files. {@link Lookups} queries the source,
  * {@link FamilyFindings} judges the answers, and {@link Expansion} builds the components if the
  * findings have changed.
  */
-final class FamilyDiscovery implements Discovery {
+final class FamilyDiscovery implements Discovery, StagedDiscovery {
   private final FamilyRules rules;
   private final Map<String, FamilyFindings> findings;
   private final Expansion expansion;
@@ -117,6 +119,13 @@ final class FamilyDiscovery implements Discovery {
       }
     }
     return kept;
+  }
+
+  @Override
+  public Set<Query> firstQueries() {
+    return rules.lookups().stream()
+        .map(Lookup::current)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   @Override

@@ -2,8 +2,6 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.promql.PromqlLexer;
 import dev.panopticon.core.promql.PromqlLexer.Token;
-import dev.panopticon.core.promql.RangeDurations;
-import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.loader.source.Packs;
@@ -28,8 +26,7 @@ final class HostGroupings {
     if (!Packs.contain(place)) {
       return query;
     }
-    Query adapted = hostLabel.equals(INSTANCE) ? query : keep(hostLabel, query);
-    return RangeDurations.hasLongRange(query.text()) ? adapted.withAge(Age.LATEST) : adapted;
+    return hostLabel.equals(INSTANCE) ? query : keep(hostLabel, query);
   }
 
   /**

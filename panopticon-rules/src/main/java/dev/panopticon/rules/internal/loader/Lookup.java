@@ -6,7 +6,6 @@ import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.promql.StoreLimits;
-import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Durations;
@@ -72,7 +71,7 @@ record Lookup(Query written, List<String> labels, Duration remember, Duration st
     // Names that do not fit into the query only cost time.
     return names.isEmpty()
             || text.getBytes(StandardCharsets.UTF_8).length <= StoreLimits.MAX_QUERY_BYTES
-        ? Query.of(text).withAge(Age.LATEST)
+        ? Query.of(text)
         : pastWithout(rows.subList(0, rows.size() * 3 / 4));
   }
 

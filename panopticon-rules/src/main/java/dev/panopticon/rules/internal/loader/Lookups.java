@@ -1,5 +1,7 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.plan.PlannedQueries;
+import dev.panopticon.core.plan.QueryAges;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
@@ -72,6 +74,7 @@ final class Lookups {
   Map<Lookup, Result> run(Collection<Lookup> lookups, Set<Lookup> ofCalls, SampleSource source) {
     Snapshot now = source.fetch(lookups.stream().map(Lookup::current).distinct().toList());
     Map<Lookup, Query> further = new HashMap<>();
+    QueryAges ages = new QueryAges();
     for (Lookup lookup : lookups) {
       Answer answer = now.answer(lookup.current());
       Remembered known = remembered.get(lookup);
@@ -79,7 +82,15 @@ final class Lookups {
         further.put(lookup, lookup.saved().selector());
       } else if (!is(answer, Answer.Trouble.NO_ANSWER)
           && (known == null || !known.isUsable(lookup, now.at()))) {
-        lookup.past().ifPresent(query -> further.put(lookup, pastQuery(lookup, query, now)));
+        lookup
+            .past()
+            .map(whole -> pastQuery(lookup, whole, now))
+            .ifPresent(
+                query -> {
+                  further.put(lookup, query);
+                  ages.accept(
+                      query, isFollowed(lookup, now.at()) ? Age.LATEST_IF_QUICK : Age.LATEST);
+                });
       }
     }
     Set<Query> queries = new LinkedHashSet<>(further.values());
@@ -87,7 +98,7 @@ final class Lookups {
       queries.add(COMPUTED);
     }
 
-    Snapshot more = queries.isEmpty() ? now : source.fetch(queries);
+    Snapshot more = queries.isEmpty() ? now : source.fetch(PlannedQueries.of(queries, ages::of));
     boolean isSaved = is(more.answer(COMPUTED), Answer.Trouble.REJECTED);
     Map<Lookup, Result> results = new HashMap<>();
     for (Lookup lookup : lookups) {
@@ -114,7 +125,10 @@ final class Lookups {
     Set<String> known = settled.getOrDefault(family.id(), Set.of());
     List<String> due = names.stream().filter(name -> !known.contains(name)).toList();
     List<Query> queries = Targets.distantPast(family.each(), due);
-    Snapshot past = queries.isEmpty() ? new Snapshot(now, Map.of()) : source.fetch(queries);
+    Snapshot past =
+        queries.isEmpty()
+            ? new Snapshot(now, Map.of())
+            : source.fetch(PlannedQueries.of(queries, query -> Age.LATEST));
     Set<List<String>> rows = new LinkedHashSet<>();
     String failure = "";
     for (Query query : queries) {
@@ -134,12 +148,11 @@ final class Lookups {
   }
 
   /** Searches only for vanished names, unless a replay has read the whole past in advance. */
-  private Query pastQuery(Lookup lookup, Query whole, Snapshot now) {
+  private static Query pastQuery(Lookup lookup, Query whole, Snapshot now) {
     if (now.answers().containsKey(whole)) {
       return whole;
     }
-    Query search = lookup.pastWithout(List.copyOf(rows(lookup, now.answer(lookup.current()))));
-    return isFollowed(lookup, now.at()) ? search.withAge(Age.LATEST_IF_QUICK) : search;
+    return lookup.pastWithout(List.copyOf(rows(lookup, now.answer(lookup.current()))));
   }
 
   /** Returns whether the last round was so recent that the past can hardly have an unknown row. */

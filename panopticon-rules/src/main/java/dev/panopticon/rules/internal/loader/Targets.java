@@ -7,7 +7,6 @@ import dev.panopticon.core.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.promql.PromqlExpression.Selector;
 import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.promql.StoreLimits;
-import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
@@ -91,7 +90,7 @@ record Targets(Lookup all, Lookup down, String prefix, String suffix) {
         LabelMatcher matcher = new LabelMatcher(each.labels().get(0), some);
         String query = MatcherInserter.insert(List.of(matcher), each.written().text());
         Lookup hourly = new Lookup(Query.of(query), each.labels(), LOOK_BACK, Duration.ofHours(1));
-        queries.add(Query.of(hourly.subquery()).withAge(Age.LATEST));
+        queries.add(Query.of(hourly.subquery()));
       }
       return queries;
     } catch (PromqlException otherDialect) {

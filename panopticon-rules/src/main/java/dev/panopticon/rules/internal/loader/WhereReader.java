@@ -157,8 +157,7 @@ record WhereReader(MappingReader fields, Context context) {
       return Optional.of(query);
     }
     try {
-      Query limited =
-          Query.of(MatcherInserter.insert(matchers, query.text())).withAge(query.purpose().age());
+      Query limited = Query.of(MatcherInserter.insert(matchers, query.text()));
       context.budget().add(limited.text(), text.place());
       context.written().put(limited.text(), new WrittenQuery(query.text(), matchers));
       return Optional.of(limited);

@@ -124,7 +124,7 @@ final class InitCommand implements Callable<Integer> {
         ProgressLine.during(shell, "querying jobs and targets", () -> draft(source));
     Cluster loaded = load(first);
     Snapshot snapshot =
-        ProgressLine.during(shell, "fetching samples", () -> source.fetch(loaded.queries()));
+        ProgressLine.during(shell, "fetching samples", () -> source.fetch(loaded.plan()));
     ClusterDraft draft =
         ProgressLine.during(
             shell, "looking for missing metrics", () -> fit(first, loaded, snapshot));

@@ -9,6 +9,7 @@ import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
+import dev.panopticon.prometheus.PrometheusSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,10 +86,11 @@ final class WatchedClusters {
 
   /** Returns one snapshot for all clusters. The source can tell if only one of them is late. */
   static Snapshot snapshot(SampleSource source, List<Cluster> clusters) {
-    if (clusters.isEmpty() || !source.mergesQueries()) {
+
+    if (clusters.isEmpty() || !(source instanceof PrometheusSource || source.mergesQueries())) {
       return source.fetch(clusters.stream().flatMap(one -> one.queries().stream()).toList());
     }
-    List<Snapshot> each = source.fetchEach(clusters.stream().map(Cluster::queries).toList());
+    List<Snapshot> each = source.fetchEach(clusters.stream().map(Cluster::plan).toList());
     Map<Query, Answer> answers = new LinkedHashMap<>();
     for (Snapshot own : each) {
       // A query that is empty for a cluster with data has failed for a cluster without any.

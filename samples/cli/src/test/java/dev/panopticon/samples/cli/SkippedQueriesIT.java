@@ -160,7 +160,7 @@ class SkippedQueriesIT {
       TrackerState withFew = TrackerState.empty();
 
       Set<Query> queries = new HashSet<>(cluster.queries());
-      queries.addAll(new QueryPlan(List.of(cluster.queries())).substitutes().values());
+      queries.addAll(new QueryPlan(List.of(cluster.plan())).substitutes().values());
       for (Snapshot all : snapshots(source, queries, MINUTES)) {
         Round expected = withAll.step(cluster, all).orElseThrow();
         Round round = withFew.step(cluster, skipping(cluster, all, kept, sent)).orElseThrow();
@@ -187,7 +187,7 @@ class SkippedQueriesIT {
               .queries()
               .get(1);
       assertThat(Collections.frequency(sent, halfHour.text())).isEqualTo(1 + MINUTES / 5);
-      assertThat(ratings(cluster.evaluate(source.fetch(cluster.queries()))))
+      assertThat(ratings(cluster.evaluate(source.fetch(cluster.plan()))))
           .isEqualTo(
               ratings(
                   cluster.evaluate(
@@ -223,7 +223,7 @@ class SkippedQueriesIT {
   private Snapshot skipping(
       Cluster cluster, Snapshot replayed, KeptAnswers kept, List<String> sent) {
     now = replayed.at();
-    StagedQueries staged = new StagedQueries(new QueryPlan(List.of(cluster.queries())));
+    StagedQueries staged = new StagedQueries(new QueryPlan(List.of(cluster.plan())));
     Function<Set<Query>, Map<Query, Answer>> send =
         queries -> {
           queries.forEach(query -> sent.add(query.text()));
@@ -234,6 +234,7 @@ class SkippedQueriesIT {
             kept.before(
                 new KeptAnswers.Connection(
                     "server",
+                    staged.ages(),
                     send,
                     all -> CompletableFuture.completedFuture(send.apply(all)),
                     (done, isBrief) -> Answer.failed("unfinished"))),

@@ -131,7 +131,7 @@ final class ExportCost {
       Runnable all =
           () -> {
             for (int i = 0; i < times; i++) {
-              SwarmCluster.verify(cluster.evaluate(source.fetch(cluster.queries())));
+              SwarmCluster.verify(cluster.evaluate(source.fetch(cluster.plan())));
             }
           };
       all.run(); // warms up

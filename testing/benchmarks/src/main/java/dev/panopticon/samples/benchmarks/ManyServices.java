@@ -90,7 +90,7 @@ record ManyServices(int clusters, int services) {
     List<ClusterStatus> statuses = new ArrayList<>();
     for (int from = 0; from < all.size(); from += batchSize) {
       List<Cluster> batch = all.subList(from, Math.min(all.size(), from + batchSize));
-      List<Snapshot> snapshots = source.fetchEach(batch.stream().map(Cluster::queries).toList());
+      List<Snapshot> snapshots = source.fetchEach(batch.stream().map(Cluster::plan).toList());
       for (int i = 0; i < batch.size(); i++) {
         statuses.add(batch.get(i).evaluate(snapshots.get(i)));
       }

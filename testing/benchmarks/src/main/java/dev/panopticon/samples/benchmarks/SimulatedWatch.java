@@ -45,7 +45,7 @@ final class SimulatedWatch implements AutoCloseable {
   Round track(int intervals) {
     now.updateAndGet(time -> time.plus(INTERVAL.multipliedBy(intervals)));
     discovered = rules.discover(source, discovered);
-    Round round = tracker.track(discovered, source.fetch(discovered.queries())).orElseThrow();
+    Round round = tracker.track(discovered, source.fetch(discovered.plan())).orElseThrow();
     long endNanos = System.nanoTime() + LOOKUP_TIME.toNanos();
     return tracker.lookUpChanges(round, source, () -> System.nanoTime() - endNanos > 0);
   }

@@ -68,7 +68,7 @@ class LateSamplesIT {
             PrometheusSource.at(server.uri()).withDeadline(Duration.ofMinutes(2))) {
       fill(server, source);
 
-      List<Snapshot> snapshots = source.fetchEach(clusters.stream().map(Cluster::queries).toList());
+      List<Snapshot> snapshots = source.fetchEach(clusters.stream().map(Cluster::plan).toList());
 
       for (int i = 0; i < SITES.size(); i++) {
         Site site = SITES.get(i);

@@ -220,7 +220,7 @@ public final class LiveCluster implements AutoCloseable {
     Summary recorded = summary();
     if (detailed == null || detailed.recorded().status() != recorded.status()) {
       Round round = recorded.round();
-      Snapshot samples = plan.feed().source().fetch(round.status().cluster().queries());
+      Snapshot samples = plan.feed().source().fetch(round.status().cluster().plan());
       ClusterStatus status = SharedVerdicts.withSamples(round.status(), samples);
       detailed =
           new Detailed(
