@@ -82,7 +82,14 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
                 before.changes(), measured != before.measured(), at, times.flapping());
     boolean hovers =
         mayHover && inEffect == Rating.WARNING && measured.isHealthy() && changes.at().size() > 1;
-    Rating now = mustWait || hovers ? inEffect : reached(inEffect, standing, at, times);
+    Streaks streaks = Streaks.next(before, raw, at);
+
+    Rating ofStreaks =
+        raw.isAnswered() ? streaks.rating(inEffect, times.worse(), at) : Rating.HEALTHY;
+    Rating now =
+        mustWait || hovers
+            ? inEffect
+            : Rating.worst(reached(inEffect, standing, at, times), ofStreaks);
     Waits waits =
         Waits.next(
             before,
@@ -100,8 +107,9 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
             changes,
             voters(before.voters(), raw),
             LastVotes.of(raw, before.votes()),
-            waits.failing(),
-            waits.interrupted());
+            times.better().isZero() ? streaks.failing() : waits.failing(),
+            waits.interrupted(),
+            streaks.times());
     CheckStatus shown =
         now == measured && standIn.isEmpty()
             ? raw
@@ -208,6 +216,9 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
       return grace;
     }
     boolean isWorse = measured.isWorseThan(now);
+    if (!isWorse && times.better().isZero() && standIn.isEmpty()) {
+      return "held at %s because it fails most of the time".formatted(now.word());
+    }
     Duration hold = isWorse ? times.worse() : times.better();
     boolean isFarthest = isWorse ? measured.worse().isEmpty() : measured.better().isEmpty();
     String beyond = isFarthest ? "" : isWorse ? " or worse" : " or better";

@@ -127,6 +127,8 @@ public record TrackerState(
    * @param failing the instances that have failed while a worse rating waits for its {@code for}
    * @param interrupted for ratings that wait, the time since which the measured one is better. The
    *     wait ends when that has lasted for {@code recover-for}
+   * @param streaks for a check without {@code recover-for}, the times at which each failing rating
+   *     recently began and ended, in turn. They show whether the check fails most of the time
    */
   public record CheckMemory(
       Rating measured,
@@ -137,7 +139,32 @@ public record TrackerState(
       List<String> voters,
       Map<String, Rating> votes,
       List<String> failing,
-      Map<Rating, Instant> interrupted) {
+      Map<Rating, Instant> interrupted,
+      Map<Rating, List<Instant>> streaks) {
+    /** Creates the record of a check without streaks. */
+    public CheckMemory(
+        Rating measured,
+        Evidence evidence,
+        Optional<Known> known,
+        Map<Rating, Instant> standing,
+        Changes changes,
+        List<String> voters,
+        Map<String, Rating> votes,
+        List<String> failing,
+        Map<Rating, Instant> interrupted) {
+      this(
+          measured,
+          evidence,
+          known,
+          standing,
+          changes,
+          voters,
+          votes,
+          failing,
+          interrupted,
+          Map.of());
+    }
+
     /** Creates the record of a check without remembered votes, and without an interrupted wait. */
     public CheckMemory(
         Rating measured,
@@ -166,6 +193,7 @@ public record TrackerState(
      * @param votes the last rating of each instance that was not healthy
      * @param failing the instances that have failed while a worse rating waits
      * @param interrupted for ratings that wait, the time since which the measured one is better
+     * @param streaks the times at which each failing rating recently began and ended
      */
     public CheckMemory {
       Objects.requireNonNull(measured, "measured");
@@ -176,6 +204,9 @@ public record TrackerState(
       votes = Collections.unmodifiableMap(new TreeMap<>(votes));
       failing = List.copyOf(failing);
       interrupted = Collections.unmodifiableMap(new TreeMap<>(interrupted));
+      Map<Rating, List<Instant>> copies = new TreeMap<>(streaks);
+      copies.replaceAll((rating, times) -> List.copyOf(times));
+      streaks = copies.isEmpty() ? Map.of() : Collections.unmodifiableMap(copies);
       Map<Rating, Instant> ordered = new LinkedHashMap<>();
       for (Rating rating : Rating.values()) {
         Instant since = standing.get(rating);

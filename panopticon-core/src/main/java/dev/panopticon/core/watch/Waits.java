@@ -76,7 +76,7 @@ record Waits(
     return new Waits(standing, List.copyOf(failing), interrupted);
   }
 
-  private static List<String> failing(CheckStatus raw) {
+  static List<String> failing(CheckStatus raw) {
     return raw.voters().stream()
         .filter(voter -> voter.vote() != Vote.HEALTHY)
         .map(VoterStatus::voter)

@@ -30,6 +30,9 @@ final class ReferenceTracker {
     raw.add(answer);
     measured.add(measure(now, answer));
     Rating next = inEffect.isEmpty() ? last(measured) : hold(now);
+    if (!inEffect.isEmpty() && !answer.equals("failed") && isMostlyCritical()) {
+      next = Rating.CRITICAL;
+    }
     inEffect.add(next);
     return next;
   }
@@ -64,6 +67,35 @@ final class ReferenceTracker {
       i--;
     }
     return i;
+  }
+
+  /** Returns whether a fault that has returned twice is in effect, from the sums of its times. */
+  private boolean isMostlyCritical() {
+    long hold = times.worse().toMillis();
+    long lead = 0;
+    List<Integer> ends = new ArrayList<>();
+    int failures = 0;
+    boolean failed = false;
+    for (int i = 1; i < raw.size(); i++) {
+      lead += age(i - 1, at.get(i)).toMillis() * (failed ? 1 : -1);
+      if (!failed && (lead <= 0 || age(last(ends), at.get(i)).toMillis() >= 2 * hold)) {
+        lead = 0;
+        failures = 0;
+        ends.clear();
+      }
+      boolean fails = raw.get(i).equals("critical");
+      if (fails && !failed) {
+        failures++;
+      } else if (failed && !fails) {
+        ends.add(i);
+      }
+      failed = fails;
+    }
+    return hold > 0
+        && times.better().isZero()
+        && failures >= 3
+        && age(ends.get(failures - 3), last(at)).toMillis() < 10 * hold
+        && (last(inEffect) == Rating.CRITICAL || (failed && lead >= hold));
   }
 
   private Rating hold(Instant now) {

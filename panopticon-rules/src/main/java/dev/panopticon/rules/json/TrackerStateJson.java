@@ -131,6 +131,15 @@ public final class TrackerStateJson {
     if (!memory.failing().isEmpty()) {
       texts("failing", memory.failing());
     }
+    if (!memory.streaks().isEmpty()) {
+      json.writeObjectPropertyStart("streaks");
+      memory
+          .streaks()
+          .forEach(
+              (rating, times) ->
+                  texts(rating.word(), times.stream().map(Instant::toString).toList()));
+      json.writeEndObject();
+    }
     if (!memory.interrupted().isEmpty()) {
       json.writeObjectPropertyStart("interrupted");
       memory.interrupted().forEach((rating, since) -> instant(rating.word(), since));

@@ -101,7 +101,8 @@ final class TrackerStateReader {
         "voters",
         "votes",
         "failing",
-        "interrupted");
+        "interrupted",
+        "streaks");
     Map<String, Rating> votes = new LinkedHashMap<>();
     json.find("votes")
         .ifPresent(all -> all.fields().forEach((voter, vote) -> votes.put(voter, vote.rating())));
@@ -114,7 +115,17 @@ final class TrackerStateReader {
         json.find("voters").map(JsonValue::texts).orElse(List.of()),
         votes,
         json.find("failing").map(JsonValue::texts).orElse(List.of()),
-        json.find("interrupted").map(this::byRating).orElse(Map.of()));
+        json.find("interrupted").map(this::byRating).orElse(Map.of()),
+        json.find("streaks").map(this::streaks).orElse(Map.of()));
+  }
+
+  private Map<Rating, List<Instant>> streaks(JsonValue json) {
+    Map<Rating, List<Instant>> streaks = new EnumMap<>(Rating.class);
+    json.withKeys("warning", "critical");
+    for (Rating rating : Rating.values()) {
+      json.find(rating.word()).ifPresent(times -> streaks.put(rating, changes(times)));
+    }
+    return streaks;
   }
 
   private Map<Rating, Instant> byRating(JsonValue json) {

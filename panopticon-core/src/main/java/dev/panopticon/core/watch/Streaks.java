@@ -1,0 +1,145 @@
+package dev.panopticon.core.watch;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.HoldTimes;
+import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.watch.TrackerState.CheckMemory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Lets a check that fails most of the time take effect, although it never fails for its whole
+ * {@code for}. This applies to checks without {@code recover-for}; {@link Waits} handles the
+ * others.
+ *
+ * <p>A streak begins with a failure. Its <em>lead</em> is the time for which the check has failed
+ * since then, minus the time for which it has not. The streak ends when the lead is used up, when
+ * the check has not failed for twice its {@code for} or five minutes, or when the next failure is
+ * of other instances.
+ *
+ * <p>Once the fault has returned twice within ten times {@code for}, a lead of {@code for} puts it
+ * into effect, and it stays in effect until the streak ends. So one restart or two change nothing,
+ * and an ordinary outage ends without delay.
+ *
+ * @param times for each rating, the times at which its failures began and ended, in turn
+ * @param failing the voters that have failed in these streaks
+ */
+record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
+  private static final Streaks NONE = new Streaks(Map.of(), List.of());
+  private static final Duration MAX_PAUSE = Duration.ofMinutes(5);
+
+  /** Two failures that have ended, and the start of a third. */
+  private static final int RETURNED_TWICE = 5;
+
+  private static final int HOLD_TIMES_TO_RETURN = 10;
+
+  /** Returns the streaks after a measurement. A failed query counts as no failure. */
+  static Streaks next(CheckMemory before, CheckStatus raw, Instant at) {
+    HoldTimes hold = raw.check().holdTimes();
+    if (hold.worse().isZero()
+        || !hold.better().isZero()
+        || (raw.rating().isHealthy() && before.streaks().isEmpty())) {
+      return NONE;
+    }
+    Duration maxPause = Collections.min(List.of(hold.worse().multipliedBy(2), MAX_PAUSE));
+    Map<Rating, List<Instant>> times = new EnumMap<>(Rating.class);
+    Set<String> failing = new TreeSet<>();
+    for (Rating rating : ratings(raw.check())) {
+      boolean fails =
+          raw.isAnswered() && (raw.rating() == rating || raw.rating() == Rating.CRITICAL);
+      List<Instant> streak = new ArrayList<>(before.streaks().getOrDefault(rating, List.of()));
+      if (isPaused(streak)
+          && (isOver(streak, maxPause, at) || (fails && !isSameFault(before, raw)))) {
+        streak.clear();
+      }
+      if (!streak.isEmpty()) {
+        failing.addAll(before.failing());
+      }
+      if (fails == (streak.size() % 2 == 0)) {
+        streak.add(at);
+      }
+      if (fails) {
+        failing.addAll(Waits.failing(raw));
+      }
+      if (!streak.isEmpty()) {
+        times.put(rating, shortened(streak));
+      }
+    }
+    if (!failing.isEmpty() && raw.isAnswered()) {
+      failing.retainAll(names(raw)); // replaced instances must not pile up
+    }
+    return new Streaks(times, List.copyOf(failing));
+  }
+
+  private static Set<String> names(CheckStatus raw) {
+    return raw.voters().stream().map(VoterStatus::voter).collect(Collectors.toSet());
+  }
+
+  /** Other warnings are about values such as the load, which often lie on both sides of a limit. */
+  private static List<Rating> ratings(Check check) {
+    return Signs.isLiveness(check) || Signs.isProbe(check)
+        ? List.of(Rating.WARNING, Rating.CRITICAL)
+        : List.of(Rating.CRITICAL);
+  }
+
+  private static boolean isPaused(List<Instant> streak) {
+    return !streak.isEmpty() && streak.size() % 2 == 0;
+  }
+
+  private static boolean isOver(List<Instant> paused, Duration maxPause, Instant at) {
+    return lead(paused, at).compareTo(Duration.ZERO) <= 0
+        || !at.isBefore(paused.get(paused.size() - 1).plus(maxPause));
+  }
+
+  private static boolean isSameFault(CheckMemory before, CheckStatus raw) {
+    return Signs.votes(raw).healthy() == 0
+        || !Collections.disjoint(Set.copyOf(before.failing()), Waits.failing(raw));
+  }
+
+  private static Duration lead(List<Instant> streak, Instant at) {
+    Duration lead = Duration.ZERO;
+    for (int i = 0; i < streak.size(); i++) {
+      Duration length =
+          Duration.between(streak.get(i), i + 1 < streak.size() ? streak.get(i + 1) : at);
+      lead = i % 2 == 0 ? lead.plus(length) : lead.minus(length);
+    }
+    return lead;
+  }
+
+  /** Keeps three failures, by replacing the first two with one that gives the same lead. */
+  private static List<Instant> shortened(List<Instant> streak) {
+    if (streak.size() <= RETURNED_TWICE + 1) {
+      return streak;
+    }
+    List<Instant> rest = new ArrayList<>(streak.subList(2, streak.size()));
+    rest.set(0, rest.get(0).minus(lead(streak.subList(0, 2), rest.get(0))));
+    return rest;
+  }
+
+  /** Returns the rating that these streaks put into effect, or keep in effect. */
+  Rating rating(Rating inEffect, Duration holdTime, Instant at) {
+    Rating worst = Rating.HEALTHY;
+    for (Map.Entry<Rating, List<Instant>> entry : times.entrySet()) {
+      List<Instant> streak = entry.getValue();
+      if (streak.size() >= RETURNED_TWICE
+          && at.isBefore(streak.get(1).plus(holdTime.multipliedBy(HOLD_TIMES_TO_RETURN)))) {
+        boolean isDue = !isPaused(streak) && lead(streak, at).compareTo(holdTime) >= 0;
+        if (isDue || !entry.getKey().isWorseThan(inEffect)) {
+          worst = Rating.worst(worst, entry.getKey());
+        }
+      }
+    }
+    return worst;
+  }
+}
