@@ -84,6 +84,11 @@ record TrafficFormula(
         }
       }
     }
+    // An excuse needs an answer: calls are only taken for retried if that is seen.
+    Query retried = byName.get(FailureRule.RETRIED);
+    if (retried != null && snapshot.answer(retried) instanceof Answer.Failed) {
+      answers.put(retried, new Answer.Samples(List.of(), List.of(), List.of()));
+    }
     return answers.values().stream().allMatch(Answer.Samples.class::isInstance)
         ? Optional.of(snapshot.with(answers))
         : Optional.empty();

@@ -1,8 +1,10 @@
 package dev.panopticon.prometheus.query;
 
+import dev.panopticon.core.promql.ExcusedTargets;
 import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,8 +46,9 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
   /** The time that a scrape and its storing may take. */
   private static final Duration SCRAPE_TIME = Duration.ofSeconds(15);
 
+  private static final String LATE = "samples are late: ";
   private static final String REFILLING =
-      "samples are late: they have resumed after a gap, and are still too few to be rated";
+      LATE + "they have resumed after a gap, and are still too few to be rated";
 
   private final Instant now;
   private final Store next;
@@ -62,8 +65,8 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
   private final Map<String, LastScrapes.Gap> gaps = new HashMap<>();
   private boolean isFirstStage = true;
 
-  /** The job whose age counts for each query. */
-  private final Map<Query, String> deciding = new HashMap<>();
+  /** The job whose age counts for each query, by its text without an excuse. */
+  private final Map<String, String> deciding = new HashMap<>();
 
   /** Evaluates queries for any time. */
   public interface Store {
@@ -82,6 +85,17 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
     this.next = next;
     this.clusters = clusters;
     this.scrapes = new LastScrapes(now, server);
+  }
+
+  /** Returns a past snapshot in which gaps have no data, unlike a server that fails now. */
+  public static Snapshot asPast(Snapshot snapshot) {
+    Map<Query, Answer> answers = new LinkedHashMap<>(snapshot.answers());
+    answers.replaceAll(
+        (query, answer) ->
+            answer instanceof Answer.Failed gap && gap.cause().startsWith(LATE)
+                ? Answer.noData(gap.cause())
+                : answer);
+    return snapshot.with(answers);
   }
 
   /** The first call must have the queries of {@code up}, and can fail those of later calls too. */
@@ -107,11 +121,18 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
     return answers;
   }
 
+  /** A server that has answered nothing is not asked a second time. */
   private Map<Query, Answer> send(Set<Query> queries) {
+    return scrapes.answers().isEmpty()
+        ? sendOnce(queries)
+        : UnansweredExcuses.ask(this::sendOnce, queries);
+  }
+
+  private Map<Query, Answer> sendOnce(Set<Query> queries) {
     Map<Query, Answer> answers = new LinkedHashMap<>();
     Map<Instant, Set<Query>> byTime = new TreeMap<>();
     for (Query query : queries) {
-      String job = deciding.getOrDefault(query, "");
+      String job = deciding(query);
       Instant time = earlier.getOrDefault(job, now);
       if (overdue.contains(job)) {
         answers.put(query, failure(time));
@@ -235,7 +256,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
       for (Query query : cluster.queries()) {
         Set<String> jobs = cluster.of(query);
         deciding.merge(
-            query,
+            ExcusedTargets.withoutFilter(query.text()),
             jobs.isEmpty() ? ofCluster : freshest(jobs).orElse(""),
             BinaryOperator.minBy(byFreshness()));
       }
@@ -295,8 +316,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
   }
 
   private Answer remarked(Query query, Answer answer, Instant time) {
-    if (isInFirstInterval(deciding.getOrDefault(query, ""))
-        && answer instanceof Answer.Samples some) {
+    if (isInFirstInterval(deciding(query)) && answer instanceof Answer.Samples some) {
       return new Answer.Samples(some.samples(), List.of(REFILLING), /* isPartial= */ true);
     }
     if (!ScrapedJobs.mayBeUp(query)
@@ -311,8 +331,9 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
 
   private Answer failure(Instant last) {
     return Answer.failed(
-        "samples are late: the newest are %s old, and the limit is one scrape interval plus %s; check scraping and remote write"
-            .formatted(minutesSince(last), Durations.print(LIMIT)));
+        LATE
+            + "the newest are %s old, and the limit is one scrape interval plus %s; check scraping and remote write"
+                .formatted(minutesSince(last), Durations.print(LIMIT)));
   }
 
   /** Whole minutes keep the text the same for several jobs and rounds. */
@@ -329,6 +350,12 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
     return Comparator.<String, Boolean>comparing(overdue::contains)
         .thenComparing(gaps::containsKey)
         .thenComparing(this::age);
+  }
+
+  private String deciding(Query query) {
+    return deciding.isEmpty()
+        ? ""
+        : deciding.getOrDefault(ExcusedTargets.withoutFilter(query.text()), "");
   }
 
   private Instant newest(String job) {

@@ -40,7 +40,7 @@ public record ReplayedGaps(
                   : otherScrapes.ask(time, asked);
       LateSamples.Store samples =
           (time, asked) ->
-              time.equals(step.at())
+              time.equals(step.at()) && queries.containsAll(asked)
                   ? AnswerMaps.of(asked, step::answer)
                   : otherSamples.ask(time, asked);
       boolean isUnanswered = step.answers().values().stream().allMatch(FailoverFetch::isMissing);
