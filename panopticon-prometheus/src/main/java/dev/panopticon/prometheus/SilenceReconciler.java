@@ -34,7 +34,8 @@ import java.util.stream.Collectors;
  * Thread-safe.
  *
  * <p>In Alertmanager, a silence lasts 5 minutes at a time, so that it ends if your application
- * dies. {@link #reconcile} renews it, and must be called at least every 3 minutes.
+ * dies. {@link #reconcile} renews it. If your calls are more than 2 minutes apart, it lasts for two
+ * of their intervals and a minute.
  *
  * <p>To acknowledge a fault, record what the person saw with {@code AcknowledgedFaults.of}, and
  * describe a silence with its components and severity. Then do these steps after each round, on a
@@ -52,7 +53,7 @@ import java.util.stream.Collectors;
  * After a start, pass each of them to the delivery in the first round that exceeds it.
  */
 public final class SilenceReconciler {
-  private static final Duration LEASE = Duration.ofMinutes(5);
+
   private static final Duration RENEW_EVERY = Duration.ofMinutes(1);
 
   private final Clock clock;
@@ -76,6 +77,7 @@ public final class SilenceReconciler {
   /** The wanted silences that must not be created again. */
   private final Set<Silence> dismissed = new HashSet<>();
 
+  private final SilenceLease leaseTime = new SilenceLease();
   private boolean hasListed;
 
   SilenceReconciler(List<AlertmanagerApi> clients, String cluster, String marker, Clock clock) {
@@ -174,6 +176,7 @@ public final class SilenceReconciler {
     Set<Silence> all = new LinkedHashSet<>(wanted);
     Set<String> problems = new LinkedHashSet<>();
     dismissed.retainAll(all);
+    leaseTime.calledAt(clock.instant());
     Optional<List<ListedSilence>> listed;
     try {
       listed = list(problems);
@@ -348,7 +351,7 @@ public final class SilenceReconciler {
 
   private Instant leaseEnd(Silence silence) {
     Instant start = Collections.max(List.of(clock.instant(), silence.from()));
-    return Collections.min(List.of(start.plus(LEASE), silence.to()));
+    return Collections.min(List.of(start.plus(leaseTime.length()), silence.to()));
   }
 
   private static Other other(ListedSilence listed) {

@@ -48,6 +48,7 @@ final class AlertRelay {
   private final Set<Long> outdated = new HashSet<>();
 
   private volatile Map<String, Instant> unseenSince = Map.of();
+  private volatile Instant lastRoundAt = Instant.EPOCH;
   private volatile Optional<Cluster> rules = Optional.empty();
   private volatile SilenceReconciler.Result silences =
       new SilenceReconciler.Result(Map.of(), List.of(), List.of());
@@ -86,6 +87,7 @@ final class AlertRelay {
       }
     }
     unseenSince = unseen;
+    lastRoundAt = clock.instant();
     rules = Optional.of(round.status().cluster());
   }
 
@@ -120,7 +122,7 @@ final class AlertRelay {
         .faults()
         .forEach(
             (one, faults) -> {
-              if (isUnseen(one, now)) {
+              if (isUnseen(one, lastRoundAt)) {
                 outdated.add(one.id());
               }
               boolean isOutdated =

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -28,12 +29,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the {@link AlertRelay} of a cluster against its Alertmanagers. Thread-safe.
  *
- * <p>Silences are updated on a thread of their own, after each round and each change. So
- * acknowledging works while Alertmanager is down.
+ * <p>Silences are updated on a thread of their own, after each round, each change and each minute.
+ * So acknowledging works while Alertmanager is down, and at any interval of the rounds.
  */
 final class RunningAlerts implements Consumer<Round>, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningAlerts.class);
   private static final Duration CLOSING = Duration.ofSeconds(2);
+
+  private static final Duration RENEW_EVERY = Duration.ofMinutes(1);
 
   private final String id;
   private final Clock clock;
@@ -42,6 +45,7 @@ final class RunningAlerts implements Consumer<Round>, AutoCloseable {
       new AtomicReference<>(Optional.empty());
   private final Optional<AlertDelivery> delivery;
   private final AlertRelay relay;
+  private volatile Instant lastRoundAt = Instant.EPOCH;
 
   /** One update may wait behind the running one; further ones would find nothing to do. */
   private final ExecutorService worker =
@@ -79,11 +83,27 @@ final class RunningAlerts implements Consumer<Round>, AutoCloseable {
             (round, faults) -> delivery.ifPresent(alerts -> alerts.accept(round, faults)),
             alertmanager.silences().reconciler(id, marker),
             clock);
+    renewLater(plan.validity());
+  }
+
+  /** If the rounds have stopped, the silences run out, as those of a dead page do. */
+  private void renewLater(Duration validity) {
+    CompletableFuture.delayedExecutor(RENEW_EVERY.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+        .execute(
+            () -> {
+              if (!worker.isShutdown()) {
+                if (clock.instant().isBefore(lastRoundAt.plus(validity))) {
+                  updateSilences();
+                }
+                renewLater(validity);
+              }
+            });
   }
 
   @Override
   public void accept(Round round) {
     relay.accept(round);
+    lastRoundAt = clock.instant();
     updateSilences();
     delivery.ifPresent(alerts -> problemSince(alerts.problems()));
   }
