@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
  * it receives each {@link Round} (the result of one poll). Thread-safe.
  *
  * <p>The alerts reflect only the latest poll, so there is no queue that could overflow. Daemon
- * threads send each Alertmanager all firing alerts and those that were resolved in the last 15
- * minutes. They send them as soon as an alert starts or ends, and otherwise at the {@linkplain
+ * threads send each Alertmanager all firing alerts, and the resolved ones that it may not have
+ * reported yet. They send them as soon as an alert starts or ends, and otherwise at the {@linkplain
  * Alertmanager#withResendEvery resend interval}.
  *
  * <p>For many clusters, start one delivery for each and close it when the cluster is removed. All
@@ -31,9 +31,10 @@ import java.util.stream.IntStream;
  * these clusters stops reporting while the others continue, its alerts are no longer sent once its
  * next round is 4 resend intervals overdue. These alerts then expire, as after {@link #close}.
  *
- * <p>A request fails if it is not accepted within 10 seconds. It is retried after 1 second, and the
- * delay doubles with each failure, up to the resend interval or 1 minute, whichever is shorter.
- * While requests are failing, new alerts wait for the next retry.
+ * <p>A request fails if it is not accepted within 10 seconds, or if a limit makes Alertmanager drop
+ * one of its alerts. The heartbeat stops while alerts are dropped. It is retried after 1 second,
+ * and the delay doubles with each failure, up to the resend interval or 1 minute, whichever is
+ * shorter. While requests are failing, new alerts wait for the next retry.
  */
 public final class AlertDelivery implements Consumer<Round>, AutoCloseable {
   private static final Duration CLOSING = Duration.ofSeconds(2);

@@ -202,7 +202,7 @@ public final class CheckStatus {
             .toList();
     CheckStatus next =
         new CheckStatus(check, capped, Optional.of(counted), () -> kept, notes, valid)
-            .with(new Revision.Kept());
+            .with(new Revision.Kept(rating));
     return isDownCountedOnce() ? next.withoutSilentVoters() : next;
   }
 
@@ -229,6 +229,41 @@ public final class CheckStatus {
             .filter(rest -> !combination().rate(rest, check.silence()).isWorseThan(Rating.WARNING))
             .isPresent();
     return areOthersEnough ? revised(Rating.WARNING, new Revision.CountedOnce()) : this;
+  }
+
+  /**
+   * Returns the fault that the samples of this very round show: healthy if a query failed, if the
+   * rating is only held or remembered, or if it is {@linkplain #isPartOfOutage part of an outage}.
+   * Only such a fault may notify anybody.
+   *
+   * @hidden
+   */
+  public Rating freshFault() {
+    CheckStatus now = measured();
+    if (isPartOfOutage() || !(now.isAnswered() || now.isRejected())) {
+      return Rating.HEALTHY;
+    }
+    return Rating.best(
+        now.rating, last(Revision.Kept.class).map(Revision.Kept::bySamples).orElse(now.rating));
+  }
+
+  /**
+   * Returns a copy with the same rating, whose fault belongs to the outage that another check
+   * reports.
+   *
+   * @hidden
+   */
+  public CheckStatus asPartOf(Check outage) {
+    return with(new Revision.PartOfOutage(outage.id()));
+  }
+
+  /**
+   * Returns whether the check fails only because its instances are down, or have just returned.
+   *
+   * @hidden
+   */
+  public boolean isPartOfOutage() {
+    return last(Revision.PartOfOutage.class).isPresent();
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.panopticon.core.check;
 
 import dev.panopticon.core.rating.Combination;
+import dev.panopticon.core.rating.Rating;
 import java.util.List;
 
 /** What one stage did to the status of a check after the vote. The stages run in this order. */
@@ -34,8 +35,12 @@ sealed interface Revision {
   /** The rating is unknown instead of critical, because only an exporter has failed. */
   record Blind(String reason) implements Revision {}
 
-  /** Some votes follow from those of the previous round. */
-  record Kept() implements Revision {
+  /**
+   * Some votes follow from those of the previous round.
+   *
+   * @param bySamples the rating without them
+   */
+  record Kept(Rating bySamples) implements Revision {
     @Override
     public String reason() {
       return "earlier votes count until new requests change them";
@@ -45,4 +50,12 @@ sealed interface Revision {
   /** The measured status is not in effect yet. */
   record Held(CheckStatus measured, CheckStatus.Evidence evidence, String reason)
       implements Revision {}
+
+  /** The check fails only because its instances are down, or have just returned. */
+  record PartOfOutage(String outage) implements Revision {
+    @Override
+    public String reason() {
+      return "it belongs to the outage that the check '%s' reports".formatted(outage);
+    }
+  }
 }

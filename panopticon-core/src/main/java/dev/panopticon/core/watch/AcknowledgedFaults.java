@@ -311,7 +311,8 @@ public final class AcknowledgedFaults {
    *
    * <p>A check is ignored while its queries get no answer. A new rating is ignored until the
    * check's {@code for} delay has passed. If the requests of a whole service were critical, the
-   * same measure by instance or route is not new.
+   * same measure by instance or route is not new. Nor is a check that has no samples because its
+   * instances are down.
    */
   public List<String> exceeded(ClusterStatus status) {
     if (isEmpty(status)) {
@@ -330,14 +331,10 @@ public final class AcknowledgedFaults {
     for (CheckStatus check : component.troubled()) {
       Seen seen = recorded(component, check);
       Rating measured = check.measured().rating();
-      boolean isGap = check.rating() == Rating.UNKNOWN && measured != Rating.UNKNOWN;
-      if (Signs.isOwn(check)
-          && Signs.isOwn(check.measured())
-          && !isGap
-          && !isBreakdown(check, component)) {
-        boolean isSettled = !measured.isHealthy() && !measured.isWorseThan(check.rating());
+      if (Signs.isOwn(check) && isFresh(check) && !isBreakdown(check, component)) {
         if (check.rating().isWorseThan(seen.rating())
-            || (isSettled && !seen.coversInstancesOf(Seen.of(check, status)))) {
+            || (!measured.isWorseThan(check.rating())
+                && !seen.coversInstancesOf(Seen.of(check, status)))) {
           return true;
         }
       }
@@ -345,12 +342,17 @@ public final class AcknowledgedFaults {
     return hasOutlastedItsCause(component, status);
   }
 
+  /** An unknown rating is left over from a gap, unless the samples give it too. */
+  private static boolean isFresh(CheckStatus check) {
+    return check.rating() == Rating.UNKNOWN
+        ? check.freshFault() == Rating.UNKNOWN
+        : !check.freshFault().isHealthy();
+  }
+
   private boolean isBreakdown(CheckStatus part, ComponentStatus component) {
     for (CheckStatus whole : component.checks()) {
-      boolean isOfOutage =
-          !whole.rating().isHealthy()
-              || part.measured().rating().isHealthy()
-              || !component.explainedBy(part).isEmpty();
+      boolean isOfOutage = !whole.rating().isHealthy() || !component.explainedBy(part).isEmpty();
+
       if (isOfOutage
           && recorded(component, whole).rating() == Rating.CRITICAL
           && SameOutage.isBreakdown(part.check(), whole.check())) {
@@ -374,8 +376,7 @@ public final class AcknowledgedFaults {
     Set<String> causes = causes(component.component().id());
     return !causes.isEmpty()
         && effects(component)
-            .filter(
-                check -> Signs.isOwn(check.measured()) && !check.measured().rating().isHealthy())
+            .filter(check -> !check.freshFault().isHealthy())
             .anyMatch(check -> component.explainedBy(check).isEmpty())
         && !isSourceFailing(status);
   }

@@ -69,7 +69,8 @@ final class TrackerStep {
   }
 
   private ClusterStatus withFaults(ClusterStatus status) {
-    return status.withFaults(FaultHistory.next(before, status));
+    ClusterStatus marked = new OutageParts(before, status).marked();
+    return marked.withFaults(FaultHistory.next(before, marked));
   }
 
   /**
@@ -117,6 +118,9 @@ final class TrackerStep {
       Subject check = Subject.check(fault.component(), fault.check());
       Rating rating = rating(subjects.get(check));
       Fault old = previous.get(check);
+      if (isPartOfOutage(fault, status)) {
+        continue;
+      }
       if (rating.isWorseThan(rating(before.subjects().get(check)))
           || (!rating.isHealthy() && old != null && FaultHistory.hasSpread(old, fault))) {
         for (Subject subject :
@@ -132,6 +136,12 @@ final class TrackerStep {
         }
       }
     }
+  }
+
+  private static boolean isPartOfOutage(Fault fault, ClusterStatus status) {
+    return status.component(fault.component()).stream()
+        .flatMap(component -> component.checks().stream())
+        .anyMatch(check -> check.check().id().equals(fault.check()) && check.isPartOfOutage());
   }
 
   private static Rating rating(@Nullable Tracked tracked) {

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The firing alerts of one cluster, and those that were resolved recently. Thread-safe. */
@@ -24,7 +25,7 @@ public final class ActiveAlerts {
   /** The name of all alerts about faults, so that none changes its name while it is firing. */
   public static final String ALERT_NAME = "ClusterTrouble";
 
-  /** Delivery is best effort, so resolved alerts are sent for a while, as Prometheus does. */
+  /** How long a resolved alert is repeated if Alertmanager may not have reported it. */
   static final Duration KEEPS_RESOLVED = Duration.ofMinutes(15);
 
   private final AlertSettings settings;
@@ -65,7 +66,19 @@ public final class ActiveAlerts {
    * @param changes grows with the first round, and whenever an alert begins or ends
    */
   record Notice(
-      long changes, List<Alert> firing, List<Resolved> resolved, Optional<Heartbeat> heartbeat) {}
+      long changes, List<Alert> firing, List<Resolved> resolved, Optional<Heartbeat> heartbeat) {
+    Notice withFiring(List<Alert> others) {
+      return new Notice(changes, others, resolved, heartbeat);
+    }
+
+    Notice withResolved(List<Resolved> others) {
+      return new Notice(changes, firing, others, heartbeat);
+    }
+
+    Notice withoutHeartbeat() {
+      return new Notice(changes, firing, resolved, Optional.empty());
+    }
+  }
 
   AlertSettings settings() {
     return settings;
@@ -110,7 +123,7 @@ public final class ActiveAlerts {
     changes += wanted.keySet().equals(firing.keySet()) ? 0 : 1;
     for (Alert alert : firing.values()) {
       if (!wanted.containsKey(alert.name())) {
-        Alert ended = alert.with(ending(alert, round.status())).with(AlertEvidence.NONE);
+        Alert ended = ResolvedAlerts.of(alert, round.status());
         resolved.put(alert.name(), new Resolved(notAfter(ended, now), now, changes));
       }
     }
@@ -136,24 +149,18 @@ public final class ActiveAlerts {
     return new Alert(name, alert.startsAt(), alert.notes(), alert.evidence());
   }
 
-  /** An alert also ends when another one replaces it, which must not read like a recovery. */
-  private static Alert.Notes ending(Alert alert, ClusterStatus status) {
-    String id = alert.name().component();
-    Alert.Notes last = alert.notes();
-    String summary =
-        id.equals(RootCause.SOURCE)
-            ? "It is over: samples arrive again."
-            : status
-                .component(id)
-                .map(
-                    one ->
-                        one.rating().isHealthy()
-                            ? "It is over: %s is healthy again."
-                            : "This alert has ended, but %s is not healthy yet.")
-                .orElse("This alert has ended, because %s is no longer rated.")
-                .replace("%s", id);
-    // The last reasons would say that the fault is still there.
-    return new Alert.Notes(summary, "", last.runbook(), last.links());
+  /** Returns whether the component of an alert, or its cause, is measured as failing. */
+  synchronized boolean isFailing(Alert.Name name) {
+    ClusterStatus status = Objects.requireNonNull(last).status();
+    return Stream.of(name.component(), name.cause())
+        .flatMap(id -> status.component(id).stream())
+        .flatMap(component -> component.checks().stream())
+        .anyMatch(check -> !name.severity().isWorseThan(check.freshFault()));
+  }
+
+  /** Returns whether an alert was silenced when Alertmanager last listed it. */
+  synchronized boolean wasSilenced(Alert.Name name) {
+    return silenced.contains(name);
   }
 
   /**

@@ -60,8 +60,7 @@ final class AlertJson {
   static List<Alert> read(List<JsonValue> listed) {
     List<Alert> alerts = new ArrayList<>();
     for (JsonValue alert : listed) {
-      Map<String, String> labels = new HashMap<>();
-      alert.get("labels").fields().forEach((name, value) -> labels.put(name, value.text()));
+      Map<String, String> labels = labels(alert);
       JsonValue annotations = alert.get("annotations");
       Alert.Notes notes =
           new Alert.Notes(
@@ -79,6 +78,17 @@ final class AlertJson {
           .ifPresent(alerts::add);
     }
     return alerts;
+  }
+
+  /** Returns the labels of each alert in Alertmanager's list. */
+  static List<Map<String, String>> labels(List<JsonValue> listed) {
+    return listed.stream().map(AlertJson::labels).toList();
+  }
+
+  private static Map<String, String> labels(JsonValue alert) {
+    Map<String, String> labels = new HashMap<>();
+    alert.get("labels").fields().forEach((name, value) -> labels.put(name, value.text()));
+    return labels;
   }
 
   private void write(ActiveAlerts.Heartbeat heartbeat, Instant endsAt) {

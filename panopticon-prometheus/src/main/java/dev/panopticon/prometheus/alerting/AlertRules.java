@@ -158,7 +158,8 @@ final class AlertRules {
     }
     Alert.Notes notes = context.texts().source(cause.get());
     if (firing.isPresent()) {
-      return Optional.of(firing.get().with(notes));
+      // While only hold times keep it open, the reasons would be about those.
+      return context.source().isFailingNow() ? Optional.of(firing.get().with(notes)) : firing;
     }
     boolean isDue =
         context.source().isFailingNow() && !now.isBefore(since.plus(settings.sourceGrace()));

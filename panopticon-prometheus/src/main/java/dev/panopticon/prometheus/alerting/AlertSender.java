@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.alerting;
 
+import dev.panopticon.core.text.Text;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Sends the alerts of one cluster to one Alertmanager, and decides when they are due again. Only
@@ -24,6 +27,8 @@ import java.util.function.Consumer;
 public final class AlertSender {
   static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(1);
 
+  private static final String DROPS =
+      "%s accepted the request, but dropped %d of %s: raise its limit, such as --alerts.per-alertname-limit";
   private static final int TOO_MANY_REQUESTS = 429;
   private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(1);
 
@@ -39,6 +44,13 @@ public final class AlertSender {
   private volatile Map<String, Instant> accepted = Map.of();
   private Set<Alert.Name> firing = Set.of();
   private boolean hasAdopted;
+
+  /** Whether the last request was accepted, but some of its alerts were not stored. */
+  private boolean isDropping;
+
+  /** The labels of the alerts that Alertmanager had before this request, if they could be read. */
+  private Optional<List<Map<String, String>>> stored = Optional.empty();
+
   private long sentChanges;
   private Instant sentAt = Instant.EPOCH;
   private Instant due = Instant.EPOCH;
@@ -64,7 +76,8 @@ public final class AlertSender {
       return resendEvery;
     }
     Instant now = clock.instant();
-    boolean isNews = retry.isEmpty() && alerts.notice(now, now).changes() != sentChanges;
+    boolean isNews =
+        (retry.isEmpty() || isDropping) && alerts.notice(now, now).changes() != sentChanges;
     if (isNews || isDue(now)) {
       Optional<String> failure = send();
       failingSince = failure.map(failed -> failingSince.orElse(now));
@@ -121,6 +134,8 @@ public final class AlertSender {
    * memory, is reported and retried.
    */
   private Optional<String> send() throws InterruptedException {
+    boolean wasDropping = isDropping;
+    isDropping = false;
     try {
       if (readAlerts()) {
         hasAdopted = true;
@@ -128,7 +143,7 @@ public final class AlertSender {
       }
       Instant now = clock.instant();
       ActiveAlerts.Notice notice = alerts.notice(now, failingSince.orElse(now));
-      ActiveAlerts.Notice sent = others.filter(notice, now);
+      ActiveAlerts.Notice sent = toSend(wasDropping ? notice.withoutHeartbeat() : notice, now);
       AlertmanagerApi.Reply reply =
           api.send("POST", "alerts", AlertJson.of(sent, alerts.settings(), now));
       if (!reply.isSuccess()) {
@@ -137,9 +152,15 @@ public final class AlertSender {
       alerts.markSent();
       sentChanges = notice.changes();
       sentAt = now;
-      others.accepted(sent);
-      noteAccepted(notice);
-      return Optional.empty();
+      List<Alert> dropped = dropped(sent.firing());
+      others.accepted(without(dropped, sent));
+      noteAccepted(without(dropped, notice));
+      isDropping = !dropped.isEmpty();
+      return isDropping
+          ? Optional.of(
+              DROPS.formatted(
+                  api.name(), dropped.size(), Text.count(sent.firing().size(), "alert", "alerts")))
+          : Optional.empty();
     } catch (IOException failed) {
       return Optional.of(String.valueOf(failed.getMessage()));
     } catch (RuntimeException | Error broken) {
@@ -148,15 +169,76 @@ public final class AlertSender {
   }
 
   /**
+   * A resolved alert that is repeated waits in its group, and would enter the notification of the
+   * next outage. So that needs a reason: Alertmanager may have lost it, or a silence hid it.
+   */
+  private ActiveAlerts.Notice toSend(ActiveAlerts.Notice notice, Instant now)
+      throws InterruptedException {
+    boolean mayBeLost = !notice.resolved().isEmpty() && (stored.isEmpty() || !hasKeptAlerts(now));
+    ActiveAlerts.Notice due =
+        others.filter(
+            notice,
+            name -> (mayBeLost || alerts.wasSilenced(name)) && !alerts.isFailing(name),
+            now);
+    // The worst come first, in case that Alertmanager has a limit.
+    return GroupSummaries.shared(
+        due.withFiring(
+            due.firing().stream()
+                .sorted(Comparator.comparing(Alert::severity).reversed())
+                .toList()));
+  }
+
+  /** Alertmanager answers 200 even if a limit makes it drop alerts, so new ones are read back. */
+  private List<Alert> dropped(List<Alert> sent) throws InterruptedException {
+    List<Alert> added = missing(sent);
+    if (added.isEmpty()) {
+      return added;
+    }
+    try {
+      stored = parse(list()).map(AlertJson::labels);
+      return missing(added);
+    } catch (IOException unknown) {
+      return List.of(); // the next request finds them missing, and looks again
+    }
+  }
+
+  /** A proxy may have added labels. */
+  private List<Alert> missing(List<Alert> sent) {
+    return sent.stream()
+        .filter(
+            alert -> {
+              Set<Map.Entry<String, String>> own = alert.name().labels().entrySet();
+              return stored.isPresent()
+                  && stored.get().stream().noneMatch(labels -> labels.entrySet().containsAll(own));
+            })
+        .toList();
+  }
+
+  private static ActiveAlerts.Notice without(List<Alert> dropped, ActiveAlerts.Notice notice) {
+    Set<Alert.Name> names = dropped.stream().map(Alert::name).collect(Collectors.toSet());
+    return notice.withFiring(
+        notice.firing().stream().filter(alert -> !names.contains(alert.name())).toList());
+  }
+
+  private AlertmanagerApi.Reply list() throws IOException, InterruptedException {
+    return api.send("GET", listPath(alerts.cluster().orElseThrow()), new byte[0]);
+  }
+
+  private static Optional<List<JsonValue>> parse(AlertmanagerApi.Reply reply) {
+    return reply.isSuccess() ? JsonValue.array(reply.text()) : Optional.empty();
+  }
+
+  /**
    * Reads the alerts of an earlier run and of other replicas. Returns false if it is worth trying
    * again. A failure must not keep alerts from being sent, because a proxy may allow nothing else.
    */
   private boolean readAlerts() throws InterruptedException {
-    String path = listPath(alerts.cluster().orElseThrow());
+    stored = Optional.empty();
     try {
-      AlertmanagerApi.Reply reply = api.send("GET", path, new byte[0]);
-      Optional<List<JsonValue>> listed = JsonValue.array(reply.text());
-      if (reply.isSuccess() && listed.isPresent()) {
+      AlertmanagerApi.Reply reply = list();
+      Optional<List<JsonValue>> listed = parse(reply);
+      stored = listed.map(AlertJson::labels);
+      if (listed.isPresent()) {
         compare(listed.get());
       }
       return reply.status() / 100 != 5 && reply.status() != TOO_MANY_REQUESTS;
@@ -165,7 +247,7 @@ public final class AlertSender {
     }
   }
 
-  private void compare(List<JsonValue> listed) throws IOException, InterruptedException {
+  private void compare(List<JsonValue> listed) throws InterruptedException {
     Instant now = clock.instant();
     List<Alert> found = AlertJson.read(listed);
     if (!hasAdopted) {
@@ -183,8 +265,13 @@ public final class AlertSender {
   }
 
   /** Returns false if the alerts may have expired, or been lost in a restart of Alertmanager. */
-  private boolean hasKeptAlerts(Instant now) throws IOException, InterruptedException {
-    String status = api.send("GET", "status", new byte[0]).text();
+  private boolean hasKeptAlerts(Instant now) throws InterruptedException {
+    String status;
+    try {
+      status = api.send("GET", "status", new byte[0]).text();
+    } catch (IOException unknown) {
+      return false;
+    }
     return now.isBefore(sentAt.plus(alerts.settings().lifetime()))
         && JsonValue.array("[" + status + "]").orElse(List.of()).stream()
             .flatMap(one -> one.get("uptime").instant().stream())

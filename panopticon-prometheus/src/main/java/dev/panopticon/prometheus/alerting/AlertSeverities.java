@@ -1,6 +1,7 @@
 package dev.panopticon.prometheus.alerting;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which faults call for an alert, and with which severity. Healthy stands for no alert.
@@ -40,6 +42,9 @@ final class AlertSeverities {
 
   /** The severity with which the alert of each root cause fires. */
   private final Map<String, Rating> alerted = new HashMap<>();
+
+  /** The status without hold times, once it is needed. */
+  private @Nullable ClusterStatus measured;
 
   /**
    * Reads a round.
@@ -67,15 +72,39 @@ final class AlertSeverities {
       guessed.addAll(guessedCauses(component));
       for (CheckStatus check : component.troubled()) {
         if (component.explainedBy(check).isEmpty()) {
-          alerted.merge(component.component().id(), told(component, check), Rating::worst);
+          alerted.merge(
+              component.component().id(),
+              fresh(told(component, check), check.freshFault()),
+              Rating::worst);
         }
       }
     }
   }
 
+  /**
+   * Limits a reported rating to what was measured in this round. This is the only way for an alert
+   * to begin or get worse, so a rating that is held or remembered can only keep one open.
+   */
+  private static Rating fresh(Rating told, Rating measured) {
+    return measured == Rating.UNKNOWN && told == Rating.CRITICAL
+        ? Rating.HEALTHY
+        : Rating.best(told, measured);
+  }
+
+  /** Returns how much of an {@link #inherited} severity was measured in this round. */
+  Rating freshInherited(ComponentStatus component, Rating inherited) {
+    if (inherited.isHealthy()) {
+      return inherited;
+    }
+    if (measured == null) {
+      measured = round.status().withChecks((owner, check) -> check.measured());
+    }
+    return fresh(inherited, measured.component(component.component().id()).orElseThrow().rating());
+  }
+
   /** Returns the severity for which a check calls. */
   Rating of(ComponentStatus component, CheckStatus check) {
-    Rating told = told(component, check);
+    Rating told = fresh(told(component, check), check.freshFault());
     Optional<Instant> acknowledged = acknowledgements.at(component.component().id());
     if (acknowledged.isPresent()
         && component.explainedBy(check).stream()

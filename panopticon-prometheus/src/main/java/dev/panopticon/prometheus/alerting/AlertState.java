@@ -25,6 +25,9 @@ enum AlertState {
   /** The alert follows its checks. */
   FIRING(FIRE, FIRE, FIRE, UPDATE, FIRE, END),
 
+  /** No fault of the alert was measured in this round. Lowering it would notify about nothing. */
+  HELD(FIRE, RELABEL, RELABEL, UPDATE, UPDATE, END),
+
   /** A check of the alert is unanswered, removed or in maintenance, and may still be failing. */
   UNSEEN(FIRE, RELABEL, RELABEL, KEEP, KEEP, KEEP),
 

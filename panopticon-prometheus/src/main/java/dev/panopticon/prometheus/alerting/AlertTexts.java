@@ -2,6 +2,7 @@ package dev.panopticon.prometheus.alerting;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 final class AlertTexts {
   private static final int MAX_SUMMARY = 300;
   private static final int MAX_REASON = 500;
+  private static final int MAX_NAMED = 3;
 
   private static final String WAS_REMOVED =
       " was removed from the rules, and may still be failing.";
@@ -51,7 +53,32 @@ final class AlertTexts {
 
   /** Returns the annotations of the alert about the source of samples. */
   Alert.Notes source(RootCause cause) {
-    return notes(summary.fault(cause), cause.reasons(), "", "");
+    ClusterStatus status = round.status();
+    List<ComponentStatus> unseen =
+        status.components().stream().filter(one -> failures(one).findAny().isPresent()).toList();
+    if (unseen.isEmpty()) {
+      return notes(summary.fault(cause), cause.reasons(), "", "");
+    }
+    boolean isAll =
+        unseen.size()
+            == status.components().stream().filter(one -> !one.checks().isEmpty()).count();
+    String what =
+        isAll
+            ? status.cluster().id()
+            : Text.list(unseen.stream().map(one -> one.component().id()).toList(), MAX_NAMED);
+    String why = failures(unseen.get(0)).findFirst().orElseThrow();
+    return notes(
+        "Metrics of %s cannot be read, so an outage could go unnoticed: %s.".formatted(what, why),
+        cause.reasons(),
+        "",
+        "");
+  }
+
+  private static Stream<String> failures(ComponentStatus component) {
+    return component.checks().stream()
+        .map(CheckStatus::measured)
+        .filter(check -> !check.isRejected())
+        .flatMap(check -> check.failures().stream());
   }
 
   /** Returns the annotations of an alert about a component that misses the given lost nodes. */
@@ -135,8 +162,7 @@ final class AlertTexts {
         : "%s is %s: %s".formatted(id, rating.word(), String.join("; ", component.because()));
   }
 
-  private static Alert.Notes notes(
-      String summary, List<String> reasons, String runbook, String links) {
+  static Alert.Notes notes(String summary, List<String> reasons, String runbook, String links) {
     List<String> lines = reasons.stream().map(line -> OneLine.of(line, MAX_REASON)).toList();
     return new Alert.Notes(
         OneLine.of(summary, MAX_SUMMARY),

@@ -25,4 +25,9 @@ public interface AlertmanagerApi {
   default String rejects(String what, Reply reply) {
     return "Alertmanager rejects %s, HTTP %d".formatted(what, reply.status());
   }
+
+  /** Returns the name of the server in messages. */
+  default String name() {
+    return "Alertmanager";
+  }
 }

@@ -30,6 +30,7 @@ public final class AlertmanagerClient implements AlertmanagerApi {
 
   private final Access access;
   private final String api;
+  private final String name;
   private final FailureMessages messages;
   private final Duration deadline;
   private final Optional<Object> owner;
@@ -44,9 +45,15 @@ public final class AlertmanagerClient implements AlertmanagerApi {
       Access access, Server server, Duration deadline, Optional<Object> owner) {
     this.owner = owner;
     this.access = access;
+    this.name = server.name();
     this.api = server.base() + "/api/v2/";
     this.messages = new FailureMessages(server, access);
     this.deadline = deadline;
+  }
+
+  @Override
+  public String name() {
+    return name;
   }
 
   @Override

@@ -31,6 +31,10 @@ final class ComponentAlerts {
   private final ComponentStatus component;
   private final String id;
   private final List<CheckStatus> failing;
+
+  /** The failing checks whose fault was measured in this round. */
+  private final List<CheckStatus> fresh;
+
   private final List<String> explaining;
   private final List<String> missed;
   private final List<Finding> findings = new ArrayList<>();
@@ -92,6 +96,7 @@ final class ComponentAlerts {
     this.component = component;
     this.id = component.component().id();
     this.failing = component.troubled().stream().filter(context.source()::showsFault).toList();
+    this.fresh = failing.stream().filter(check -> !check.freshFault().isHealthy()).toList();
     this.explaining = context.nodes().explaining(component);
     this.missed = context.nodes().missedBy(component);
   }
@@ -153,7 +158,9 @@ final class ComponentAlerts {
       inherited = Rating.HEALTHY;
     }
     Rating shown = inherited;
-    Rating due = inherited;
+    Rating due = context.severities().freshInherited(component, inherited);
+    boolean isFresh =
+        !due.isHealthy() || checks.stream().anyMatch(check -> !check.freshFault().isHealthy());
     for (CheckStatus check : checks) {
       shown = Rating.worst(shown, check.rating());
       if (open.isEmpty() || !isReported(check)) {
@@ -173,9 +180,21 @@ final class ComponentAlerts {
     Alert.Name name =
         open.map(Alert::name)
             .orElseGet(() -> new Alert.Name(cluster, id, severity))
-            .with(severity, nodes, nodes.isEmpty() ? causeToJoin(open) : "");
+            .with(severity, nodes, nodes.isEmpty() ? causeToJoin(open, severity) : "");
     boolean isUnseen = !before.isWorseThan(unseen) && before.isWorseThan(shown);
-    return new Finding(open, state(open, name, isUnseen), name, evidence);
+    AlertState state = state(open, name, isUnseen);
+    boolean isHeld = state == AlertState.FIRING && !isFresh && isBrief(evidence);
+    return new Finding(open, isHeld ? AlertState.HELD : state, name, evidence);
+  }
+
+  /**
+   * A check that hovers, is in maintenance or was removed would keep an alert too severe for hours.
+   */
+  private boolean isBrief(AlertEvidence evidence) {
+    return evidence.removedSince().isEmpty()
+        && component.checks().stream()
+            .filter(evidence::has)
+            .allMatch(check -> check.check().hover().isZero() && check.maintenance().isEmpty());
   }
 
   /** The maintenance of another node does not hide that these nodes are back. */
@@ -219,7 +238,7 @@ final class ComponentAlerts {
    * has a critical alert or waits for its hold time, and the component is not to blame for any
    * fault itself. After that, it moves on to the group of a remaining cause.
    */
-  private String causeToJoin(Optional<Alert> open) {
+  private String causeToJoin(Optional<Alert> open, Rating severity) {
     Optional<String> joined = open.map(alert -> alert.name().cause());
     // To leave a group in which the cause has never fired would only repeat the notification.
     if (joined
@@ -227,8 +246,11 @@ final class ComponentAlerts {
         .isPresent()) {
       return joined.orElseThrow();
     }
+    if (joined.isPresent() && !isMeasured(severity)) {
+      return joined.get();
+    }
     boolean isInGap = open.isPresent() && context.source().cause().isPresent();
-    if (!isInGap && failing.stream().anyMatch(check -> component.explainedBy(check).isEmpty())) {
+    if (!isInGap && fresh.stream().anyMatch(check -> component.explainedBy(check).isEmpty())) {
       return "";
     }
 
@@ -247,6 +269,11 @@ final class ComponentAlerts {
                 component.explainedBy().stream().filter(context.severities()::isWaiting))
             .toList();
     return joined.filter(groups::contains).or(() -> groups.stream().findFirst()).orElse("");
+  }
+
+  /** Returns whether the samples of this round show a fault that is at least this severe. */
+  private boolean isMeasured(Rating severity) {
+    return fresh.stream().anyMatch(check -> !severity.isWorseThan(check.freshFault()));
   }
 
   private AlertState state(Optional<Alert> open, Alert.Name name, boolean isUnseen) {
@@ -349,6 +376,7 @@ final class ComponentAlerts {
     return round.state().faults().stream()
         .filter(fault -> fault.component().equals(id) && !fault.isFirstSeen())
         .filter(fault -> finding.evidence().checks().containsKey(fault.check()))
+        .filter(fault -> fresh.stream().anyMatch(check -> check.check().id().equals(fault.check())))
         .filter(
             fault -> fault.since().isAfter(limit) && hasTurned(fault, finding.name().severity()))
         .map(Fault::since)

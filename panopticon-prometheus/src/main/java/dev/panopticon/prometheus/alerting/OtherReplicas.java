@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,8 +62,11 @@ final class OtherReplicas {
    * Returns the part of a notice that neither revives nor ends what another replica knows. A
    * resolved alert is not repeated while another of its group fires: if that one is silenced,
    * Alertmanager would report the whole group as resolved.
+   *
+   * @param needsRepeating whether a resolved alert that was accepted may still be unreported
    */
-  ActiveAlerts.Notice filter(ActiveAlerts.Notice notice, Instant now) {
+  ActiveAlerts.Notice filter(
+      ActiveAlerts.Notice notice, Predicate<Alert.Name> needsRepeating, Instant now) {
     ended
         .keySet()
         .retainAll(notice.firing().stream().filter(this::staysEnded).map(Alert::name).toList());
@@ -70,6 +74,16 @@ final class OtherReplicas {
         Stream.concat(firing.keySet().stream(), notice.firing().stream().map(Alert::name))
             .map(Alert.Name::fault)
             .collect(Collectors.toSet());
+    // The last notification of an outage lists all its alerts, with one summary.
+    Set<String> stillFiring =
+        notice.firing().stream().map(alert -> alert.name().fault()).collect(Collectors.toSet());
+    Map<String, Instant> ending = new HashMap<>();
+    for (ActiveAlerts.Resolved one : notice.resolved()) {
+      String group = one.alert().name().fault();
+      if (one.change() > acceptedChanges && !stillFiring.contains(group)) {
+        ending.put(group, one.alert().startsAt());
+      }
+    }
     return new ActiveAlerts.Notice(
         notice.changes(),
         notice.firing().stream()
@@ -81,7 +95,10 @@ final class OtherReplicas {
                 one ->
                     one.change() > acceptedChanges
                         || firing.containsKey(one.alert().name())
-                        || !groups.contains(one.alert().name().fault()))
+                        || one.at()
+                            .isAfter(ending.getOrDefault(one.alert().name().fault(), Instant.MAX))
+                        || (!groups.contains(one.alert().name().fault())
+                            && needsRepeating.test(one.alert().name())))
             .toList(),
         notice.heartbeat());
   }

@@ -163,7 +163,7 @@ class ActiveAlertsTest {
     assertThat(alerts.notice(pair.now(), pair.now()).firing().get(0).notes())
         .isEqualTo(
             new Alert.Notes(
-                "The source of samples fails: 2 checks are not answered: mon:9090 is \\u202edown.",
+                "Metrics of lab cannot be read, so an outage could go unnoticed: mon:9090 is down.",
                 "2 checks are not answered: mon:9090 is down",
                 "",
                 ""));

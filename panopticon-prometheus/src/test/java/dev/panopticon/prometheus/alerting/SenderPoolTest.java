@@ -20,7 +20,7 @@ class SenderPoolTest {
         (method, path, body) -> {
           answers.await();
           posts.addAndGet(method.equals("POST") ? 1 : 0);
-          return new AlertmanagerApi.Reply(200, "[]");
+          return new AlertmanagerApi.Reply(200, "");
         };
     List<ClusterDelivery.Target> targets =
         List.of(new ClusterDelivery.Target(api, new SenderPool("am:9093", Duration.ofMillis(50))));

@@ -85,7 +85,8 @@ class DraftedRulesIT {
             "pager RESOLVED: redis critical (resolved), web critical (resolved)");
     assertThat(lastAlerts)
         .contains("\"summary\":\"It is over: redis is healthy again.\"")
-        .doesNotContain("is critical", "rated critical", "explanation");
+        .contains("\"explanation\":", "\"checks\":", "reachable is healthy")
+        .doesNotContain("is critical", "rated critical");
     assertThat(users).contains("web serves its requests again, but not yet for long enough");
   }
 
@@ -101,7 +102,10 @@ class DraftedRulesIT {
 
   private AlertmanagerApi api(AlertmanagerModel alertmanager) {
     return (method, path, body) -> {
-      lastAlerts = path.equals("alerts") ? new String(body, StandardCharsets.UTF_8) : lastAlerts;
+      lastAlerts =
+          path.equals("alerts") && body.length > "[]".length()
+              ? new String(body, StandardCharsets.UTF_8)
+              : lastAlerts;
       AlertmanagerModel.Response response = alertmanager.answer(method, path, body);
       return new AlertmanagerApi.Reply(response.status(), response.body());
     };
