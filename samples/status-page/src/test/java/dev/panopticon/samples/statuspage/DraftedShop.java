@@ -59,19 +59,20 @@ public final class DraftedShop implements AutoCloseable {
     source = PrometheusSource.at(server.uri()).withDeadline(Duration.ofMinutes(2));
     try {
       samples.sendTo(server.uri());
-      draft(outage.minusSeconds(600));
+      draft(source, outage.minusSeconds(600), rules);
     } catch (Exception | AssertionError failed) {
       close();
       throw failed;
     }
   }
 
-  private void draft(Instant calm) throws Exception {
+  /** Writes the file that {@code init} would have written at a past time, and returns its path. */
+  public static Path draft(PrometheusSource source, Instant calm, Path rules) throws Exception {
     Replay past = source.range(calm, calm, Duration.ofSeconds(1));
     SampleSource then = queries -> past.snapshots(queries).findFirst().orElseThrow();
     ClusterDraft draft = ClusterDraft.of("shop", then, Map.of());
     Cluster first = RuleFiles.load(Files.writeString(rules, draft.text()));
-    Files.writeString(rules, draft.fittedTo(first, then.fetch(first.queries())).text());
+    return Files.writeString(rules, draft.fittedTo(first, then.fetch(first.queries())).text());
   }
 
   private void addWeb(String host) {
@@ -126,11 +127,14 @@ public final class DraftedShop implements AutoCloseable {
   }
 
   private void add(String name, String labels, IntToDoubleFunction value) {
-    Map<String, String> byName =
-        Stream.of(labels.split(" "))
-            .map(label -> label.split("=", 2))
-            .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
-    samples.add(name, byName, end + BEFORE, 0, age -> value.applyAsDouble(end - age));
+    samples.add(name, labels(labels), end + BEFORE, 0, age -> value.applyAsDouble(end - age));
+  }
+
+  /** Parses labels such as {@code job=web instance=web1:8000}. */
+  public static Map<String, String> labels(String text) {
+    return Stream.of(text.split(" "))
+        .map(label -> label.split("=", 2))
+        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
   }
 
   @Override

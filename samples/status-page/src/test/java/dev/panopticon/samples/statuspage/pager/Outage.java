@@ -1,0 +1,82 @@
+package dev.panopticon.samples.statuspage.pager;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * What really happens in one part of a story. Times are in seconds from the start of the story.
+ *
+ * @param gapStart when Prometheus is stopped; it is not if the gap is empty
+ * @param next when the calm after it ends
+ */
+record Outage(Kind kind, int start, int end, int gapStart, int gapEnd, int next) {
+  static final int SCRAPE_SECONDS = 15;
+  private static final int MINUTE = 60;
+
+  /** A fault, with the component and the severity that must be reported. */
+  enum Kind {
+    DEAD_STORE("redis", "critical"),
+    DEAD_SERVICE("mail", "critical"),
+    DEAD_INSTANCE("web", "warning"),
+    FAILED_REQUESTS("web", "critical"),
+    FLAKY_STORE("redis", "critical"),
+    FLAKY_PROBE("blackbox", "critical");
+
+    final String component;
+    final String severity;
+
+    Kind(String component, String severity) {
+      this.component = component;
+      this.severity = severity;
+    }
+
+    /** Such a fault spares every fourth scrape. */
+    boolean isFlaky() {
+      return this == FLAKY_STORE || this == FLAKY_PROBE;
+    }
+
+    boolean affects(String other) {
+      return other.equals(component) || (this == DEAD_STORE && other.equals("web"));
+    }
+  }
+
+  /** Draws two outages of each kind, one of them with a gap. One outage lasts six hours. */
+  static List<Outage> draw(Random random) {
+    List<Outage> outages = new ArrayList<>();
+    int longest = random.nextInt(2 * Kind.values().length);
+    int start = 5 * MINUTE;
+    for (boolean hasGap : List.of(false, true)) {
+      List<Kind> kinds = new ArrayList<>(List.of(Kind.values()));
+      Collections.shuffle(kinds, random);
+      for (Kind kind : kinds) {
+        int end =
+            start + MINUTE * (outages.size() == longest ? 360 : oneOf(random, 1, 3, 8, 14, 20, 20));
+        int gapStart =
+            oneOf(random, start - MINUTE, start - MINUTE, start + 4 * MINUTE, end - MINUTE);
+        int gapEnd = gapStart + (hasGap ? MINUTE * oneOf(random, 3, 10) : 0);
+        int next = Math.max(end, gapEnd) + MINUTE * oneOf(random, 8, 12);
+        outages.add(new Outage(kind, start, end, gapStart, gapEnd, next));
+        start = next;
+      }
+    }
+    return outages;
+  }
+
+  static int oneOf(Random random, int... values) {
+    return values[random.nextInt(values.length)];
+  }
+
+  boolean lastsAt(int second) {
+    return second >= start && second < end;
+  }
+
+  boolean failsAt(int second) {
+    return lastsAt(second) && !(kind.isFlaky() && (second - start) / SCRAPE_SECONDS % 4 == 3);
+  }
+
+  boolean hasGapAt(int second) {
+    return second >= gapStart && second < gapEnd;
+  }
+}
