@@ -17,6 +17,7 @@ import dev.panopticon.prometheus.query.DataHistory;
 import dev.panopticon.prometheus.query.FailoverFetch;
 import dev.panopticon.prometheus.query.FailoverFetch.Upstream;
 import dev.panopticon.prometheus.query.FetchOptions;
+import dev.panopticon.prometheus.query.LateSamples;
 import dev.panopticon.prometheus.query.QueryRequests;
 import dev.panopticon.prometheus.query.RetryPolicy;
 import dev.panopticon.prometheus.query.Steps;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -373,6 +375,35 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
     return replay(
         Steps.between(from, to, step),
         () -> options.retries().nanos() + options.deadline().toNanos());
+  }
+
+  /**
+   * Returns a function that reads past instants as a watch would have read them. Call it with one
+   * instant after the other. Unlike a {@link #range}, it follows the plan of a cluster, and has the
+   * samples of only one instant in memory.
+   *
+   * <p><b>Internal:</b> public for the status page.
+   *
+   * @hidden
+   */
+  public Function<Instant, Snapshot> pastRounds(Collection<Query> plan) {
+    PrometheusSource own =
+        new PrometheusSource(servers.stream().map(Upstream::withOwnBreaker).toList(), options);
+    Set<Query> queries = new LinkedHashSet<>(plan);
+    AtomicReference<Instant> clock = new AtomicReference<>(Instant.EPOCH);
+    KeptAnswers kept = new KeptAnswers(clock::get);
+    return at -> {
+      clock.set(at);
+      long endNanos = options.retries().nanos() + options.deadline().toNanos();
+      FetchSteps steps = new FetchSteps(List.of(plan), options.replicaLabels(), kept);
+      Snapshot read =
+          own.ask(
+              QueryRequests::at,
+              (server, asked) -> steps.live(server.at(at), asked),
+              queries,
+              endNanos);
+      return LateSamples.asPast(steps.complete(new Snapshot(at, read.answers()), queries));
+    };
   }
 
   private Replay replay(Steps steps, LongSupplier endNanos) {

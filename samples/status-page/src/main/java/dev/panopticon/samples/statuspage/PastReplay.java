@@ -19,7 +19,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,8 +33,8 @@ import org.slf4j.LoggerFactory;
 final class PastReplay {
   private static final Logger LOG = LoggerFactory.getLogger(PastReplay.class);
 
-  /** The samples of this much time are in memory at once. */
-  private static final Duration PART = Duration.ofHours(1);
+  /** The first instant reads a day of traffic, with one request at a time. */
+  private static final Duration INSTANT_DEADLINE = Duration.ofMinutes(5);
 
   private final Archive archive;
   private final Duration length;
@@ -58,17 +61,39 @@ final class PastReplay {
   private void run(LiveCluster live, PrometheusSource server) {
     String cluster = live.status().cluster().id();
     try {
+      ReplayBudget budget =
+          ReplayBudget.of(live.status().scenario().snapshot(), Runtime.getRuntime().maxMemory());
+      Duration replayed = budget.length(length);
       Optional<ReplayedPast> missing = archive.missingPast();
       if (missing.isPresent()) {
         try (ReplayedPast past = missing.get()) {
-          TrackerState last = replay(live, server, past);
+          Cluster rules = live.status().cluster();
+          StatusTracker tracker = StatusTracker.create();
+          Consumer<Snapshot> rate =
+              snapshot ->
+                  tracker
+                      .track(rules, snapshot)
+                      .ifPresent(round -> past.add(new Summary(round, live.plan().sourceName())));
+          Instant from = past.end().minus(replayed);
+          if (budget.allowsRanges()) {
+            readRanges(server, rules, from, past.end(), rate);
+          } else {
+            LOG.info(
+                "{}: replaying only {}, because the cluster is large",
+                cluster,
+                Words.duration(replayed));
+            readInstants(server, rules, from, past.end(), rate);
+          }
+          TrackerState last = tracker.state();
           archive.prepend(past);
           if (past.isSeamless()) {
             live.tracker().change(state -> state.precededBy(last));
           }
-          LOG.info("{}: replayed the {} before {}", cluster, Words.duration(length), past.end());
+          LOG.info("{}: replayed the {} before {}", cluster, Words.duration(replayed), past.end());
         }
       }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
     } catch (IOException | ArchiveException failed) {
       LOG.warn(
           "{}: history could not be replayed, and will be retried at the next start: {}",
@@ -77,23 +102,35 @@ final class PastReplay {
     }
   }
 
-  private TrackerState replay(LiveCluster live, PrometheusSource server, ReplayedPast past)
+  private static void readRanges(
+      PrometheusSource server, Cluster rules, Instant start, Instant end, Consumer<Snapshot> rate)
       throws IOException {
-    Cluster cluster = live.status().cluster();
-    StatusTracker tracker = StatusTracker.create();
-    for (Instant from = past.end().minus(length);
-        from.isBefore(past.end());
-        from = from.plus(PART)) {
-      Replay part = server.range(from, from.plus(PART).minus(ReplayedPast.STEP), ReplayedPast.STEP);
-      for (Snapshot snapshot : part.snapshots(cluster.queries()).toList()) {
+    for (Instant from = start; from.isBefore(end); from = from.plus(ReplayBudget.PART)) {
+      Replay part =
+          server.range(
+              from, from.plus(ReplayBudget.PART).minus(ReplayedPast.STEP), ReplayedPast.STEP);
+      for (Snapshot snapshot : part.snapshots(rules.queries()).toList()) {
         if (hasSamples(snapshot)) {
-          tracker
-              .track(cluster, snapshot)
-              .ifPresent(round -> past.add(new Summary(round, live.plan().sourceName())));
+          rate.accept(snapshot);
         }
       }
     }
-    return tracker.state();
+  }
+
+  /** Sends one request at a time, and rests for half of the time, to leave room for the rounds. */
+  static void readInstants(
+      PrometheusSource server, Cluster rules, Instant start, Instant end, Consumer<Snapshot> rate)
+      throws IOException, InterruptedException {
+    Function<Instant, Snapshot> past =
+        server.withMaxInFlight(1).withDeadline(INSTANT_DEADLINE).pastRounds(rules.plan());
+    for (Instant at = start; at.isBefore(end); at = at.plus(ReplayedPast.STEP)) {
+      long beganNanos = System.nanoTime();
+      Snapshot snapshot = past.apply(at);
+      if (hasSamples(snapshot)) {
+        rate.accept(snapshot);
+      }
+      TimeUnit.NANOSECONDS.sleep(System.nanoTime() - beganNanos);
+    }
   }
 
   /**

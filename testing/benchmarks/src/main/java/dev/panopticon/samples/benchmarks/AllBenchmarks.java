@@ -25,7 +25,8 @@ public final class AllBenchmarks {
 
   private static final List<String> IN_PROCESS =
       List.of("rating", "evaluating", "ordinary", "losing", "json", "loading", "snapshot");
-  private static final List<String> OF_THE_COMMAND = List.of("start", "site-20", "site-200");
+  private static final List<String> OF_THE_COMMAND =
+      List.of("start", "site-20", "site-200", "serve-400");
 
   private final Effort effort;
   private final Results results = new Results();
@@ -108,6 +109,7 @@ public final class AllBenchmarks {
       case "start" -> ProcessRows.coldStart(results, new ColdStart(15).measure());
       case "site-20" -> sites(20);
       case "site-200" -> sites(200);
+      case "serve-400" -> ServeLoad.measure(results, 400);
       default -> throw new IllegalArgumentException("there is no part named " + part);
     }
   }

@@ -17,7 +17,11 @@ public final class ReplayedPast implements AutoCloseable {
   /** The time between two snapshots of a replay. */
   public static final Duration STEP = Duration.ofMinutes(1);
 
-  private static final int STEPS_BETWEEN_VALUES = 5;
+  private static final int MIN_STEPS_BETWEEN_VALUES = 5;
+
+  /** All values stay in memory until the end, so the charts of many checks get fewer points. */
+  private static final int MAX_VALUES = 50_000;
+
   private static final Alerting NOT_RUNNING =
       Alerting.impossible("The page was not running yet, and replayed this time later.");
 
@@ -28,7 +32,7 @@ public final class ReplayedPast implements AutoCloseable {
   private final TroubleRepository troubles = new TroubleRepository(past);
   private final IncidentRepository incidents;
   private final Instant first;
-  private int steps;
+  private Duration betweenValues = Duration.ZERO;
 
   ReplayedPast(Instant first) {
     this.first = first;
@@ -43,16 +47,22 @@ public final class ReplayedPast implements AutoCloseable {
   /** Adds the next round of the replay. */
   public void add(Summary summary) {
     ClusterStatus status = summary.status();
-    boolean isCharted =
-        steps++ % STEPS_BETWEEN_VALUES == 0 || !summary.round().transitions().isEmpty();
+    boolean isCharted = status.at().isAfter(first.minus(Archive.NUMBERS_KEPT));
+    if (isCharted && betweenValues.isZero()) {
+      long values =
+          summary.round().state().checks().size()
+              * Duration.between(status.at(), first).dividedBy(STEP);
+      betweenValues =
+          STEP.multipliedBy(Math.max(MIN_STEPS_BETWEEN_VALUES, values / MAX_VALUES + 1));
+    }
     past.write(
         () -> {
           ratings.save(status, status.at());
           transitions.save(status.at(), summary.round().transitions());
           troubles.save(summary, status.at(), Set.of());
           incidents.save(summary, NOT_RUNNING, status.at());
-          if (isCharted && status.at().isAfter(first.minus(Archive.NUMBERS_KEPT))) {
-            numbers.save(status, status.at());
+          if (isCharted) {
+            numbers.save(status, status.at(), betweenValues);
           }
         });
   }

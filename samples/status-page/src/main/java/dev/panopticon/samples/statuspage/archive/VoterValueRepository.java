@@ -48,13 +48,18 @@ public final class VoterValueRepository {
 
   /** Saves the values of a round; part of a transaction. */
   void save(ClusterStatus status, Instant at) throws SQLException {
-    boolean isDue = at.isBefore(last) || !at.isBefore(last.plus(APART));
+    save(status, at, APART);
+  }
+
+  /** Saves the values that have changed a rating, and all others if the last ones are this old. */
+  void save(ClusterStatus status, Instant at, Duration apart) throws SQLException {
+    boolean isDue = at.isBefore(last) || !at.isBefore(last.plus(apart));
     List<@Nullable Object[]> rows = new ArrayList<>();
     for (ComponentStatus component : status.components()) {
       for (CheckStatus check : component.checks()) {
         String subject = Subject.check(component.component().id(), check.check().id()).toString();
-        String voters = voters(check);
-        if ((hasChanged(subject, check) || isDue) && !voters.isEmpty()) {
+        String voters = hasChanged(subject, check) || isDue ? voters(check) : "";
+        if (!voters.isEmpty()) {
           rows.add(new @Nullable Object[] {subject, at, voters});
         }
       }
