@@ -2,6 +2,7 @@ package dev.panopticon.rules.lint;
 
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
+import dev.panopticon.rules.internal.loader.source.ExtendedFile;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -24,7 +25,10 @@ record ParameterLint(LintedCluster cluster) {
     for (LoadedComponent component : cluster.components()) {
       ParameterReferences used =
           inCluster.another().addAll(component.written()).addAll(component.source().map());
-      component.source().bases().forEach(base -> used.addAll(base.keys()));
+      for (ExtendedFile base : component.source().bases()) {
+        used.addAll(base.keys());
+        base.passed().values().values().forEach(passed -> used.addWords(passed.value()));
+      }
       for (Entry given : component.source().with().values()) {
         boolean isInCluster =
             given.key().place().source().equals(component.source().place().source());

@@ -148,8 +148,9 @@ final class ComponentReader {
                 + "'",
             Includes.idNotes(id, entry.key().place()));
       } else if (entry.value() instanceof Mapping check) {
-        CounterParameters.insert(check, context)
-            .flatMap(keys -> check(entry.key(), keys, ofChecks))
+        Context own = ofChecks.of(context.scope().ofCheck(id));
+        CounterParameters.insert(check, own)
+            .flatMap(keys -> check(entry.key(), keys, own))
             .ifPresent(
                 read -> {
                   component.check(read.check());

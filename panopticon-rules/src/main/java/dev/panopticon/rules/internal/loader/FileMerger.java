@@ -75,7 +75,9 @@ final class FileMerger {
     // Checks that the component adds inherit from the first file, as they would in an override.
     ComponentReader.INHERITED.forEach(key -> take(key, bases.get(0).map()));
     take(WhereReader.KEY, WhereReader.inherit(bases.get(0).map(), where));
-    for (ComponentSource base : bases) {
+    for (ComponentSource pack : bases) {
+      PassedParameters passed = PassedParameters.of(pack, bases, component);
+      ComponentSource base = passed.shared();
       MappingReader fields = new MappingReader(base.map(), problems);
       SINGLE.forEach(key -> take(key, base.map()));
       UNITED.forEach(key -> fields.map(key).ifPresent(map -> unite(key, base, map.entries())));
@@ -84,7 +86,7 @@ final class FileMerger {
         take("machines", base.map());
       }
       dependencies(base, bases);
-      checks(base, where);
+      checks(base, where, passed.own());
       base.with().forEach(with::putIfAbsent);
       base.bind().forEach(bind::putIfAbsent);
     }
@@ -174,7 +176,7 @@ final class FileMerger {
     return Stream.concat(Stream.of(role.key()), packs.stream()).map(name -> name.text().strip());
   }
 
-  private void checks(ComponentSource base, Optional<Entry> where) {
+  private void checks(ComponentSource base, Optional<Entry> where, ExtendedFile.Passed passed) {
     Map<String, Scalar> ofJobs = keepJobs(base);
     Map<String, Entry> written =
         entries(ofJobs.isEmpty() ? upChecks.expand(base) : base.map(), CHECKS);
@@ -195,9 +197,12 @@ final class FileMerger {
     for (ExtendedFile inner : base.bases()) {
       Set<String> checks = new HashSet<>();
       inner.checks().forEach(id -> Optional.ofNullable(ids.remove(id)).ifPresent(checks::add));
-      files.add(new ExtendedFile(WhereReader.inherit(inner.keys(), where), checks));
+      files.add(
+          new ExtendedFile(
+              WhereReader.inherit(inner.keys(), where), checks, inner.passed().and(passed)));
     }
-    files.add(new ExtendedFile(WhereReader.inherit(base.map(), where), Set.copyOf(ids.values())));
+    files.add(
+        new ExtendedFile(WhereReader.inherit(base.map(), where), Set.copyOf(ids.values()), passed));
   }
 
   /**

@@ -23,7 +23,7 @@ public final class PartReader {
 
   /** Returns a check with other keys, or nothing if they are wrong or disable it. */
   public Optional<Check> check(LoadedComponent component, LoadedCheck check, Mapping keys) {
-    Context context = context(component);
+    Context context = context(component).of(component.parameters().ofCheck(check.check().id()));
     return ifRight(new CheckReader(check.id(), keys, context, size(check.check())).read());
   }
 

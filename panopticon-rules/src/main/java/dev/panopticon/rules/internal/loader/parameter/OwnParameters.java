@@ -3,12 +3,14 @@ package dev.panopticon.rules.internal.loader.parameter;
 import dev.panopticon.core.cluster.Cycles;
 import dev.panopticon.rules.internal.expression.ExpressionCompiler;
 import dev.panopticon.rules.internal.loader.parameter.ParameterReader.Parameter;
+import dev.panopticon.rules.internal.loader.source.ExtendedFile;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problems;
 import dev.panopticon.rules.problem.Suggestion;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -25,6 +27,7 @@ import java.util.function.Predicate;
 final class OwnParameters {
   private final List<Parameter> declared;
   private final Map<String, Entry> with;
+  private final Predicate<String> isGiven;
   private final Set<String> own = new LinkedHashSet<>();
 
   /**
@@ -35,13 +38,31 @@ final class OwnParameters {
   OwnParameters(Map<String, Entry> with, List<Parameter> declared, Predicate<String> isGiven) {
     this.declared = declared;
     this.with = with;
+    this.isGiven = isGiven;
     own.addAll(with.keySet());
     if (!own.isEmpty()) {
-      grow(isGiven);
+      grow();
     }
   }
 
-  private void grow(Predicate<String> isGiven) {
+  Map<String, Entry> with() {
+    return with;
+  }
+
+  /** Returns the parameters as an extended file sees them, with the values that its pack passes. */
+  OwnParameters within(ExtendedFile file, Problems problems) {
+    ExtendedFile.Passed passed = file.passed();
+    Map<String, Entry> values = new HashMap<>(with);
+    values.putAll(passed.values());
+    List<Parameter> all = new ArrayList<>(declared);
+    all.removeIf(parameter -> passed.values().containsKey(parameter.name()));
+    all.addAll(
+        new ParameterReader(problems)
+            .read(new Node.Mapping(passed.declarations(), file.keys().place())));
+    return new OwnParameters(values, all, isGiven);
+  }
+
+  private void grow() {
     Map<String, Set<String>> mentioned = new LinkedHashMap<>();
     declared.stream()
         .filter(parameter -> !isGiven.test(parameter.name()))

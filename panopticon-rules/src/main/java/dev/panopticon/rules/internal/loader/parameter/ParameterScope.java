@@ -1,11 +1,13 @@
 package dev.panopticon.rules.internal.loader.parameter;
 
+import dev.panopticon.rules.internal.loader.source.ExtendedFile;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Source;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * The parameters that the texts of a component may name, or those of the cluster file.
@@ -15,17 +17,31 @@ import java.util.Set;
  * @param declared of these, the ones for texts in the component's own file
  * @param places the position of each value in the files
  * @param clusterFiles the cluster file, and those that it extends
+ * @param ofExtended the values in each file that the component extends; empty if they are the
+ *     declared ones in all
  */
 public record ParameterScope(
     Map<String, Object> values,
     Map<String, Object> declared,
     Map<String, Place> places,
-    Set<Source> clusterFiles) {
+    Set<Source> clusterFiles,
+    List<Extended> ofExtended) {
   /** The parameter that holds the name of a member of a family. */
   public static final String NAME = "name";
 
   /** How a string refers to the name of a member. In a template, this is also its value. */
   public static final String NAME_REFERENCE = "${name}";
+
+  /** The values for the texts of an extended file and its checks. */
+  public record Extended(ExtendedFile file, Map<String, Object> values) {}
+
+  ParameterScope(
+      Map<String, Object> values,
+      Map<String, Object> declared,
+      Map<String, Place> places,
+      Set<Source> clusterFiles) {
+    this(values, declared, places, clusterFiles, List.of());
+  }
 
   /** Copies the maps. */
   public ParameterScope {
@@ -35,17 +51,38 @@ public record ParameterScope(
   }
 
   ParameterScope with(String name, Object value) {
-    Map<String, Object> otherValues = new HashMap<>(values);
-    Map<String, Object> otherDeclared = new HashMap<>(declared);
-    otherValues.replace(name, value);
-    otherDeclared.replace(name, value);
-    return new ParameterScope(otherValues, otherDeclared, places, clusterFiles);
+    return map(
+        old -> {
+          Map<String, Object> changed = new HashMap<>(old);
+          changed.replace(name, value);
+          return changed;
+        });
+  }
+
+  private ParameterScope map(UnaryOperator<Map<String, Object>> change) {
+    return new ParameterScope(
+        change.apply(values),
+        change.apply(declared),
+        places,
+        clusterFiles,
+        ofExtended.stream()
+            .map(one -> new Extended(one.file(), change.apply(one.values())))
+            .toList());
+  }
+
+  /**
+   * Returns the parameters of one check. A file that is extended twice can have different values
+   * each time.
+   */
+  public ParameterScope ofCheck(String id) {
+    List<Extended> own =
+        ofExtended.stream().filter(one -> one.file().checks().contains(id)).toList();
+    return own.isEmpty() ? this : new ParameterScope(values, declared, places, clusterFiles, own);
   }
 
   /** Returns the parameters of a member: its name is one, and is inserted into the others. */
   public ParameterScope withName(String name) {
-    return new ParameterScope(
-        withName(name, values), withName(name, declared), places, clusterFiles);
+    return map(old -> withName(name, old));
   }
 
   private static Map<String, Object> withName(String name, Map<String, Object> parameters) {
@@ -64,6 +101,11 @@ public record ParameterScope(
 
   /** Returns the values of the parameters that are in scope at a place. */
   public Map<String, Object> at(Place place) {
+    for (Extended one : ofExtended) {
+      if (one.file().passed().readers().contains(place.source())) {
+        return one.values();
+      }
+    }
     return clusterFiles.contains(place.source()) ? values : declared;
   }
 }

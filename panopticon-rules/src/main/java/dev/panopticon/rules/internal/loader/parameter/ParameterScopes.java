@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,8 +67,7 @@ public final class ParameterScopes {
     Map<String, OwnParameters> components = new LinkedHashMap<>();
     Set<String> declared = new TreeSet<>();
     for (ComponentSource source : cluster.components().values()) {
-      OwnParameters component =
-          new OwnParameters(source.with(), declared(source, problems), parameters::isGiven);
+      OwnParameters component = own(source, parameters::isGiven, problems);
       component.shared().forEach(parameters::declare);
       declared.addAll(component.names());
       components.put(source.id(), component);
@@ -96,9 +96,10 @@ public final class ParameterScopes {
       ComponentSource component, Map<String, Object> given, Problems problems) {
     Parameters parameters = new Parameters(problems);
     given.forEach((name, value) -> parameters.give(name, ParameterValues.node(name, value)));
-    component.with().forEach((name, entry) -> parameters.give(name, entry.value()));
+    OwnParameters own = own(component, given::containsKey, problems);
+    own.with().forEach((name, entry) -> parameters.give(name, entry.value()));
     List<Parameter> declared = declared(component, problems);
-    new OwnParameters(component.with(), declared, parameters::isGiven).refuseUnknown(problems);
+    own.refuseUnknown(problems);
     Map<String, Object> unknown = new HashMap<>();
     for (Parameter parameter : declared) {
       parameters.declare(parameter);
@@ -108,7 +109,9 @@ public final class ParameterScopes {
     }
     refuseUnknown(given, parameters);
     Map<String, Object> values = parameters.resolve(unknown);
-    return new ParameterScope(values, values, Map.of(), Set.of(component.map().place().source()));
+    ParameterScope all = new ParameterScope(values, values, Map.of(), Set.of());
+    return new ParameterScope(
+        values, values, Map.of(), Set.of(), ofExtended(component, own, all, problems));
   }
 
   /**
@@ -162,19 +165,67 @@ public final class ParameterScopes {
 
   /** Returns the parameters of a component, and reports those that its include gives in vain. */
   public ParameterScope of(ComponentSource component) {
-    return of(Objects.requireNonNull(components.get(component.id())), problems);
+    return of(component, Objects.requireNonNull(components.get(component.id())), problems);
   }
 
   /** Returns the parameters of a member of a family for which the files change some keys. */
   public ParameterScope ofChanged(ComponentSource member, Problems reported) {
-    return of(
-        new OwnParameters(member.with(), declared(member, reported), given::contains), reported);
+    return of(member, own(member, given::contains, reported), reported);
   }
 
-  private ParameterScope of(OwnParameters own, Problems reported) {
+  private ParameterScope of(ComponentSource component, OwnParameters own, Problems reported) {
     Map<String, Object> declared = own.values(shared, reported);
     Map<String, Object> all = new HashMap<>(ofClusterFile);
     all.putAll(declared);
-    return new ParameterScope(all, declared, own.places(shared.places()), shared.clusterFiles());
+    ofClusterFile.forEach(
+        (name, value) -> {
+          if (isRenamed(name, component)) {
+            all.put(name, value);
+          }
+        });
+    return new ParameterScope(
+        all,
+        declared,
+        own.places(shared.places()),
+        shared.clusterFiles(),
+        ofExtended(component, own, shared, reported));
+  }
+
+  /** Returns whether a pack offers a parameter of the file that it extends under another name. */
+  private boolean isRenamed(String name, ComponentSource component) {
+    Entry passed = component.with().get(name);
+    return passed != null
+        && !shared.clusterFiles().contains(passed.key().place().source())
+        && ParameterValues.mentionsAny(passed.value(), component.map().section(PARAMETERS).keys());
+  }
+
+  /**
+   * A parameter that would have no value at all takes the one that a pack passes under its name.
+   */
+  private static OwnParameters own(
+      ComponentSource component, Predicate<String> isGiven, Problems problems) {
+    List<Parameter> declared = declared(component, problems);
+    Map<String, Entry> with = new HashMap<>(component.with());
+    for (Parameter parameter : declared) {
+      if (parameter.byDefault().isEmpty() && !isGiven.test(parameter.name())) {
+        component.bases().stream()
+            .flatMap(file -> Stream.ofNullable(file.passed().values().get(parameter.name())))
+            .forEach(passed -> with.putIfAbsent(parameter.name(), passed));
+      }
+    }
+    return new OwnParameters(with, declared, isGiven);
+  }
+
+  private static List<ParameterScope.Extended> ofExtended(
+      ComponentSource component, OwnParameters own, ParameterScope shared, Problems problems) {
+    if (component.bases().stream().allMatch(file -> file.passed().values().isEmpty())) {
+      return List.of();
+    }
+    return component.bases().stream()
+        .map(
+            file ->
+                new ParameterScope.Extended(
+                    file, own.within(file, problems).values(shared, problems)))
+        .toList();
   }
 }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -300,5 +301,13 @@ public final class ParameterValues {
    */
   public static Optional<Node> declaredValue(Node declaration) {
     return declaration instanceof Mapping keys ? keys.get("default") : Optional.of(declaration);
+  }
+
+  /** Returns whether a value is taken from one of some parameters, or from the name of a member. */
+  public static boolean mentionsAny(Node value, Set<String> parameters) {
+    Set<String> words = new HashSet<>();
+    addWords(value, words);
+    return !Collections.disjoint(words, parameters)
+        || value.scalars().anyMatch(text -> text.text().contains(ParameterScope.NAME_REFERENCE));
   }
 }

@@ -2,6 +2,9 @@ package dev.panopticon.rules.internal.loader.source;
 
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.problem.Source;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -12,9 +15,35 @@ import java.util.Set;
  * @param keys the top-level keys of the file, without its checks. Those checks inherit from these
  *     keys instead of those of the component.
  * @param checks the ids that the file's checks have in the component
+ * @param passed the parameters that have another value in this file than in the rest of the
+ *     component
  */
-public record ExtendedFile(Mapping keys, Set<String> checks) {
+public record ExtendedFile(Mapping keys, Set<String> checks, Passed passed) {
   private static final String PARAMETERS = "parameters";
+
+  /**
+   * Values that a pack passes to the files that it extends.
+   *
+   * @param readers the pack and those files
+   */
+  public record Passed(
+      Map<String, Entry> values, Map<String, Entry> declarations, Set<Source> readers) {
+    /** No values. */
+    public static final Passed NONE = new Passed(Map.of(), Map.of(), Set.of());
+
+    /** Adds the values of a pack that is further from the extended file. */
+    public Passed and(Passed outer) {
+      Passed all =
+          new Passed(
+              new HashMap<>(outer.values),
+              new HashMap<>(outer.declarations),
+              new HashSet<>(outer.readers));
+      all.values.putAll(values);
+      all.declarations.putAll(declarations);
+      all.readers.addAll(readers);
+      return all;
+    }
+  }
 
   /** Copies the ids, and drops the checks from the keys. */
   public ExtendedFile {
@@ -32,6 +61,6 @@ public record ExtendedFile(Mapping keys, Set<String> checks) {
       known.keySet().retainAll(keys.section(PARAMETERS).keys());
       applicable = applicable.with(parameters.key(), new Mapping(known, changed.place()));
     }
-    return new ExtendedFile(keys.overriddenBy(applicable), checks);
+    return new ExtendedFile(keys.overriddenBy(applicable), checks, passed);
   }
 }
