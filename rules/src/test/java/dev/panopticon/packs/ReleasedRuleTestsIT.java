@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.panopticon.rules.trial.RuleTests;
 import dev.panopticon.rules.trial.TestResult;
-import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -48,7 +47,6 @@ class ReleasedRuleTestsIT {
   @TestFactory
   Stream<DynamicTest> releasedTests_passOrAreOutdated() throws IOException {
     return files().entrySet().stream()
-        .filter(file -> IS_RECORDING || TestSize.includes(file.getKey(), 4))
         .map(file -> dynamicTest(file.getKey(), () -> run(file.getKey(), file.getValue())));
   }
 

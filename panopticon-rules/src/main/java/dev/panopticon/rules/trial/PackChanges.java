@@ -82,7 +82,7 @@ final class PackChanges {
     answersByName = true;
   }
 
-  /** Traffic and answers by name are newer than all queries that a test may be excused for. */
+  /** Returns whether a test uses keys that came after checks were turned into request checks. */
   private boolean isCurrent(Traffic traffic) {
     return !isOld && (answersByName || !traffic.statements().isEmpty());
   }
@@ -173,7 +173,7 @@ final class PackChanges {
       Traffic traffic,
       List<ClusterStatus> statuses,
       List<Expectation> expected) {
-    List<PackCheck> checks = isCurrent(traffic) ? List.of() : checks(rules);
+    List<PackCheck> checks = checks(rules);
     Set<Query> ofOriginals =
         checks.stream()
             .filter(one -> one.released().isOriginal())
@@ -198,7 +198,9 @@ final class PackChanges {
       } else if (!given.isEmpty() && rated.stream().anyMatch(PackChanges::lacksData)) {
         advice.put(
             one.path(), one.path() + " lacks some data in this test: " + instead(one, lacking));
-      } else if (reliesOnNoAnswer(one, expected) && traffic.statements().isEmpty()) {
+      } else if (!isCurrent(traffic)
+          && reliesOnNoAnswer(one, expected)
+          && traffic.statements().isEmpty()) {
         advice.put(
             one.path(),
             "%1$s now has no requests instead of no answer: write fail: { %1$s/recent_requests: timeout }"
