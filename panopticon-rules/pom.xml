@@ -58,11 +58,12 @@
       <resource>
         <directory>src/main/resources</directory>
       </resource>
-      <!-- The schema of rule files, which stands beside them for editors. -->
+      <!-- The schema of rule files, which stands beside them for editors, and the names of the shipped packs. -->
       <resource>
         <directory>../rules</directory>
         <includes>
           <include>panopticon.schema.json</include>
+          <include>packs.txt</include>
         </includes>
         <targetPath>dev/panopticon/rules</targetPath>
       </resource>

@@ -3,13 +3,16 @@ package dev.panopticon.packs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.trial.JUnitXml;
 import dev.panopticon.rules.trial.RuleTests;
 import dev.panopticon.rules.trial.TestResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,7 +137,7 @@ class OutdatedTestsTest {
   }
 
   @Test
-  void test_thatAnswersByName_isJudgedAsAWhole() throws IOException {
+  void test_thatAnswersByName_knowsRequestChecks() throws IOException {
     String test =
         """
     samples: up 1
@@ -143,6 +146,54 @@ class OutdatedTestsTest {
     """;
 
     assertThat(outcome(run("traefik-trends", test))).isEqualTo("failed");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "coredns-trends: healthy, incomplete",
+    "coredns-trends: critical, failed",
+    "coredns-trends/latency: warning, failed"
+  })
+  void gainedCheck_isAlsoLeftOut_ofATestWithTrafficAndAnswersByName(String expected, String outcome)
+      throws IOException {
+    TestResult result =
+        run(
+            "coredns-trends",
+            """
+    parameters: { coredns_instances: 1 }
+    samples: |
+      up{job="kube-dns",instance="a"} 1
+      coredns_build_info{job="kube-dns",instance="a"} 1
+    traffic: { coredns-trends: 9 a second }
+    answer:
+      coredns-trends/latency/answers: 'all{instance="a"} 9'
+      coredns-trends/latency/fast: 'quick{instance="a"} 9'
+      coredns-trends/panics/panics: 'none{instance="a"} 0'
+      coredns-trends/reload/failed: 'none{instance="a"} 0'
+      coredns-trends/reload/earlier: 'none{instance="a"} 0'
+    expect: { %s }
+    """
+                .formatted(expected));
+
+    assertThat(outcome(result)).as(result.details()).isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", suppress: { PAN-087: canaries should page }"})
+  void override_needNotUseAGainedQuery(String suppression) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("cluster.yaml"),
+            """
+    panopticon: 1
+    cluster: team
+    include: classpath:kubernetes-workloads.yaml
+    override:
+      kubernetes-workloads/deployments: { warning: available > 1%s }
+    """
+                .formatted(suppression));
+
+    assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH)).isEmpty();
   }
 
   private TestResult answering(String query, int restarts, String expected) throws IOException {

@@ -4,7 +4,7 @@ import dev.panopticon.core.check.Condition.Truth;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.rules.internal.expression.ExpressionNode;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Binary;
-import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.lint.Conditions.Outcome;
@@ -61,7 +61,7 @@ final class BandLint implements CheckLint {
     return Stream.of(VALID, HEALTHY, WARNING)
             .filter(check.map()::has)
             .map(check::place)
-            .allMatch(Packs::contain)
+            .allMatch(ShippedPacks::contain)
         && check.term(HEALTHY).stream()
             .flatMap(ExpressionNode::names)
             .filter(name -> declared.has(name) && !declared.section(name).has("default"))

@@ -10,7 +10,7 @@ import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
-import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node;
@@ -85,7 +85,7 @@ record LintedCheck(
     map().get(key).ifPresent(value -> ParameterValues.addWords(value, words));
     return words.stream()
         .flatMap(word -> Stream.ofNullable(owner.parameters().places().get(word)))
-        .filter(place -> !Packs.contain(place))
+        .filter(place -> !ShippedPacks.contain(place))
         .findFirst()
         .orElseGet(() -> place(key));
   }
@@ -93,7 +93,7 @@ record LintedCheck(
   /** Returns whether its queries and conditions are those of a pack, with the default limits. */
   boolean isAsShipped() {
     return Stream.of("query", "queries", "value", "valid", "idle", "healthy", "warning", "fold")
-        .allMatch(key -> Packs.contain(key.startsWith("quer") ? place(key) : origin(key)));
+        .allMatch(key -> ShippedPacks.contain(key.startsWith("quer") ? place(key) : origin(key)));
   }
 
   Optional<ExpressionNode> term(String key) {

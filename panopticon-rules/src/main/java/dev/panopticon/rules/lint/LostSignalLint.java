@@ -11,7 +11,7 @@ import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.QueryLocation;
-import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
@@ -38,7 +38,7 @@ final class LostSignalLint implements CheckLint {
     Optional<Place> place =
         QueryLocation.of(check.loaded()).stream()
             .map(QueryLocation::place)
-            .filter(one -> !Packs.contain(one))
+            .filter(one -> !ShippedPacks.contain(one))
             .findFirst();
     ExactBands bands = place.flatMap(own -> check.numberLine()).map(NumberLine::bands).orElse(null);
     if (bands == null || place.isEmpty()) {

@@ -3,6 +3,7 @@ package dev.panopticon.rules.lint;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
 import dev.panopticon.rules.internal.loader.source.ExtendedFile;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -31,7 +32,7 @@ record ParameterLint(LintedCluster cluster) {
       }
       for (Entry given : component.source().with().values()) {
         boolean isInCluster =
-            given.key().place().source().equals(component.source().place().source());
+            component.parameters().clusterFiles().contains(given.key().place().source());
         (isInCluster ? inCluster : used).addWords(given.value());
       }
       Mapping parameters = component.source().map().section("parameters");
@@ -91,11 +92,13 @@ record ParameterLint(LintedCluster cluster) {
     for (Entry entry : parameters) {
       String name = entry.name();
       if (!used.contains(name)) {
-        findings.add(
-            Code.UNUSED_PARAMETER,
-            entry.key().place(),
-            "the parameter '%s' is not used; remove it, or use it in place of its value"
-                .formatted(name));
+        // An override may leave a parameter of a shipped pack unused.
+        (ShippedPacks.contain(entry.key().place()) ? findings.muted() : findings)
+            .add(
+                Code.UNUSED_PARAMETER,
+                entry.key().place(),
+                "the parameter '%s' is not used; remove it, or use it in place of its value"
+                    .formatted(name));
       }
       ParameterValues.declaredValue(entry.value())
           .filter(Scalar.class::isInstance)

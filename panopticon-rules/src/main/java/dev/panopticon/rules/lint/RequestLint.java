@@ -10,7 +10,7 @@ import dev.panopticon.core.traffic.LabelCondition;
 import dev.panopticon.core.traffic.LatencyRule;
 import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
-import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
@@ -57,7 +57,7 @@ final class RequestLint implements CheckLint {
       Place place = check.origin("healthy");
       check.report(
           Code.UNREACHABLE_BAND,
-          Packs.contain(place) ? check.origin("warning") : place,
+          ShippedPacks.contain(place) ? check.origin("warning") : place,
           "the healthy limit (%s) is beyond that for a warning (%s), which therefore has no effect; the healthy limit must be the lower one"
               .formatted(rule.requirement(healthy), rule.requirement(warning.getAsDouble())));
     }
@@ -81,7 +81,7 @@ final class RequestLint implements CheckLint {
     }
     if (rule instanceof FailureRule
         && isHeldLong(check.loaded())
-        && !Packs.contain(check.origin("for"))
+        && !ShippedPacks.contain(check.origin("for"))
         && check.owner().checks().stream()
             .filter(one -> one.guard().isPresent())
             .allMatch(RequestLint::isHeldLong)) {
@@ -114,7 +114,7 @@ final class RequestLint implements CheckLint {
   private static boolean hasWrongUnit(
       LintedCheck check, TrafficRule rule, String key, double limit) {
     Place place = check.origin(key);
-    if (Packs.contain(place)) {
+    if (ShippedPacks.contain(place)) {
       return false;
     }
     String written =
@@ -164,7 +164,7 @@ final class RequestLint implements CheckLint {
           "the check is unknown, because " + guard.impossibility().get());
       return;
     }
-    if (Packs.contain(place)) {
+    if (ShippedPacks.contain(place)) {
       return;
     }
     List<FailedSeries> all =

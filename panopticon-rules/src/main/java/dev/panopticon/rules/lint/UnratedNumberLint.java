@@ -2,6 +2,8 @@ package dev.panopticon.rules.lint;
 
 import dev.panopticon.rules.internal.expression.ExpressionNode;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Label;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.lint.Lint.CheckLint;
@@ -35,7 +37,10 @@ final class UnratedNumberLint implements CheckLint {
   }
 
   private static void unrated(Scalar name, LintedCheck check) {
-    check.report(
+    // An override need not use every query of a shipped pack, which may gain some.
+    Findings findings =
+        ShippedPacks.contain(name.place()) ? check.findings().muted() : check.findings();
+    findings.add(
         Code.UNRATED_NUMBER,
         name.place(),
         "'%s' does not affect the rating; use it in 'healthy' or 'warning', or remove it"

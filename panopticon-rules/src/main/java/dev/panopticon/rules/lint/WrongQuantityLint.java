@@ -13,7 +13,7 @@ import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.core.traffic.Window;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.QueryLocation;
-import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
@@ -42,13 +42,13 @@ final class WrongQuantityLint implements CheckLint {
     }
     if (check.loaded().isRequestCheck()) {
       counter(check.loaded())
-          .filter(query -> !Packs.contain(query.place()))
+          .filter(query -> !ShippedPacks.contain(query.place()))
           .ifPresent(
               query -> report(check, query, selectors(query).map(one -> ofCounter(one, check))));
       return;
     }
     for (QueryLocation query : QueryLocation.of(check.loaded())) {
-      if (Packs.contain(query.place())) {
+      if (ShippedPacks.contain(query.place())) {
         continue;
       }
       String text = query.query().text();
@@ -134,7 +134,7 @@ final class WrongQuantityLint implements CheckLint {
         && QueryLocation.of(check.loaded()).stream()
             .noneMatch(
                 query ->
-                    Packs.contain(query.place())
+                    ShippedPacks.contain(query.place())
                         || (!query.input().name().equals(TrafficRule.TARGETS)
                             && query.query().text().contains("{name")))
         && Stream.of("value", "valid", "idle", "healthy")

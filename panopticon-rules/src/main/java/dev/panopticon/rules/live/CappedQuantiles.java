@@ -10,7 +10,7 @@ import dev.panopticon.core.text.Numbers;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.QueryLocation;
-import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.probe.Selectors;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.promql.Queries;
@@ -55,7 +55,7 @@ final class CappedQuantiles {
     for (QueryLocation location : QueryLocation.of(check)) {
       String query = location.query().text();
       if (limit != null
-          && !Packs.contain(location.place())
+          && !ShippedPacks.contain(location.place())
           && location.input().name().equals(name)
           && Queries.parse(query).orElse(null) instanceof Call call
           && call.name().equals("histogram_quantile")) {

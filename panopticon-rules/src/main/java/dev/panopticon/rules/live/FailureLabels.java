@@ -12,7 +12,7 @@ import dev.panopticon.core.traffic.FailureGuard;
 import dev.panopticon.core.traffic.LabelCondition;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
-import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.probe.NearMisses;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.suppress.Findings;
@@ -54,7 +54,7 @@ final class FailureLabels {
       return false;
     }
     boolean isUnknown = guard.objection(snapshot).isPresent();
-    if (isUnknown || !Packs.contain(place(check))) {
+    if (isUnknown || !ShippedPacks.contain(place(check))) {
       candidates.add(new Candidate(owner, check, guard.series(), isUnknown, findings));
     }
     return isUnknown;

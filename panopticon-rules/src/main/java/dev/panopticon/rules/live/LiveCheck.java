@@ -306,7 +306,7 @@ public final class LiveCheck {
     LoadedCheck check = inspected.loaded();
     Findings ofCheck = inspected.findings();
     // A status must not take the gaps of an outage for mistakes.
-    if (!isFull && (!inspected.isHealthy() || check.isOfPack())) {
+    if (!isFull && (!inspected.isHealthy() || check.isShipped())) {
       if (check.check().queries().stream()
           .map(snapshot::answer)
           .allMatch(Answer.Samples.class::isInstance)) {

@@ -17,7 +17,7 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
 import dev.panopticon.rules.internal.loader.QueryLocation;
-import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.probe.NearMisses;
 import dev.panopticon.rules.internal.probe.NoData;
 import dev.panopticon.rules.internal.probe.Selectors;
@@ -123,7 +123,7 @@ final class MissingSeries {
 
   /** Adds the patterns with alternatives in a query of a user. */
   void addLists(Query query, Place place, Findings findings) {
-    if (Packs.contain(place) || !query.text().contains("|")) {
+    if (ShippedPacks.contain(place) || !query.text().contains("|")) {
       return;
     }
     for (Selector selector : Queries.selectors(query.text())) {
@@ -177,9 +177,12 @@ final class MissingSeries {
     NoData noData = new NoData(snapshot, scope::contains);
     noData.ask(
         source,
-        checks.stream().filter(one -> !one.loaded().isOfPack()).map(InspectedCheck::check).toList(),
         checks.stream()
-            .filter(one -> isFull && one.loaded().isOfPack())
+            .filter(one -> !one.loaded().isShipped())
+            .map(InspectedCheck::check)
+            .toList(),
+        checks.stream()
+            .filter(one -> isFull && one.loaded().isShipped())
             .map(InspectedCheck::check)
             .filter(Check::isSymptom)
             .toList());
@@ -193,7 +196,7 @@ final class MissingSeries {
             .map(one -> new Suspect(check, at, one.selector(), Lack.DEAD))
             .filter(one -> !check.loaded().isRequestCheck() || metrics.add(one.alone().metric()))
             .forEach(suspects::add);
-        if (dead.isEmpty() && !Packs.contain(at.place())) {
+        if (dead.isEmpty() && !ShippedPacks.contain(at.place())) {
           addUnproven(check, at);
         }
       }
@@ -205,7 +208,7 @@ final class MissingSeries {
    * of its component unmeasured. A status says that by itself.
    */
   private List<NoData.Dead> dead(InspectedCheck check, NoData noData) {
-    if (!check.loaded().isOfPack()) {
+    if (!check.loaded().isShipped()) {
       return named(noData.in(check.check()));
     }
     List<Check> symptoms =

@@ -11,7 +11,7 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.QueryLocation;
-import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node;
@@ -157,7 +157,7 @@ final class SampleInspector {
         .readLabels()
         .forEach(
             (place, label) -> {
-              if (!Packs.contain(place)
+              if (!ShippedPacks.contain(place)
                   && samples.stream().allMatch(one -> one.labels().value(label).isEmpty())) {
                 findings.add(
                     Code.LABEL_UNSEEN,
@@ -197,7 +197,8 @@ final class SampleInspector {
 
   /** A pack may add a sample with fewer labels by {@code or}, to say that nothing is wrong. */
   private static boolean hasStandIn(QueryLocation location) {
-    return Packs.contain(location.place()) && location.query().text().matches("(?s).*\\sor\\s.*");
+    return ShippedPacks.contain(location.place())
+        && location.query().text().matches("(?s).*\\sor\\s.*");
   }
 
   /**

@@ -4,7 +4,7 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.QueryLocation;
-import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.problem.Code;
 
@@ -17,7 +17,7 @@ record SourceHints(Snapshot snapshot) {
     for (QueryLocation location : QueryLocation.of(check)) {
       if (snapshot.answer(location.query()) instanceof Answer.Samples answer
           && !answer.hints().isEmpty()
-          && !Packs.contain(location.place())) {
+          && !ShippedPacks.contain(location.place())) {
         findings.add(
             Code.SOURCE_HINT,
             location.place(),

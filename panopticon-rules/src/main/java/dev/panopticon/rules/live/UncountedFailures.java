@@ -13,7 +13,7 @@ import dev.panopticon.core.traffic.FailedSeries.Selection;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
-import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.probe.NearMisses;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.promql.Queries;
@@ -81,7 +81,7 @@ final class UncountedFailures {
             Stream.of("failed", "requests")
                 .flatMap(key -> check.map().get(key).stream())
                 .map(Node::place))
-        .filter(place -> !Packs.contain(place))
+        .filter(place -> !ShippedPacks.contain(place))
         .findFirst();
   }
 
@@ -178,7 +178,7 @@ final class UncountedFailures {
           matcher
               .flatMap(any -> one.check().map().get("requests"))
               .map(Node::place)
-              .filter(place -> !Packs.contain(place));
+              .filter(place -> !ShippedPacks.contain(place));
       String advice = counter.isPresent() ? matcher.orElseThrow() + " leaves out" : "include";
       one.findings()
           .add(

@@ -55,7 +55,7 @@ final class VoterCount {
 
   /** A pack lets the best voter decide if only the leader has the metric. */
   private boolean asksTheLeader() {
-    return loaded.isOfPack() && loaded.map().text("combine").equals("best");
+    return loaded.isShipped() && loaded.map().text("combine").equals("best");
   }
 
   private static boolean isLeast(Node voters) {

@@ -2,23 +2,17 @@ package dev.panopticon.rules.trial;
 
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.text.Durations;
-import dev.panopticon.rules.internal.loader.source.Packs;
-import dev.panopticon.rules.internal.loader.source.SourceFiles;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.resource.Resources;
 import dev.panopticon.rules.problem.Place;
-import dev.panopticon.rules.problem.Problems;
-import dev.panopticon.rules.problem.Source;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,36 +30,15 @@ record ReleasedCheck(boolean isOriginal, List<String> queries, List<String> orig
   private static final String FILE = "released-queries.txt";
   private static final Pattern PARAMETER = Pattern.compile("\\$\\{([A-Za-z_]\\w*)}");
   private static final Map<String, Map<String, ReleasedCheck>> PACKS = read();
-  private static final Map<String, List<String>> SHIPPED_LINES = new ConcurrentHashMap<>();
 
-  /**
-   * Returns the history of a check, if it is in a shipped pack that was released before. A file
-   * counts as a shipped pack if it has the same name and text.
-   */
+  /** Returns the history of a check, if it is in a shipped pack that was released before. */
   static Optional<ReleasedCheck> of(Place place, String id) {
-    String name = place.source().name().replaceFirst(".*[:/\\\\]", "");
+    String name = ShippedPacks.nameOf(place.source()).orElse("");
     // A check whose id another file of its component has taken is named FILE-ID.
     String prefix = name.replaceFirst("\\.yaml$", "-");
     String own = id.startsWith(prefix) ? id.substring(prefix.length()) : id;
     return Optional.ofNullable(PACKS.get(name))
-        .filter(
-            checks ->
-                Packs.contain(place)
-                    || SHIPPED_LINES
-                        .computeIfAbsent(name, pack -> shipped(pack, place))
-                        .equals(lines(place.source())))
         .map(checks -> checks.getOrDefault(id, checks.getOrDefault(own, UNRELEASED)));
-  }
-
-  private static List<String> shipped(String name, Place from) {
-    return new SourceFiles(Path.of(""), new Problems())
-        .include("classpath:" + name, from)
-        .map(file -> lines(file.place().source()))
-        .orElse(List.of());
-  }
-
-  private static List<String> lines(Source source) {
-    return IntStream.rangeClosed(1, source.lineCount()).mapToObj(source::line).toList();
   }
 
   /** Returns whether one of these queries has this text, with the values of the parameters. */

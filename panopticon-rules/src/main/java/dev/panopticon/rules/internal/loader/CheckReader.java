@@ -14,7 +14,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.traffic.SteadyRule;
 import dev.panopticon.rules.internal.expression.Scope;
-import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Choices;
 import dev.panopticon.rules.internal.schema.Level;
@@ -102,7 +102,8 @@ final class CheckReader {
    */
   private List<Query> trends(Check check) {
     return check.question().inputs().stream()
-        .filter(input -> written(input).filter(text -> Packs.contain(text.place())).isPresent())
+        .filter(
+            input -> written(input).filter(text -> ShippedPacks.contain(text.place())).isPresent())
         .flatMap(input -> input.alternatives().stream())
         .filter(query -> RangeDurations.hasLongRange(query.text()))
         .toList();

@@ -62,6 +62,13 @@ record Context(
     return new Context(problems, compiler, scope, budget, written, label, hasUnknownVoters);
   }
 
+  /**
+   * Returns whether a place is in a component file, which may have been written for any cluster.
+   */
+  boolean isInPack(Place place) {
+    return place.source().isFile() && !scope.clusterFiles().contains(place.source());
+  }
+
   /** Returns the place where a parameter gets its value, if known. */
   Optional<Place> valuePlace(String parameter) {
     return Optional.ofNullable(scope.places().get(parameter));

@@ -169,11 +169,15 @@ final class CounterReader {
 
   /** Returns a query with its parameters, and with the matchers of {@code where}. */
   Optional<Query> query(Scalar text) {
-    boolean isOfCallers = fields.node(REQUESTS).filter(PackScopes::readsCallers).isPresent();
+    boolean isOfCallers =
+        fields
+            .node(REQUESTS)
+            .filter(counters -> PackScopes.readsCallers(counters, context))
+            .isPresent();
     List<LabelMatcher> matchers = isOfCallers ? PackScopes.ofCallers(where) : where;
     return new QueryTemplate(text, context)
         .build()
-        .map(query -> HostGroupings.adapt(query, text.place(), context.hostLabel()))
+        .map(query -> new HostGroupings(fields, context).adapt(query, text))
         .map(query -> isOfCallers ? PackScopes.intoNamespace(query, text, where) : query)
         .flatMap(query -> new WhereReader(fields, context).limit(query, matchers, text));
   }

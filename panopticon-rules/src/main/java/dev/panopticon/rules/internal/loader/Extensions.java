@@ -1,7 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
-import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.internal.loader.source.SourceFiles;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Level;
@@ -32,6 +31,9 @@ public record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems p
   static final String KEY = "extends";
   static final int MAX_DEPTH = 10;
   static final int MAX_FILES = 100;
+
+  /** The packs for services were released without this base, so their copies may lack it. */
+  private static final String SERVICE = "service.yaml";
 
   /**
    * Returns the keys of a pack with those that it inherits, but without the parameters that it sets
@@ -86,7 +88,7 @@ public record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems p
     Set<Source> listed = new HashSet<>();
     int count = 0;
     for (Scalar name : names) {
-      Optional<ComponentSource> base = open(name, file, chain);
+      Optional<ComponentSource> base = open(name, locate(name, file, component), chain);
       if (base.isPresent() && !listed.add(base.get().map().place().source())) {
         problems.add(
             Code.DUPLICATE_ID,
@@ -119,11 +121,17 @@ public record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems p
     }
   }
 
-  private Optional<ComponentSource> open(Scalar name, String from, List<Source> chain) {
+  private String locate(Scalar name, String from, ComponentSource extending) {
+    String file = SourceFiles.beside(from, name.text().strip());
+    boolean isBaseOfPack = extending.map().has("component") && name.text().strip().equals(SERVICE);
+    return isBaseOfPack && files.lacks(file) ? "classpath:" + SERVICE : file;
+  }
+
+  private Optional<ComponentSource> open(Scalar name, String file, List<Source> chain) {
     if (chain.size() > MAX_DEPTH) {
       problems.end(name.place(), "'extends' is nested at most %d files deep".formatted(MAX_DEPTH));
     }
-    String file = SourceFiles.beside(from, name.text().strip());
+
     Optional<Mapping> keys = Includes.componentFile(files, file, name.place(), problems);
     if (keys.isEmpty()) {
       return Optional.empty();
@@ -155,7 +163,9 @@ public record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems p
     return !component.map().has("component")
         && !keys.has(Family.EACH)
         && keys.section("init").text("kind").equals("service")
-        && Packs.contain(keys.keyPlace("title"));
+        && keys.has("title")
+        && component.map().get("title").isEmpty()
+        && keys.section("init").keyPlace("kind").source().equals(keys.keyPlace("title").source());
   }
 
   private ComponentSource extend(

@@ -2,31 +2,67 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.promql.PromqlLexer;
 import dev.panopticon.core.promql.PromqlLexer.Token;
+import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Names;
-import dev.panopticon.rules.internal.loader.source.Packs;
-import dev.panopticon.rules.problem.Place;
+import dev.panopticon.rules.internal.mapping.MappingReader;
+import dev.panopticon.rules.internal.promql.LabelSet;
+import dev.panopticon.rules.internal.schema.Level;
+import dev.panopticon.rules.internal.yaml.Node;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Adapts the queries of shipped packs to a cluster's {@code host-label}. They aggregate and join by
- * {@code instance}, which would drop that label and merge machines that have the same instance.
+ * Adapts the queries of packs to a cluster's {@code host-label}. They aggregate and join by {@code
+ * instance}, which would drop that label and merge machines that have the same instance.
+ *
+ * <p>A check whose selectors take a label from a parameter, as in <code>job="${job}"</code>, is
+ * written for any cluster and is always adapted. Any other check may rely on the labels of one
+ * site, so it is only adapted if its samples would have no host.
  */
-final class HostGroupings {
+record HostGroupings(MappingReader check, Context context) {
   static final String INSTANCE = "instance";
 
-  private HostGroupings() {}
-
-  /**
-   * Returns a query as a cluster needs it. A query of a pack that reads hours shows a trend, so a
-   * slow store may answer it late. Those that users have written stay as they are.
-   */
-  static Query adapt(Query query, Place place, String hostLabel) {
-    if (!Packs.contain(place)) {
+  /** Returns a query as the cluster needs it. Those of the cluster file stay as they are. */
+  Query adapt(Query query, Scalar written) {
+    String label = context.hostLabel();
+    if (label.equals(INSTANCE) || !context.isInPack(written.place()) || addsLabel(query, label)) {
       return query;
     }
-    return hostLabel.equals(INSTANCE) ? query : keep(hostLabel, query);
+    return isForAnyCluster() || losesHost(query) ? keep(label, query) : query;
+  }
+
+  private boolean isForAnyCluster() {
+    return Stream.concat(Level.OF_SOURCES.stream(), Stream.of("targets"))
+        .flatMap(key -> check.node(key).stream())
+        .flatMap(Node::scalars)
+        .anyMatch(query -> query.text().contains("\"${"));
+  }
+
+  private boolean losesHost(Query query) {
+    boolean votesByHost =
+        check
+            .node("by")
+            .map(by -> by.scalars().anyMatch(one -> one.text().equals("host")))
+            .orElse(true);
+    return votesByHost
+        && PromqlParser.tryParse(query.text())
+            .filter(whole -> !LabelSet.of(whole).has(context.hostLabel()))
+            .isPresent();
+  }
+
+  /**
+   * Returns whether a query takes the label from other series, so that not all of its series have
+   * it.
+   */
+  private static boolean addsLabel(Query query, String label) {
+    return Pattern.compile(
+            "group_(left|right)\\s*\\([\\w,\\s]*\\b%1$s\\b|,\\s*\"%1$s\"\\s*,\\s*\"\\$"
+                .formatted(Pattern.quote(label)))
+        .matcher(query.text())
+        .find();
   }
 
   /**
@@ -35,8 +71,11 @@ final class HostGroupings {
    * label, or if {@code by} is overridden, so the labels of the voters are added. If the whole
    * cluster is one voter, the host label is added.
    */
-  static List<String> adapt(List<String> joinOn, List<String> by, Place place, String hostLabel) {
-    if (!joinOn.contains(INSTANCE) || !Packs.contain(place)) {
+  List<String> joinOn(List<String> joinOn, List<String> by) {
+    String hostLabel = context.hostLabel();
+    if (!joinOn.contains(INSTANCE)
+        || !context.isInPack(check.keyPlace("join-on"))
+        || !isForAnyCluster()) {
       return joinOn;
     }
     Stream<String> more =

@@ -13,7 +13,7 @@ import dev.panopticon.rules.internal.expression.ExpressionNode.Extent;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Label;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
-import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Place;
@@ -150,14 +150,14 @@ public record LoadedCluster(
         List.of("value", "valid", "healthy", "warning", "expect", "idle", "undercount");
 
     /** Returns whether a shipped pack has written all its queries. */
-    public boolean isOfPack() {
+    public boolean isShipped() {
       // A counter from a parameter appears in the user's file, but its key is still in the pack.
       return isRequestCheck()
           ? Stream.of("requests", "durations", "steady", "targets", "retried", "unless")
               .filter(map::has)
               .map(map::keyPlace)
-              .allMatch(Packs::contain)
-          : QueryLocation.of(this).stream().allMatch(query -> Packs.contain(query.place()));
+              .allMatch(ShippedPacks::contain)
+          : QueryLocation.of(this).stream().allMatch(query -> ShippedPacks.contain(query.place()));
     }
 
     /** Returns whether it is written as a counter and limits. */

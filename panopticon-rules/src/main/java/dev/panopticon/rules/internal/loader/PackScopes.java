@@ -6,16 +6,16 @@ import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Names;
-import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Adapts {@code where} to the queries of packs that read other targets than those of their
- * component.
+ * component. Such a query is recognized by the parameter with which it names the component.
  */
 final class PackScopes {
   private static final Pattern HOST_LABEL = Pattern.compile("(\\w+)=~\"[^\"]*\\$\\{service_names}");
@@ -27,8 +27,12 @@ final class PackScopes {
    * Returns the matchers for a query. kube-state-metrics describes a workload without the labels of
    * its pods.
    */
-  static List<LabelMatcher> ofQuery(Scalar query, List<LabelMatcher> where) {
-    if (!uses(query, "deployment") && !uses(query, "workloads")) {
+  static List<LabelMatcher> ofQuery(Scalar query, List<LabelMatcher> where, Context context) {
+    Set<String> declared = context.parameters(query).keySet();
+    boolean namesWorkload =
+        (uses(query, "deployment") && declared.contains("deployment_job"))
+            || (uses(query, "workloads") && declared.contains("workload_namespace"));
+    if (!namesWorkload || !query.text().contains("kube_")) {
       return where;
     }
     return where.stream()
@@ -39,8 +43,10 @@ final class PackScopes {
   }
 
   /** Returns whether the counters of a check are those that the callers of a service have. */
-  static boolean readsCallers(Node counters) {
-    return counters.scalars().anyMatch(counter -> uses(counter, "service_names"));
+  static boolean readsCallers(Node counters, Context context) {
+    return counters
+        .scalars()
+        .anyMatch(counter -> context.isInPack(counter.place()) && uses(counter, "service_names"));
   }
 
   /** Returns the matchers that callers must fit. */
@@ -75,6 +81,6 @@ final class PackScopes {
   }
 
   private static boolean uses(Scalar query, String parameter) {
-    return query.text().contains("${" + parameter + "}") && Packs.contain(query.place());
+    return query.text().contains("${" + parameter + "}");
   }
 }

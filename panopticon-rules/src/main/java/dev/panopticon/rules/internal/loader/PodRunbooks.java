@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.evidence.Coverage;
-import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -56,7 +56,7 @@ record PodRunbooks(String namespace, String workload, boolean isDeployment) {
   private static Optional<Scalar> ofPack(Mapping keys) {
     return keys.get(KEY).stream()
         .flatMap(Node::scalars)
-        .filter(text -> Packs.contain(text.place()))
+        .filter(text -> ShippedPacks.contain(text.place()))
         .findFirst();
   }
 

@@ -68,7 +68,7 @@ final class QuestionReader {
 
   private List<String> joinOn() {
     List<String> labels = new VotersReader(fields, context).labels("join-on");
-    return HostGroupings.adapt(labels, by, fields.keyPlace("join-on"), context.hostLabel());
+    return new HostGroupings(fields, context).joinOn(labels, by);
   }
 
   private OptionalDouble absent() {
@@ -164,7 +164,7 @@ final class QuestionReader {
       if (item instanceof Scalar text && !text.text().isBlank()) {
         new QueryTemplate(text, context)
             .build()
-            .map(query -> HostGroupings.adapt(query, text.place(), context.hostLabel()))
+            .map(query -> new HostGroupings(fields, context).adapt(query, text))
             .flatMap(query -> new WhereReader(fields, context).limit(query, where, text))
             .ifPresent(queries::add);
       } else {

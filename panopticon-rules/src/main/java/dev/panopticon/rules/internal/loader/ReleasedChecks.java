@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.resource.Resources;
 import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Layout;
@@ -81,7 +82,9 @@ final class ReleasedChecks {
   }
 
   private static String pack(Place place) {
-    return place.source().name().replaceAll("^.*[:/\\\\]|\\.yaml$", "");
+    return ShippedPacks.nameOf(place.source())
+        .orElse(place.source().name())
+        .replaceAll("^.*[:/\\\\]|\\.yaml$", "");
   }
 
   private static Optional<Mapping> find(Scalar check, Place place) {

@@ -6,7 +6,6 @@ import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Durations;
 import dev.panopticon.rules.internal.loader.parameter.Quantities;
-import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Choices;
 import dev.panopticon.rules.internal.schema.Level;
@@ -94,7 +93,8 @@ final class RequestReader {
     return fields
         .scalar("window")
         .filter(
-            text -> Packs.contain(text.place()) && Durations.parse(text.text().strip()).isPresent())
+            text ->
+                context.isInPack(text.place()) && Durations.parse(text.text().strip()).isPresent())
         .map(text -> context.parameters(text).get("short_window"))
         .filter(Duration.class::isInstance)
         .map(Duration.class::cast)

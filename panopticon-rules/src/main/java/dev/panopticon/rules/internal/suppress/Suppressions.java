@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.suppress;
 
 import dev.panopticon.rules.internal.loader.LoadedCluster;
-import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Code;
@@ -91,7 +91,7 @@ public final class Suppressions {
   public void reportStale(Predicate<String> isLookedFor, Problems problems) {
     declared.forEach(
         (place, code) -> {
-          boolean isForOtherSources = Code.isOfSource(code) && Packs.contain(place);
+          boolean isForOtherSources = Code.isOfSource(code) && ShippedPacks.contain(place);
           if (!used.contains(place) && isLookedFor.test(code) && !isForOtherSources) {
             problems.add(
                 Code.STALE_SUPPRESSION,

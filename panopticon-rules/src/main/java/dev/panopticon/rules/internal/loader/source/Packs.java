@@ -1,7 +1,5 @@
 package dev.panopticon.rules.internal.loader.source;
 
-import dev.panopticon.core.lazy.WeakCache;
-import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Suggestion;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,21 +24,10 @@ public final class Packs {
 
   private static final int MAX_INDEX_BYTES = 1 << 16;
 
-  private static final WeakCache<String, Boolean> IS_PACK = new WeakCache<>();
-
   private Packs() {}
 
   static boolean isName(String name) {
     return NAME.matcher(name).matches();
-  }
-
-  /** Returns whether a place is in a pack, rather than in a file that the user has written. */
-  public static boolean contain(Place place) {
-    return IS_PACK.get(
-        place.source().name(),
-        name ->
-            name.startsWith(ClassPathFiles.CLASSPATH)
-                && isName(name.substring(ClassPathFiles.CLASSPATH.length())));
   }
 
   static boolean has(String name) {

@@ -7,6 +7,7 @@ import dev.panopticon.rules.problem.Problems;
 import dev.panopticon.rules.problem.Source;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -134,6 +135,19 @@ public final class SourceFiles {
   public Optional<Mapping> openLimitedText(String name, String text) {
     Place place = Place.whole(Source.of(name, ""));
     return counted(parser.parse(text.getBytes(StandardCharsets.UTF_8), name, place), place);
+  }
+
+  /** Returns whether a file that could be included by this relative name does not exist. */
+  public boolean lacks(String name) {
+    if (isOnClassPath(name) || origin == Origin.PACKS) {
+      return false;
+    }
+    Path file = folder.path().resolve(name).normalize();
+    if (origin == Origin.DISK) {
+      disk.reread(file, /* isRoot= */ false); // so that a watch notices when it appears
+      return Files.notExists(file);
+    }
+    return origin == Origin.TEXT || !ClassPath.has(ClassPathFiles.name(file));
   }
 
   /** Opens an included file. */

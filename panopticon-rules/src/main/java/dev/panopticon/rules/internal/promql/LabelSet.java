@@ -1,4 +1,4 @@
-package dev.panopticon.rules.alert;
+package dev.panopticon.rules.internal.promql;
 
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlExpression.Binary;
@@ -14,18 +14,19 @@ import java.util.stream.Stream;
  * @param areAll whether it has only these labels; else it has those of its series but these
  * @param labels the labels
  */
-record LabelSet(boolean areAll, List<String> labels) {
+public record LabelSet(boolean areAll, List<String> labels) {
   private static final LabelSet NONE = new LabelSet(true, List.of());
   private static final LabelSet OF_SERIES = new LabelSet(false, List.of());
   private static final Set<String> WITHOUT_LABELS =
       Set.of("absent", "absent_over_time", "vector", "scalar", "time", "pi");
 
-  LabelSet {
+  /** Removes duplicate labels. */
+  public LabelSet {
     labels = labels.stream().distinct().toList();
   }
 
   /** Returns the labels of a query. */
-  static LabelSet of(PromqlExpression query) {
+  public static LabelSet of(PromqlExpression query) {
     if (query instanceof Binary binary) {
       return of(binary);
     }
@@ -103,7 +104,7 @@ record LabelSet(boolean areAll, List<String> labels) {
   }
 
   /** Returns whether the result may have a label. */
-  boolean has(String label) {
+  public boolean has(String label) {
     return labels.contains(label) == areAll;
   }
 }
