@@ -141,6 +141,10 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+      </plugin>
       <!-- The command: target/panopticon, with the class-data archive that makes it start fast. -->
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>

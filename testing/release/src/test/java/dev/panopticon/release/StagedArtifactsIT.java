@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,8 +40,13 @@ class StagedArtifactsIT {
   void jar_comesWithSourcesJavadocAndSbom(String artifact) throws IOException {
     Map<String, Path> files = files(artifact);
 
-    assertThat(files)
-        .containsOnlyKeys(".pom", ".jar", "-sources.jar", "-javadoc.jar", "-cyclonedx.json");
+    List<String> expected =
+        new ArrayList<>(List.of(".pom", ".jar", "-sources.jar", "-javadoc.jar", "-cyclonedx.json"));
+    if (List.of("panopticon-cli", "panopticon-status-page").contains(artifact)) {
+      expected.add("-runnable.jar");
+      assertThat(files.get("-runnable.jar")).hasSameBinaryContentAs(files.get(".jar"));
+    }
+    assertThat(files).containsOnlyKeys(expected);
     if (!Boolean.getBoolean("staged.unsigned")) {
       assertThat(files.values()).allMatch(file -> Files.exists(Path.of(file + ".asc")), "signed");
     }
