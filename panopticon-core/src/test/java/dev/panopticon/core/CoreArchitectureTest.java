@@ -66,7 +66,9 @@ class CoreArchitectureTest {
             MAIN.that(
                 not(
                     nameMatching(WATCHING)
-                        .or(nameMatching(".*\\.(GateClock|ExpositionSource)(\\$.*)?")))));
+                        .or(
+                            nameMatching(
+                                ".*\\.(GateClock|ExpositionSource|UnmeasuredLog)(\\$.*)?")))));
   }
 
   @Test

@@ -455,8 +455,7 @@ public final class Cluster {
                 settings.coverage.targets().stream())
             .toList(),
         Stream.concat(
-                components.values().stream().flatMap(Cluster::clues),
-                settings.coverage.pods().stream())
+                components.values().stream().flatMap(Cluster::clues), settings.coverage.queries())
             .toList());
   }
 

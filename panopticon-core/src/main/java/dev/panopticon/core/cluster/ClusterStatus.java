@@ -122,7 +122,7 @@ public final class ClusterStatus {
     StatusSummary sentences = StatusSummary.of(this);
     String users = sentences.users();
     StringJoiner line =
-        new StringJoiner(" ").add(this + (users.isEmpty() ? "." : "; " + users + "."));
+        new StringJoiner(" ").add(verdict() + (users.isEmpty() ? "." : "; " + users + "."));
     causes().stream().findFirst().ifPresent(worst -> line.add(worst.sentence()));
     if (causes().size() > 1) {
       line.add("There are " + causes().size() + " root causes in all.");
@@ -346,8 +346,17 @@ public final class ClusterStatus {
     return new ClusterExplanation(this).text();
   }
 
+  private String verdict() {
+    return cluster().id() + " is " + rating.word();
+  }
+
+  /**
+   * Returns the id and the rating of the cluster, followed by what is {@linkplain #unmeasured() not
+   * measured}.
+   */
   @Override
   public String toString() {
-    return cluster().id() + " is " + rating.word();
+    String unmeasured = unmeasured();
+    return unmeasured.isEmpty() ? verdict() : verdict() + ". " + unmeasured;
   }
 }

@@ -5,6 +5,7 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.evidence.SwitchedOff;
 import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
@@ -58,7 +59,17 @@ final class Unmeasured {
       clauses.add(
           names(unchecked) + Text.plural(unchecked.size(), " has", " have") + " no working check");
     }
-    List<String> off = status.cluster().coverage().switchedOff();
+    List<String> off = new ArrayList<>();
+    List<String> measurable = new ArrayList<>();
+    for (SwitchedOff one : status.cluster().coverage().switchedOff()) {
+      (one.hasMetrics(status.scenario().snapshot()) ? measurable : off).add(one.path());
+    }
+    if (!measurable.isEmpty()) {
+      clauses.add(
+          names(measurable)
+              + Text.plural(measurable.size(), " is", " are")
+              + " still switched off, although the metrics have appeared (remove `enabled: unmeasured`)");
+    }
     if (!off.isEmpty()) {
       clauses.add(
           names(off)

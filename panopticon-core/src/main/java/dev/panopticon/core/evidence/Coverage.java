@@ -28,11 +28,11 @@ import java.util.stream.Stream;
  *
  * @param targets checks that are fetched but not rated, with a sample for each target of the site
  * @param ignored the jobs and parts of jobs that need no rules
- * @param switchedOff the paths of the checks that are disabled for lack of metrics
+ * @param switchedOff the components and checks that are disabled for lack of metrics
  * @param pods the query for the pods that a failed Kubernetes node may account for
  */
 public record Coverage(
-    List<Check> targets, Set<String> ignored, List<String> switchedOff, Optional<Query> pods) {
+    List<Check> targets, Set<String> ignored, List<SwitchedOff> switchedOff, Optional<Query> pods) {
   /** For rules that do not claim to cover a site. */
   public static final Coverage NONE =
       new Coverage(List.of(), Set.of(), List.of(), Optional.empty());
@@ -71,6 +71,13 @@ public record Coverage(
    * @param up the selector of its targets; empty if the check reads another metric
    */
   public record Selection(Selector job, List<Selector> up) {}
+
+  /** Returns the queries that show where pods run, and whether missing metrics have appeared. */
+  public Stream<Query> queries() {
+    return Stream.concat(
+        pods.stream(),
+        switchedOff.stream().flatMap(one -> one.needed().stream()).flatMap(List::stream));
+  }
 
   /** Returns the jobs that some checks read. */
   public static List<Selection> selections(Stream<Check> checks) {

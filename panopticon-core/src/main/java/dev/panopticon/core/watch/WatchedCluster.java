@@ -30,6 +30,7 @@ final class WatchedCluster {
   private final Settings settings;
   private final StatusTracker tracker;
   private final WatchResults results;
+  private final UnmeasuredLog unmeasured = new UnmeasuredLog();
 
   private volatile boolean isStopped;
 
@@ -198,6 +199,7 @@ final class WatchedCluster {
 
   private void publish(Round round) {
     lastNanos = settings.clock().nanos();
+    unmeasured.report(round.status());
     results.publish(round);
     if (settings.source() instanceof WatchSource.Samples samples) {
       rated.reviewer().accept(round.status(), samples.source());

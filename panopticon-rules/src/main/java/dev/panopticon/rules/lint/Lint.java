@@ -139,6 +139,7 @@ public final class Lint {
     new ParameterLint(cluster).inspect();
     new ComponentLint(cluster).inspect();
     new TrendsLint(cluster).inspect();
+    new StackLint(cluster).inspect();
     suppressions.reportExpired(problems);
     suppressions.reportStale(Lint::isLookedFor, problems);
   }

@@ -1,18 +1,26 @@
 package dev.panopticon.rules.lint;
 
+import dev.panopticon.rules.internal.loader.QueryLocation;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
+import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Source;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds overrides that turn a request check of a pack back into its earlier formula. */
+/**
+ * Finds overrides that turn a request check of a pack back into its earlier formula, and checks
+ * that replace one of a pack by accident.
+ */
 final class ReleasedFormulaLint implements CheckLint {
 
   private static final Pattern LIMIT =
@@ -22,6 +30,16 @@ final class ReleasedFormulaLint implements CheckLint {
 
   @Override
   public void inspect(LintedCheck check) {
+    Optional<Place> replacing = replacingQuery(check);
+    if (replacing.isPresent()) {
+      check.report(
+          Code.RELEASED_FORMULA,
+          replacing.get(),
+          "this check replaces '%s' of %s, which has the same id; rename it to keep both, or write it as '%s' under 'override'"
+              .formatted(
+                  check.check().id(), check.loaded().id().place().source().name(), check.path()));
+      return;
+    }
     for (String key : check.map().keys()) {
       String kind = check.loaded().restoredFor(key).orElse("");
       if (List.of("requests", "durations", "steady").contains(kind)) {
@@ -29,6 +47,46 @@ final class ReleasedFormulaLint implements CheckLint {
         return;
       }
     }
+  }
+
+  /**
+   * Returns the query of a complete check that has the id of an inherited one, but seems unrelated
+   * to it: it does not keep the title of a shipped check, or the pack does not know its metrics.
+   */
+  private static Optional<Place> replacingQuery(LintedCheck check) {
+    Source pack = check.loaded().id().place().source();
+    // The id of a check that a pack for services inherits has its place in that pack.
+    boolean isInherited =
+        check.owner().source().bases().stream()
+            .anyMatch(
+                base ->
+                    base.checks().contains(check.check().id())
+                        && base.keys().place().source().equals(check.place("healthy").source()));
+    if (isInherited
+        || check.check().isUp()
+        || check.place("healthy").source().equals(pack)
+        || ShippedPacks.contain(check.place("healthy"))
+        || check.cluster().root().section("override").has(check.path())) {
+      return Optional.empty();
+    }
+    boolean lacksTitle =
+        check.map().get("title").filter(title -> title.place().source().equals(pack)).isEmpty()
+            && ShippedPacks.nameOf(pack).isPresent();
+    return QueryLocation.of(check.loaded()).stream()
+        .findFirst()
+        .filter(query -> query.place().source().equals(check.place("healthy").source()))
+        .filter(
+            query ->
+                lacksTitle
+                    || Queries.selectors(query.query().text()).stream()
+                        .flatMap(selector -> selector.name().stream())
+                        .noneMatch(metric -> mentions(pack, metric)))
+        .map(QueryLocation::place);
+  }
+
+  private static boolean mentions(Source pack, String metric) {
+    return IntStream.rangeClosed(1, pack.lineCount())
+        .anyMatch(line -> pack.line(line).contains(metric));
   }
 
   private static void report(LintedCheck check, String kind, Source pack) {

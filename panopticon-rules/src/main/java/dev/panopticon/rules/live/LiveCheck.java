@@ -203,6 +203,7 @@ public final class LiveCheck {
     checks.forEach(check -> inspectSamples(check, isAboutSource));
     addFamilyQueries();
     missing.report();
+    new UnmatchedBackends(snapshot, source).report(components, findings);
     counters.report(source);
     failures.report(source);
 

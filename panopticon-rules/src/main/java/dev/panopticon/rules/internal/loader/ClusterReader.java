@@ -5,6 +5,7 @@ import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.SwitchedOff;
 import dev.panopticon.core.machine.UnreadyPods;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;
@@ -37,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads a cluster and its components from their keys. */
@@ -107,7 +107,7 @@ final class ClusterReader {
                 new Coverage(
                     fields.has(UnratedJobs.IGNORED) ? UnratedJobs.targets(where) : List.of(),
                     ignored,
-                    checks(components, CommonKeysReader::isUnmeasured),
+                    unmeasured(rules, components),
                     unreadyPods(components, where)))
             .withAbout(about)
             .withHostLabel(hostLabel)
@@ -142,20 +142,29 @@ final class ClusterReader {
   private Set<String> disabled(FamilyRules rules, List<LoadedComponent> components) {
     Set<String> paths = new HashSet<>(rules.disabled());
     paths.addAll(changes.excluded());
-    paths.addAll(checks(components, MemberChanges::isDisabled));
-    return paths;
-  }
 
-  private static List<String> checks(List<LoadedComponent> components, Predicate<Mapping> wanted) {
-    List<String> paths = new ArrayList<>();
     for (LoadedComponent one : components) {
       for (Entry check : one.source().map().section("checks")) {
-        if (check.value() instanceof Mapping keys && wanted.test(keys)) {
+        if (check.value() instanceof Mapping keys && MemberChanges.isDisabled(keys)) {
           paths.add(one.component().id() + "/" + check.name());
         }
       }
     }
     return paths;
+  }
+
+  private List<SwitchedOff> unmeasured(FamilyRules rules, List<LoadedComponent> components) {
+    Stream<String> written =
+        source.components().values().stream()
+            .filter(one -> CommonKeysReader.isUnmeasured(one.map()))
+            .map(ComponentSource::id);
+    return Stream.concat(
+            Stream.concat(written, changes.unmeasured().stream())
+                .distinct()
+                .map(id -> new SwitchedOff(id, List.of())),
+            components.stream()
+                .flatMap(one -> UnmeasuredChecks.of(one, rules.reader().defaults()).stream()))
+        .toList();
   }
 
   /** Nodes have no namespace, so the query covers all of them. */

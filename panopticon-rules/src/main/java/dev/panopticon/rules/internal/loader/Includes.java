@@ -16,6 +16,8 @@ import dev.panopticon.rules.problem.Notes;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problems;
 import dev.panopticon.rules.problem.Replacement;
+import dev.panopticon.rules.problem.Source;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +56,13 @@ final class Includes {
         problems.errorCount() == before
             && !cluster.isMistyped("include")
             && !cluster.isMistyped("components");
-    return new ClusterSource(root, components, isComplete, clusterFiles.names().keySet());
+    // A component file that is loaded by itself means what it would mean in a cluster.
+    Set<Source> ofCluster = new HashSet<>(clusterFiles.names().keySet());
+    components.values().stream()
+        .filter(
+            one -> one.map().get("component").equals(root.get("cluster")) && root.has("cluster"))
+        .forEach(one -> ofCluster.remove(one.map().place().source()));
+    return new ClusterSource(root, components, isComplete, ofCluster);
   }
 
   private void readComponents(MappingReader cluster) {

@@ -243,4 +243,13 @@ final class MemberChanges {
     keys = new UnknownChecks("the family has", problems).remove(keys, member.map());
     return Overrides.change(member, keys, problems).withValues(values).withBind(bind);
   }
+
+  /** Returns the ids of the members that are left out for lack of metrics. */
+  List<String> unmeasured() {
+    return changes.values().stream()
+        .flatMap(List::stream)
+        .filter(change -> isExcluded(change.id()) && CommonKeysReader.isUnmeasured(change.map()))
+        .map(ComponentSource::id)
+        .toList();
+  }
 }

@@ -128,7 +128,7 @@ final class SharedKeys {
             Notation.ENABLED,
             "`true`",
             "Set to `false` to leave it out of the cluster. `unmeasured` does the same, and each status "
-                + "lists such a check under \"Not measured\"."),
+                + "lists it under \"Not measured\", and says when the metrics of a check have appeared."),
         Key.optional(
             "needs",
             new Keys(Level.NEEDS),

@@ -58,6 +58,7 @@ class UnmeasuredTest {
 
     assertThat(status.causes()).isEmpty();
     assertThat(status.summary()).isEqualTo("shop is healthy. " + line);
+    assertThat(status).hasToString("shop is healthy. " + line);
     assertThat(StatusJson.print(status)).contains("\"unmeasured\"", line);
     for (String text :
         List.of(

@@ -1,0 +1,69 @@
+package dev.panopticon.rules.lint;
+
+import dev.panopticon.core.text.Text;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.yaml.Node;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import dev.panopticon.rules.lint.Lint.LintedCluster;
+import dev.panopticon.rules.problem.Code;
+import dev.panopticon.rules.problem.Suggestion;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Finds a component that is alone in its stack because the name is mistyped. */
+record StackLint(LintedCluster cluster) {
+  void inspect() {
+    Map<String, Integer> sizes = new TreeMap<>();
+    cluster.components().stream()
+        .flatMap(StackLint::stacks)
+        .forEach(name -> sizes.merge(name.text(), 1, Integer::sum));
+    for (LoadedComponent component : cluster.components()) {
+      stacks(component)
+          .filter(
+              name ->
+                  sizes.getOrDefault(name.text(), 0) == 1 && !isConfirmed(name.text(), component))
+          .forEach(
+              name ->
+                  meant(name.text(), sizes.keySet())
+                      .ifPresent(
+                          other ->
+                              cluster.report(
+                                  component,
+                                  Code.ORPHAN,
+                                  name.place(),
+                                  "'%s' is alone in the stack '%s', so it is not linked to the faults of others; did you mean '%s'?"
+                                      .formatted(component.component().id(), name.text(), other))));
+    }
+  }
+
+  private static Stream<Scalar> stacks(LoadedComponent component) {
+    return component.source().map().get("stack").stream().flatMap(Node::scalars);
+  }
+
+  /** A name is no mistake if it is a default, or if the component has it a second time. */
+  private boolean isConfirmed(String stack, LoadedComponent component) {
+    return Set.of("main", "all").contains(stack)
+        || cluster.isOfFamily(component)
+        || component.component().id().contains(stack)
+        || Stream.of("where", "labels")
+            .flatMap(key -> component.source().map().section(key).scalars())
+            .anyMatch(value -> value.text().equals(stack));
+  }
+
+  /** Names such as team-a and team-b, or shop1 and shop2, differ on purpose. */
+  private static Optional<String> meant(String stack, Set<String> all) {
+    return Suggestion.nearest(
+            stack,
+            all.stream()
+                .filter(other -> other.length() > 2 && !stem(other).equals(stem(stack)))
+                .toList())
+        .filter(other -> other.equalsIgnoreCase(stack) || Text.editDistance(stack, other, 1) <= 1);
+  }
+
+  private static String stem(String name) {
+    return name.replaceAll("[-_.][a-z]{1,2}$|[-_.]?\\d+", "");
+  }
+}
