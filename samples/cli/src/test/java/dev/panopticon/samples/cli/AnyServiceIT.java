@@ -159,6 +159,7 @@ class AnyServiceIT {
     Instant calm = Instant.ofEpochSecond(end - scene.changeSeconds());
     try (PrometheusSource source = source()) {
       SampleSource before = queries -> fetch(source, queries, calm);
+      RecordedSite.record("service-" + scene, before, Map.of("cluster", scene.name()));
       ClusterDraft draft = ClusterDraft.of("test", before, Map.of("cluster", scene.name()));
       Path file = Files.writeString(folder.resolve("cluster.yaml"), draft.text());
       Cluster first = RuleFiles.load(file);
@@ -300,6 +301,7 @@ class AnyServiceIT {
   @Test
   void init_ofOneNamespace_keepsTheNodes() throws DraftException {
     try (PrometheusSource source = source()) {
+      RecordedSite.record("one-namespace", source, Map.of("cluster", "nodes", "namespace", "shop"));
       ClusterDraft draft =
           ClusterDraft.of("test", source, Map.of("cluster", "nodes", "namespace", "shop"));
 

@@ -429,6 +429,7 @@ class FamiliesIT {
       String stack, String pack, String cause, int components, @TempDir Path folder)
       throws IOException {
     TestSize.skipUnlessFullOr(stack, "service-graph/failing", "many-deployments");
+    RecordedSite.record("family", prometheus.uri(), "stack", stack);
     String[] words = {"init", "--cluster=shop", "--where=stack=" + stack, "--deadline=1m"};
 
     CommandRun init = run(folder, words);

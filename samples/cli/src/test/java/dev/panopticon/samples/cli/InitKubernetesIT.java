@@ -134,6 +134,7 @@ class InitKubernetesIT {
 
   private CommandRun init(Path folder, String cluster, String option) {
     Map<String, String> env = Map.of("PROMETHEUS_URL", prometheus.uri().toString());
+    RecordedSite.record("kubernetes", prometheus.uri(), "cluster", cluster);
     return CommandRun.inFolder(folder, env, "init", "--where", "cluster=" + cluster, option);
   }
 

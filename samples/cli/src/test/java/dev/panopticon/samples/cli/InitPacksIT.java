@@ -197,6 +197,7 @@ class InitPacksIT {
   }
 
   private String initOf(String scene) throws IOException {
+    RecordedSite.record("packs", prometheus.uri(), "scene", scene);
     CommandRun init = run("init", "--cluster=shop", "--where=scene=" + scene, "--deadline=1m");
     assertThat(init.err()).isEmpty();
     return init.out() + Files.readString(folder.resolve("cluster.yaml"));

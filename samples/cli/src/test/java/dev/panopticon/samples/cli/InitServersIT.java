@@ -63,6 +63,7 @@ class InitServersIT {
   }
 
   private CommandRun init(String cluster) {
+    RecordedSite.record("servers", prometheus.uri(), "cluster", cluster);
     return run("init", "--cluster=shop", "--where=cluster=" + cluster, "--deadline=1m");
   }
 

@@ -160,6 +160,7 @@ class InitStacksIT {
   }
 
   private CommandRun init(Path folder, String stack) {
+    RecordedSite.record("stack", prometheus.uri(), "cluster", stack);
     return CommandRun.inFolder(
         folder,
         Map.of("PROMETHEUS_URL", prometheus.uri().toString()),

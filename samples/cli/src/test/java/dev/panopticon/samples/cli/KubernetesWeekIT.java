@@ -71,6 +71,7 @@ class KubernetesWeekIT {
       new SimulatedKubernetes().write(start, end, prometheus.uri());
       SampleSource past =
           queries -> source.range(calm, calm, SCRAPE).snapshots(queries).findFirst().orElseThrow();
+      RecordedSite.record("kubernetes-week", past, Map.of());
       ClusterDraft draft = ClusterDraft.of("week", past, Map.of());
       Cluster first = RuleFiles.parse("cluster.yaml", draft.text(), Map.of());
       String text = draft.fittedTo(first, past.fetch(first.queries())).text();

@@ -151,6 +151,7 @@ class RightCauseIT {
   @ParameterizedTest(name = "{0}")
   @MethodSource("faults")
   void watch_namesTheRightCausesAndNoOther(Scene scene, @TempDir Path folder) throws IOException {
+    RecordedSite.record("cause", prometheus.uri(), "cluster", scene.site());
     String draft =
         drafts.computeIfAbsent(
             scene.site(),
