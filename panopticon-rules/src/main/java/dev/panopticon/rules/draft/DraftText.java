@@ -186,9 +186,23 @@ final class DraftText {
     line(1, component.id() + ":");
     packs(component.packs().stream().map(pack -> "classpath:" + pack.about().file()).toList());
 
-    Map<String, Line> with = new LinkedHashMap<>(component.parameters());
+    Map<String, Line> with =
+        sorted(
+            component.parameters(),
+            component.packs().stream()
+                .flatMap(pack -> pack.parameters().stream())
+                .map(RulePack.Parameter::name)
+                .sorted(
+                    java.util.Comparator.comparing(
+                        List.of(ShortWindows.PARAMETER, ShortWindows.HOLD)::indexOf))
+                .toList());
     with.keySet().removeAll(shared.keySet());
-    Map<String, Line> keys = new LinkedHashMap<>(component.keys());
+    Map<String, Line> keys =
+        sorted(
+            component.keys(),
+            List.of(
+                "title", "jobs", "where", "voters", "by", "at-most", "for", "runbook", "stack",
+                "behind", "init", "each"));
     if (isCompact && component.has(Shapes.PACK)) {
       component
           .packs()
@@ -276,5 +290,13 @@ final class DraftText {
 
   private void line(int level, String line) {
     text.append("  ".repeat(level)).append(line).append('\n');
+  }
+
+  private static Map<String, Line> sorted(Map<String, Line> values, List<String> order) {
+    Map<String, Line> sorted = new LinkedHashMap<>();
+    values.entrySet().stream()
+        .sorted(java.util.Comparator.comparing(one -> order.indexOf(one.getKey())))
+        .forEach(one -> sorted.put(one.getKey(), one.getValue()));
+    return sorted;
   }
 }

@@ -214,9 +214,9 @@ final class Families {
         parameter(pack, "_job").ifPresent(name -> parameters.put(name, Line.of("\"${name}\"")));
         String voters = pack.about().voters();
         if (pack.declares(voters)) {
-          parameters.put(voters, Line.of("1"));
+          parameters.put(voters, new Line("1", "a removed target is a scale-down"));
           String least = "{ at-least: %s }".formatted(voters);
-          keys.put("voters", new Line(least, "a removed target is a scale-down"));
+          keys.put("voters", Line.of(least));
         }
       }
     }
