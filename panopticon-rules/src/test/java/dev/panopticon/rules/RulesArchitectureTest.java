@@ -72,7 +72,7 @@ class RulesArchitectureTest {
         .layer("alert")
         .definedBy(ROOT + ".alert")
         .layer("draft")
-        .definedBy(ROOT + ".draft")
+        .definedBy(ROOT + ".draft..")
         .layer("export")
         .definedBy(ROOT + ".export")
         .whereLayer("problem")

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft;
 
+import dev.panopticon.rules.draft.site.RefusalException;
 import java.util.List;
 
 /**
@@ -12,10 +13,10 @@ public final class DraftException extends Exception {
   private final boolean isAnswered;
   private final transient List<String> advice;
 
-  DraftException(String message, boolean isAnswered, String... advice) {
-    super(message);
-    this.isAnswered = isAnswered;
-    this.advice = List.of(advice);
+  DraftException(RefusalException refusal) {
+    super(refusal.getMessage());
+    this.isAnswered = refusal.isAnswered();
+    this.advice = refusal.advice();
   }
 
   /**

@@ -197,7 +197,9 @@ class InitPacksIT {
   }
 
   private String initOf(String scene) throws IOException {
-    RecordedSite.record("packs", prometheus.uri(), "scene", scene);
+    if (!scene.equals("own-pack")) { // its pack is not on the class path of other tests
+      RecordedSite.record("packs", prometheus.uri(), "scene", scene);
+    }
     CommandRun init = run("init", "--cluster=shop", "--where=scene=" + scene, "--deadline=1m");
     assertThat(init.err()).isEmpty();
     return init.out() + Files.readString(folder.resolve("cluster.yaml"));

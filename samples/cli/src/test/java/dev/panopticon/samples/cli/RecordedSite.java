@@ -50,6 +50,11 @@ record RecordedSite(Map<String, String> where, Map<String, List<Sample>> answers
   private static final Set<String> RECORDED = ConcurrentHashMap.newKeySet();
   private static final String ENDING = ".gz";
   private static final String FOUND = "found";
+  private static final String JOBS = "job(=~?|!=)\"[^\"]*\"";
+
+  /** The searches for connections, last successes, calls and scrape intervals. */
+  private static final Pattern SEARCH =
+      Pattern.compile("\\.\\+_up|last\\.\\*succe|net_peer_name|offset 5s");
 
   /** One query looks for the metrics of many packs. Each of its numbered terms is kept apart. */
   private static final Pattern TERM =
@@ -120,6 +125,20 @@ record RecordedSite(Map<String, String> where, Map<String, List<Sample>> answers
     return snapshot;
   }
 
+  /**
+   * A search names the jobs that it covers only to save work, so any other list gets its answer.
+   */
+  private List<Sample> answer(String query) {
+    if (answers.containsKey(query) || !SEARCH.matcher(query).find()) {
+      return answers.getOrDefault(query, List.of());
+    }
+    String search = query.replaceAll(JOBS, "");
+    return answers.entrySet().stream()
+        .filter(one -> one.getKey().replaceAll(JOBS, "").equals(search))
+        .flatMap(one -> one.getValue().stream())
+        .toList();
+  }
+
   private static List<MatchResult> terms(Query query) {
     return TERM.matcher(query.text()).results().toList();
   }
@@ -128,7 +147,7 @@ record RecordedSite(Map<String, String> where, Map<String, List<Sample>> answers
   public Snapshot fetch(Collection<Query> queries) {
     Map<Query, Answer> all = new LinkedHashMap<>();
     for (Query query : queries) {
-      List<Sample> samples = new ArrayList<>(answers.getOrDefault(query.text(), List.of()));
+      List<Sample> samples = new ArrayList<>(answer(query.text()));
       for (MatchResult term : terms(query)) {
         for (Sample one : answers.getOrDefault(term.group(1), List.of())) {
           samples.add(Sample.of(one.labels().with(FOUND, term.group(2)), one.value()));

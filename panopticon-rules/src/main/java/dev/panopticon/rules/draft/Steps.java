@@ -1,0 +1,54 @@
+package dev.panopticon.rules.draft;
+
+import dev.panopticon.rules.draft.choose.Choose;
+import dev.panopticon.rules.draft.choose.Surroundings;
+import dev.panopticon.rules.draft.link.Link;
+import dev.panopticon.rules.draft.measure.Measure;
+import dev.panopticon.rules.draft.measure.Sizes;
+import dev.panopticon.rules.draft.pack.Catalogue;
+import dev.panopticon.rules.draft.part.Draft;
+import dev.panopticon.rules.draft.site.RefusalException;
+import dev.panopticon.rules.draft.site.Scrapes;
+import dev.panopticon.rules.draft.site.Site;
+import dev.panopticon.rules.draft.site.Target;
+import dev.panopticon.rules.draft.split.Split;
+import dev.panopticon.rules.draft.survey.ServerQueries;
+import dev.panopticon.rules.draft.survey.Survey;
+import java.util.List;
+import java.util.Set;
+
+/** The steps from a server to a draft. Only those that are given the server can ask it. */
+final class Steps {
+
+  private Steps() {}
+
+  static Draft run(ServerQueries server) throws RefusalException {
+    Site site = survey(server, Catalogue.read());
+    Draft draft = Choose.parts(site);
+    if (site.isOneNamespace()) {
+      draft = withSurroundings(server.inAllNamespaces(), draft);
+    }
+    draft = Choose.workloads(draft);
+    draft = Measure.numbers(server, draft);
+    Set<String> busy = Measure.busy(server, site, Link.servicesBesideStores(draft));
+    return Link.apply(draft, busy);
+  }
+
+  /** What the survey asks next depends on how the jobs are split, so the two take turns. */
+  private static Site survey(ServerQueries server, Catalogue catalogue) throws RefusalException {
+    Survey survey = new Survey(server, catalogue);
+    Scrapes scrapes = survey.scrapes();
+    List<Target> targets = Split.byLabels(scrapes);
+    targets = Split.byWorkloads(scrapes, targets, survey.independentStores(scrapes, targets));
+    return survey.site(scrapes, targets);
+  }
+
+  private static Draft withSurroundings(ServerQueries cluster, Draft draft) {
+    try {
+      Site site = survey(cluster, draft.site().catalogue());
+      return Surroundings.add(draft, Sizes.measure(cluster, Choose.known(site)));
+    } catch (RefusalException failed) {
+      return draft.omitting("the nodes and workloads", String.valueOf(failed.getMessage()));
+    }
+  }
+}

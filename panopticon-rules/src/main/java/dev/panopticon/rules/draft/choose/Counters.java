@@ -1,0 +1,136 @@
+package dev.panopticon.rules.draft.choose;
+
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.Selector;
+import dev.panopticon.rules.draft.pack.Pack;
+import dev.panopticon.rules.draft.pack.Shapes;
+import dev.panopticon.rules.draft.part.Part;
+import dev.panopticon.rules.draft.part.Value;
+import dev.panopticon.rules.draft.site.Applications;
+import dev.panopticon.rules.draft.site.Job;
+import dev.panopticon.rules.draft.site.Metric;
+import dev.panopticon.rules.draft.site.ServiceCounter;
+import dev.panopticon.rules.draft.site.ServiceCounter.Fit;
+import dev.panopticon.rules.internal.loader.Kind;
+import dev.panopticon.rules.internal.probe.Selectors;
+import dev.panopticon.rules.internal.promql.Queries;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Decides which counter of a service is rated, and how strictly. */
+record Counters(Applications applications) {
+  /** Returns whether a pack that knows a job's counter would take its probes for requests. */
+  boolean countsProbes(Pack known, Job job) {
+    Optional<ServiceCounter> best =
+        applications.counter(job).filter(one -> !selectors(known, one).isEmpty());
+    if (best.isEmpty()) {
+      return false;
+    }
+    Metric metric = best.get().metric();
+    List<Sample> ofUsers = metric.select(best.get().selector());
+    List<Labels> probes = new ArrayList<>();
+    metric.series().stream()
+        .filter(one -> !ofUsers.contains(one))
+        .forEach(one -> probes.add(one.labels()));
+    if (!best.get().route().isEmpty()) {
+      probes.add(Labels.of(metric.name(), best.get().route(), "/health"));
+    }
+    return selectors(known, best.get()).stream()
+        .anyMatch(one -> probes.stream().anyMatch(one::matches));
+  }
+
+  /** Returns whether a job's known counter has had only probes, while another one has had work. */
+  boolean worksElsewhere(Pack known, Job job) {
+    List<ServiceCounter> ofPack =
+        applications.counters(job).stream()
+            .filter(one -> !selectors(known, one).isEmpty())
+            .toList();
+    return !ofPack.isEmpty()
+        && ofPack.stream().allMatch(one -> one.fit() == Fit.UNUSED)
+        && applications
+            .counter(job)
+            .filter(one -> one.fit() == Fit.REQUESTS || one.fit() == Fit.WORK)
+            .isPresent();
+  }
+
+  private static List<Selector> selectors(Pack known, ServiceCounter counter) {
+    return known.counters().stream()
+        .filter(text -> text.startsWith(counter.metric().name() + "{"))
+        .flatMap(text -> Queries.plain(Query.of(text)).stream())
+        .toList();
+  }
+
+  /** Returns a component of {@code service.yaml} with the counter of its job. */
+  Part withCounter(Part part) {
+    Job job = part.job();
+    ServiceCounter best = applications.counter(job).orElse(null);
+    if (best == null || !part.has(Shapes.PACK)) {
+      return part;
+    }
+    Part told = part.withCounter(Optional.of(best));
+    for (String check : List.of("requests", "errors")) {
+      if (best.fit() == Fit.GUESS) {
+        told =
+            told.withCheckKey(
+                check, "proves-health", Value.of(false).because("until service_failed is known"));
+      }
+    }
+    if (best.protocol().isEmpty()) {
+      told = asWeakMatch(told);
+    }
+    for (String check : List.of("restarts", "callers")) {
+      String id = told.idOf(Shapes.PACK, check);
+      if (!id.equals(check)) {
+        told = told.withoutCheck(id, "the same as " + check);
+      }
+    }
+    return told;
+  }
+
+  /** Work may fail because of its content, and may pause, while the service is sound. */
+  private static Part asWeakMatch(Part part) {
+    Value limit =
+        Value.text("80%")
+            .because("only the name of the counter fits; lower this if failures hurt users");
+    return part.withCheckKey(part.idOf(Shapes.PACK, "requests"), "warning", limit)
+        .withCheckKey(part.idOf(Shapes.PACK, "errors"), "warning", Value.text("80%"))
+        .withoutCheck(part.idOf(Shapes.PACK, "traffic"), "its work may pause");
+  }
+
+  /** Adds a check for the protocol that the packs of a service do not rate, if it serves two. */
+  Part withSecondProtocol(Part part) {
+    Job job = part.job();
+    String rated =
+        applications
+            .counter(job)
+            .filter(one -> part.has(Shapes.PACK))
+            .map(ServiceCounter::protocol)
+            .orElse(ServiceCounter.HTTP);
+    ServiceCounter other =
+        applications.counters(job).stream()
+            .filter(one -> one.fit() == Fit.REQUESTS && !one.protocol().equals(rated))
+            .findFirst()
+            .orElse(null);
+    if (other == null
+        || part.packs().stream()
+            .noneMatch(one -> one.checks().contains("requests") && one.kind() == Kind.SERVICE)) {
+      return part;
+    }
+    boolean isCounter = !Selectors.in(other.failed()).isEmpty();
+    Map<String, Value> check = new LinkedHashMap<>();
+    check.put("requests", Value.text(job.limit(other.requests())));
+    check.put("failed", Value.text(isCounter ? job.limit(other.failed()) : other.failed()));
+    check.put("by", Value.text("whole-cluster"));
+    check.put("targets", Value.text(job.limit("count(up)")));
+    check.put("window", Value.text(Pack.WINDOW));
+    check.put("healthy", Value.text("service_errors_healthy"));
+    check.put("warning", Value.text("service_errors_warning"));
+    check.put("critical-from", Value.of(10).because("failures"));
+    return part.withCheck(other.protocol() + "-requests", check);
+  }
+}

@@ -1,0 +1,196 @@
+package dev.panopticon.rules.draft.choose;
+
+import dev.panopticon.rules.draft.pack.Ids;
+import dev.panopticon.rules.draft.pack.Pack;
+import dev.panopticon.rules.draft.pack.Shapes;
+import dev.panopticon.rules.draft.part.Draft;
+import dev.panopticon.rules.draft.part.Family;
+import dev.panopticon.rules.draft.part.Part;
+import dev.panopticon.rules.draft.part.Size;
+import dev.panopticon.rules.draft.part.Value;
+import dev.panopticon.rules.draft.site.Job;
+import dev.panopticon.rules.draft.site.Members;
+import dev.panopticon.rules.draft.site.Site;
+import dev.panopticon.rules.internal.loader.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the families of a draft. Only one source of services is used, so that none is rated
+ * twice:
+ *
+ * <ol>
+ *   <li>the family with calls, such as a service graph or mesh, that knows the most services
+ *   <li>otherwise the families without calls, such as deployments, if one has many members
+ *   <li>otherwise a family whose members are jobs, if there are many
+ * </ol>
+ *
+ * <p>If there are only a few workloads or jobs, the other packs are used, because they know the
+ * expected number of instances.
+ */
+final class Families {
+  private static final int MANY = 20;
+
+  private Families() {}
+
+  /** Returns a draft with families, and without what they rate instead. */
+  static Draft choose(Draft draft) {
+    List<Members> all = draft.site().families();
+    Optional<Members> called = all.stream().filter(Members::areCalled).findFirst();
+    if (called.isPresent()) {
+      return namedAfterMembers(add(draft, called.get(), writers(draft, called.get())));
+    }
+    List<Members> workloads = all.stream().filter(one -> !one.areJobs()).toList();
+    Draft chosen = draft;
+    if (!workloads.isEmpty() && workloads.get(0).names().size() >= MANY) {
+      for (Members members : workloads) {
+        // Two families cannot have a member of the same name.
+        if (chosen.families().stream()
+            .allMatch(other -> Collections.disjoint(other.members().names(), members.names()))) {
+          chosen = add(chosen, members, List.of());
+        }
+      }
+    } else {
+      for (Members members : all.stream().filter(Members::areJobs).toList()) {
+        chosen = addJobs(chosen, members);
+      }
+    }
+    return chosen;
+  }
+
+  private static Draft add(Draft draft, Members members, List<Part> adopted) {
+    Pack pack = members.pack();
+    Draft changed =
+        with(draft, new Family(template(draft, members, adopted), members, List.of()), adopted);
+    String why = "the family of %s.yaml rates this".formatted(pack.name());
+    for (String replaced : pack.hints().replaces()) {
+      String[] path = replaced.split("/", 2);
+      changed =
+          changed.map(
+              one ->
+                  path.length == 2 && one.has(path[0])
+                      ? one.withoutCheck(one.idOf(path[0], path[1]), why)
+                      : one);
+    }
+    return changed;
+  }
+
+  private static Draft with(Draft draft, Family family, List<Part> removed) {
+    return draft
+        .withParts(draft.parts().stream().filter(one -> !removed.contains(one)).toList())
+        .withFamilies(Stream.concat(draft.families().stream(), Stream.of(family)).toList());
+  }
+
+  private static Part template(Draft draft, Members members, List<Part> adopted) {
+    List<String> taken =
+        Stream.concat(draft.parts().stream().map(Part::id), members.names().stream().map(Ids::of))
+            .toList();
+    return Part.of(
+        Ids.free(members.pack().id(), taken),
+        Kind.SERVICE,
+        List.of(members.pack()),
+        adopted.stream().flatMap(one -> one.jobs().stream()).toList());
+  }
+
+  /** Adds a family of jobs, if there are many. It skips the jobs that another part still rates. */
+  private static Draft addJobs(Draft draft, Members found) {
+    Site site = draft.site();
+    List<Part> parts =
+        new ArrayList<>(draft.parts().stream().filter(one -> isMember(one, found, site)).toList());
+    if (parts.size() >= MANY) {
+      // Only a component of its own can be behind a proxy.
+      parts.removeAll(Proxies.backendsAmong(draft.parts(), site));
+    }
+    if (parts.size() < MANY) {
+      return draft;
+    }
+    Part template = withCommonPacks(template(draft, found, parts), parts);
+    Members members = found.withNames(new TreeSet<>(Job.labels(template.jobs())));
+    List<String> others =
+        found.names().stream().filter(name -> !members.names().contains(name)).toList();
+    Optional<String> ignored = found.pack().parameterEndingIn("_ignored");
+    if (ignored.isPresent() && !others.isEmpty()) {
+      template =
+          template.withParameter(
+              ignored.get(), Value.list(others).because("other components rate these"));
+    }
+    if (parts.stream().allMatch(one -> site.arePods(one.jobs()))) {
+      template =
+          template.withKey(
+              "runbook",
+              Value.sentence("First: `kubectl get pods -A | grep ${name}`, then read their logs."));
+    }
+    return with(draft, new Family(template, members, parts), parts);
+  }
+
+  /** The members of a family of jobs keep the other packs that they all have. */
+  private static Part withCommonPacks(Part template, List<Part> members) {
+    List<String> replaced = template.packs().get(0).hints().replaces();
+    Part changed = template;
+    for (Pack pack : members.get(0).packs()) {
+      if (replaced.contains(pack.name())
+          || !members.stream().allMatch(one -> one.has(pack.name()))) {
+        continue;
+      }
+      changed = changed.withPack(pack);
+      Optional<String> job = pack.parameterEndingIn("_job");
+      if (job.isPresent()) {
+        changed = changed.withParameter(job.get(), Value.text("${name}"));
+      }
+      if (pack.declares(pack.about().voters())) {
+        changed =
+            changed.withSize(
+                new Size(
+                    Size.Rule.AT_LEAST,
+                    List.of(pack.about().voters()),
+                    1,
+                    "a removed target is a scale-down"));
+      }
+    }
+    return changed;
+  }
+
+  /** A job stays a part of its own if it has checks that the family would not give it. */
+  private static boolean isMember(Part part, Members members, Site site) {
+    Job job = part.job();
+    return members.pack().hints().replaces().stream().anyMatch(part::has)
+        && part.settings().checks().isEmpty()
+        && site.facts(job).lastSuccesses().isEmpty()
+        && !part.has(Shapes.PACK)
+        && !job.pushes()
+        && job.where().isEmpty()
+        && members.names().contains(job.label());
+  }
+
+  /**
+   * Returns the jobs that only push the series of a family. Those come and go with the traffic, so
+   * they do not show whether the job runs.
+   */
+  private static List<Part> writers(Draft draft, Members members) {
+    return draft.parts().stream()
+        .filter(one -> one.kind() == Kind.UNKNOWN && members.jobs().contains(one.job().label()))
+        .filter(one -> one.job().hasOnlyOwnMetrics())
+        .toList();
+  }
+
+  /** A component with the id of a member adds to it. The job {@code shop/cart} is {@code cart}. */
+  private static Draft namedAfterMembers(Draft draft) {
+    List<Part> parts = new ArrayList<>(draft.parts());
+    for (int i = 0; i < parts.size(); i++) {
+      Part part = parts.get(i);
+      if ((part.kind() == Kind.SERVICE || part.kind() == Kind.UNKNOWN)
+          && !draft.ratesCallsTo(part.id())) {
+        String id = Ids.of(part.job().name().replaceFirst(".*/", ""));
+        if (draft.ratesCallsTo(id) && parts.stream().noneMatch(one -> one.id().equals(id))) {
+          parts.set(i, part.withId(id));
+        }
+      }
+    }
+
+    return draft.withParts(parts);
+  }
+}

@@ -1,0 +1,75 @@
+package dev.panopticon.rules.draft.choose;
+
+import dev.panopticon.rules.draft.pack.Shapes;
+import dev.panopticon.rules.draft.part.Draft;
+import dev.panopticon.rules.draft.part.Part;
+import dev.panopticon.rules.draft.part.Resolver;
+import dev.panopticon.rules.draft.part.Value;
+import dev.panopticon.rules.draft.site.Job;
+import dev.panopticon.rules.draft.site.Metric;
+import dev.panopticon.rules.draft.site.Site;
+import dev.panopticon.rules.internal.loader.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the proxies that no pack knows, by labels that name their backends. */
+final class Proxies {
+
+  private Proxies() {}
+
+  /** Returns the components, with the kind and the check of a proxy where their labels show one. */
+  static Draft mark(Draft draft) {
+    Site site = draft.site();
+    List<Part> parts = draft.parts();
+    Resolver resolver = new Resolver(site);
+    List<Part> marked = new ArrayList<>();
+    for (Part one : parts) {
+      boolean isProxy =
+          (one.kind() == Kind.UNKNOWN || one.has(Shapes.PACK))
+              && site.applications().backendNames(one.job()).stream()
+                  .map(name -> resolver.resolve(name, parts))
+                  .anyMatch(
+                      found ->
+                          !found.contains(one) && found.stream().anyMatch(Part::isApplication));
+      marked.add(withHealth(site, isProxy ? one.withKind(Kind.PROXY) : one));
+    }
+    return draft.withParts(marked);
+  }
+
+  private static Part withHealth(Site site, Part part) {
+    Job job = part.job();
+    for (Metric metric : site.applications().metrics(job)) {
+      List<String> by =
+          site.applications().backendLabels().stream().filter(metric.labels()::contains).toList();
+      if (site.applications().isBackendHealth(metric.name()) && !by.isEmpty() && !job.pushes()) {
+        Map<String, Value> check =
+            UnknownJobs.check("Backends", job.limit(metric.name()), Value.ALL_OR_ANY);
+        check.put("healthy", Value.text("value >= 1"));
+        check.put("fault", Value.text("cannot reach its backends"));
+        check.put("symptom", Value.of(true));
+        check.put("by", Value.text(by.get(0)));
+        check.put("fold", Value.text("max"));
+        check.put("voters", Value.text("any"));
+        check.put("for", Value.of(Duration.ofMinutes(1)));
+        return part.withCheck("backends", check);
+      }
+    }
+    return part;
+  }
+
+  /** Returns the components that are clearly a backend of a proxy among them. */
+  static List<Part> backendsAmong(List<Part> all, Site site) {
+    Resolver resolver = new Resolver(site);
+    List<Part> services = all.stream().filter(Part::isApplication).toList();
+    List<Part> found = new ArrayList<>();
+    for (Part proxy : all.stream().filter(one -> one.kind() == Kind.PROXY).toList()) {
+      resolver.backends(proxy).stream()
+          .map(backend -> resolver.resolve(backend, services))
+          .filter(matches -> matches.size() == 1)
+          .forEach(found::addAll);
+    }
+    return found;
+  }
+}

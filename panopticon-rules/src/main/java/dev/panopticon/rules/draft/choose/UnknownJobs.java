@@ -1,0 +1,131 @@
+package dev.panopticon.rules.draft.choose;
+
+import dev.panopticon.core.text.Names;
+import dev.panopticon.rules.draft.pack.Ids;
+import dev.panopticon.rules.draft.pack.Shapes;
+import dev.panopticon.rules.draft.part.Draft;
+import dev.panopticon.rules.draft.part.Part;
+import dev.panopticon.rules.draft.part.Selection;
+import dev.panopticon.rules.draft.part.Size;
+import dev.panopticon.rules.draft.part.Value;
+import dev.panopticon.rules.draft.site.Job;
+import dev.panopticon.rules.draft.site.Site;
+import dev.panopticon.rules.draft.site.Target;
+import dev.panopticon.rules.internal.loader.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Creates parts for the jobs that have no known metrics. They only check that the targets run. An
+ * application also gets the pack for services, so that a status says that it lacks a counter.
+ */
+final class UnknownJobs {
+  private static final String CONNECTION = "answers";
+  private static final Value HOLD = Value.of(Duration.ofMinutes(1));
+
+  private UnknownJobs() {}
+
+  /** Returns a draft with one more part for each job that it does not rate. */
+  static Draft add(Draft known) {
+    Site site = known.site();
+    List<Part> parts = new ArrayList<>(known.parts());
+    parts.replaceAll(one -> one.has(Shapes.PACK) ? withConnection(one, site) : one);
+    Set<String> ids = parts.stream().map(Part::id).collect(Collectors.toCollection(HashSet::new));
+    for (Job job : site.jobs()) {
+      if (site.inventory().leftOut().contains(job.label())
+          || known.parts().stream().anyMatch(one -> one.rates(job, site))) {
+        continue;
+      }
+      String id = Ids.free(Ids.ofUnknownJob(job.name()), ids);
+      ids.add(id);
+      Part part = withSize(Part.of(id, Kind.UNKNOWN, List.of(), List.of(job)), site);
+      boolean isApplication =
+          !job.pushes()
+              && site.facts(job).connection().isEmpty()
+              && site.applications().mayBeApplication(job);
+      parts.add(
+          isApplication
+              ? asApplication(part, site)
+              : withConnection(withPresence(part, site), site));
+    }
+    return known.withParts(parts);
+  }
+
+  private static Part withSize(Part part, Site site) {
+    List<Target> targets = site.targets(part.jobs());
+    Selection selection = Selections.of(site, part.jobs());
+    if (part.job().pushes() && targets.stream().anyMatch(target -> target.instance().isEmpty())) {
+      return part.withSize(Size.NONE.withNumber(1, ""))
+          .withSelection(selection.withBy(List.of("job"), "its series have no label instance"));
+    }
+    Part selected = part.withSelection(Selections.identifying(selection, site, targets));
+    // Pods come and go with releases, so their earlier number means nothing.
+    return site.arePods(part.jobs()) || part.job().pushes()
+        ? SizeChoice.minimum(selected, site, List.of())
+        : SizeChoice.counted(selected, site, Size.Rule.EXACTLY, List.of());
+  }
+
+  private static Part asApplication(Part part, Site site) {
+    return part.withPacks(site.applications().pack().stream().toList())
+        .withSize(part.size().withRule(Size.Rule.AT_LEAST))
+        .withParameter("service_job", Value.name(part.job().label()));
+  }
+
+  /** Adds the check that its instances are there. */
+  private static Part withPresence(Part plain, Site site) {
+    Job job = plain.job();
+    Part part =
+        plain
+            .withKey("for", HOLD.because("a restart takes less"))
+            .withKey(
+                "runbook",
+                Value.sentence(
+                    "First: read the log of %s on the instance that is named."
+                        .formatted(plain.id())));
+    Value combine = Value.ALL_OR_ANY.because("one instance is enough to serve");
+    if (hasUp(job, site)) {
+      return part.withKey("jobs", Value.name(job.label())).withCheckKey("up", "combine", combine);
+    }
+    String by = site.inventory().machineLabel().map(label -> ", " + Names.label(label)).orElse("");
+    String query = "group by (job, instance%s) (%s)".formatted(by, job.limit(job.presence()));
+    return job.usesGateway() ? part : part.withCheck("up", check("Pushes", query, combine));
+  }
+
+  private static Part withConnection(Part part, Site site) {
+    Optional<String> metric = site.facts(part.job()).connection();
+    if (metric.isEmpty()) {
+      return part;
+    }
+    Part changed =
+        part.withCheck(
+            CONNECTION,
+            check(
+                "Connection from the exporter",
+                part.job().limit(Names.selector(metric.get())),
+                Value.ALL_OR_ANY));
+    return part.isApplication() ? changed.withCheckKey(CONNECTION, "for", HOLD) : changed;
+  }
+
+  /** The source answers {@code up} from {@code target_info} for instances that push it. */
+  private static boolean hasUp(Job job, Site site) {
+    return !job.pushes()
+        || (job.presence().equals(Job.TARGET_INFO)
+            && site.targets(List.of(job)).stream().noneMatch(one -> one.instance().isEmpty()));
+  }
+
+  static Map<String, Value> check(String title, String query, Value combine) {
+    Map<String, Value> check = new LinkedHashMap<>();
+    check.put("title", Value.text(title));
+    check.put("query", Value.text(query));
+    check.put("healthy", Value.text("value == 1"));
+    check.put("combine", combine);
+    return check;
+  }
+}

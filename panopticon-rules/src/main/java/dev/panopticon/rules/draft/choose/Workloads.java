@@ -1,0 +1,310 @@
+package dev.panopticon.rules.draft.choose;
+
+import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.promql.StoreLimits;
+import dev.panopticon.rules.draft.pack.Ids;
+import dev.panopticon.rules.draft.pack.Pack;
+import dev.panopticon.rules.draft.pack.Pack.Parameter;
+import dev.panopticon.rules.draft.part.Count;
+import dev.panopticon.rules.draft.part.Draft;
+import dev.panopticon.rules.draft.part.Family;
+import dev.panopticon.rules.draft.part.Part;
+import dev.panopticon.rules.draft.part.Size;
+import dev.panopticon.rules.draft.part.Value;
+import dev.panopticon.rules.draft.site.Job;
+import dev.panopticon.rules.draft.site.KnownWorkloads;
+import dev.panopticon.rules.draft.site.Site;
+import dev.panopticon.rules.draft.site.Target;
+import dev.panopticon.rules.internal.loader.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Lets Kubernetes say how many instances there should be, if the server has kube-state-metrics.
+ * What runs on each node expects no number of nodes. What runs as a workload gets the checks of
+ * that workload, so that both are one cause.
+ */
+final class Workloads {
+
+  private static final String AVAILABLE =
+      "kube_deployment_status_replicas_available{namespace!~\"${kubernetes_ignored}\"}";
+  private static final String WANTED = "kube_deployment_spec_replicas{deployment=~\"${%s}\"}";
+  private static final String UNSCRAPED =
+      "sum(min_over_time(kube_daemonset_status_number_ready{%s}[5m]))"
+          + " - on () group_right () count by (job) (up{%s})";
+
+  private static final String LISTED = "a minimum; Kubernetes lists them";
+  private static final String SCRAPED = "scraped";
+  private static final String VOTERS = "voters";
+
+  /** The names are part of queries. */
+  private static final int MAX_LIST_LENGTH = StoreLimits.MAX_QUERY_BYTES / 2;
+
+  private final Site site;
+
+  /** The packs for the pods of a component, by their {@code adds-to}. */
+  private final Map<String, Pack> additions = new HashMap<>();
+
+  private final KnownWorkloads known;
+
+  private Workloads(Site site) {
+    this.site = site;
+    this.known = site.workloads();
+    site.catalogue().packs().forEach(one -> additions.putIfAbsent(one.hints().addsTo(), one));
+  }
+
+  /** Returns a draft whose parts have the sizes that Kubernetes leaves them. */
+  static Draft apply(Draft draft) {
+    // The component that rates all deployments also reports it if kube-state-metrics is down.
+    if (!draft.site().workloads().hasNodes()
+        || draft.parts().stream().allMatch(one -> ratedApart(one).isEmpty())) {
+      return draft;
+    }
+    return new Workloads(draft.site()).join(draft);
+  }
+
+  private Draft join(Draft draft) {
+    List<Part> parts = draft.parts();
+    Set<String> ids = parts.stream().map(Part::id).collect(Collectors.toSet());
+    Set<Workload> found = new HashSet<>();
+    int length = 0;
+    List<Part> changed = new ArrayList<>();
+    for (Part part : parts) {
+      List<Target> targets = site.targets(part.jobs());
+      String namespace = Target.common(targets, Target::namespace).orElse("");
+      Workload workload = Target.workload(targets).orElseGet(() -> new Workload(namespace, "", ""));
+      String name = workload.name();
+      List<Workload> all = deployments(name);
+      Part own = withoutNodeCount(withoutReplacedChecks(part));
+      if (all.contains(workload)
+          && part.size().scales()
+          && canJoin(part, "deployments")
+          && length < MAX_LIST_LENGTH
+          && found.add(workload)) {
+        length += name.length() + 1;
+        own = withDeployment(part, workload);
+        if (all.size() > 1) {
+          own =
+              own.withSelection(
+                  own.selection().withWhere(Selections.inNamespaces(own.jobs(), targets)));
+        }
+      } else if ((own.kind() == Kind.STORE || workload.is(Workload.STATEFUL_SET))
+          && canJoin(own, "workloads")) {
+        own = withReadyPods(own, targets);
+      }
+      // A component with the id of a member adds to it, in all namespaces of that member.
+      boolean isOnly = known.named(name).equals(List.of(workload));
+      String id = Ids.of(isOnly ? name : name + "-" + namespace);
+      boolean hasPods =
+          own.size().scales() || (own.kind() == Kind.STORE && !KnownWorkloads.isExporter(workload));
+      boolean isRenamed =
+          isMember(draft, name) && (isOnly ? hasPods : own.id().equals(Ids.of(name)));
+      changed.add(isRenamed && ids.add(id) ? own.withId(id) : own);
+    }
+    // Other packs skip a deployment by its name, so each one of that name must have a component.
+    Set<String> rated = new TreeSet<>(found.stream().map(Workload::name).toList());
+    rated.removeIf(name -> !found.containsAll(deployments(name)));
+    Set<String> excluded = new TreeSet<>();
+    rated.stream()
+        .filter(name -> isMember(draft, name))
+        .map(Ids::of)
+        .filter(ids::add)
+        .forEach(excluded::add);
+    Value names = Value.list(rated).because("their own components rate these deployments");
+    changed.replaceAll(
+        one ->
+            ratedApart(one)
+                .filter(name -> !rated.isEmpty())
+                .map(
+                    name ->
+                        (site.isOneNamespace()
+                                ? one
+                                : one.withCheck("namesakes", namesakes(name, found)))
+                            .withParameter(name, names))
+                .orElse(one));
+    return draft.withParts(changed).withExclusions(excluded);
+  }
+
+  /**
+   * Returns the check for later deployments that only share their name with one that has a
+   * component.
+   */
+  private static Map<String, Value> namesakes(String parameter, Set<Workload> rated) {
+    Map<String, Set<String>> byNamespace = new TreeMap<>();
+    rated.forEach(
+        one ->
+            byNamespace.computeIfAbsent(one.namespace(), key -> new TreeSet<>()).add(one.name()));
+    StringBuilder query = new StringBuilder(WANTED.formatted(parameter));
+    byNamespace.forEach(
+        (namespace, names) -> {
+          String known =
+              " unless kube_deployment_spec_replicas{%s,%s}"
+                  .formatted(
+                      new LabelMatcher("namespace", List.of(namespace)),
+                      new LabelMatcher("deployment", List.copyOf(names)));
+          // Those that do not fit are rated twice, which still gives one cause.
+          query.append(query.length() + known.length() < MAX_LIST_LENGTH / 2 ? known : "");
+        });
+    Map<String, Value> check = new LinkedHashMap<>();
+    check.put("title", Value.text("Deployments of these names in other namespaces"));
+    check.put("fault", Value.text("have a deployment without pods"));
+    check.put(
+        "queries",
+        new Value.Fields(
+            new TreeMap<>(
+                Map.of(
+                    "available", Value.text(AVAILABLE), "wanted", Value.text(query.toString())))));
+    check.put("by", Value.names(List.of("namespace", "deployment")));
+    check.put("join-on", Value.names(List.of("instance", "namespace", "deployment")));
+    check.put(VOTERS, Value.of(0));
+    check.put("absent", Value.of(0));
+    check.put("healthy", Value.text("available > 0 || wanted == 0"));
+    check.put("combine", Value.text("worst"));
+    check.put("for", Value.of(Duration.ofMinutes(5)));
+    return check;
+  }
+
+  private List<Workload> deployments(String name) {
+    return known.named(name).stream().filter(one -> one.is(Workload.DEPLOYMENT)).toList();
+  }
+
+  /** Returns the parameter for the deployments that a component leaves to others. */
+  private static Optional<String> ratedApart(Part part) {
+    return part.parameter(one -> one.name().endsWith("_rated_apart")).map(Parameter::name);
+  }
+
+  /**
+   * Returns whether a component can have the checks of a workload. Its {@code where} must not have
+   * labels that would be required of kube-state-metrics in vain.
+   */
+  private boolean canJoin(Part part, String addsTo) {
+    Set<String> labels = part.job().where().keySet();
+    return additions.containsKey(addsTo)
+        && part.jobs().size() == 1
+        && !part.job().pushes()
+        && !part.job().listsInstances()
+        && (part.selection().where().isEmpty()
+            || (!labels.isEmpty()
+                && labels.stream()
+                    .allMatch(one -> Coverage.NAMESPACE.contains(one) || Workload.lacksLabel(one))))
+        && site.targets(part.jobs()).stream().noneMatch(one -> one.namespace().isEmpty());
+  }
+
+  private Part withReadyPods(Part part, List<Target> targets) {
+    List<Workload> measured =
+        targets.stream()
+            .flatMap(one -> new MeasuredWorkloads(known).measuredBy(one).stream())
+            .distinct()
+            .toList();
+    if (measured.stream().map(Workload::namespace).distinct().count() != 1) {
+      return part;
+    }
+    String namespace = measured.get(0).namespace();
+    boolean isGuess = Target.workload(targets).filter(KnownWorkloads::isExporter).isPresent();
+    Part joined =
+        part.withPack(Objects.requireNonNull(additions.get("workloads")))
+            .withParameter(
+                "workloads",
+                Value.list(measured.stream().map(Workload::name).toList())
+                    .because(isGuess ? "a guess at what its exporter measures" : ""))
+            .withWorkloads(measured)
+            .withParameter("workload_namespace", Value.name(namespace))
+            .withCheckKey(
+                "ready-pods",
+                VOTERS,
+                Value.of(0).because("a dead kube-state-metrics is reported once"));
+    return isGuess && part.kind() == Kind.STORE
+        ? joined.withKey(
+            "title",
+            Value.name(
+                PackParameters.title(part.packs().get(0), measured.get(0).name(), namespace)))
+        : joined;
+  }
+
+  private Part withDeployment(Part part, Workload deployment) {
+    String job = part.job().label();
+    Part joined =
+        part.withPack(Objects.requireNonNull(additions.get("deployments")))
+            .withWorkloads(List.of(deployment))
+            .withParameter("deployment", Value.name(deployment.name()))
+            .withParameter("deployment_job", Value.name(job));
+    if (part.kind() != Kind.SERVICE && part.kind() != Kind.UNKNOWN) {
+      // Others need a proxy or a name server, even if it was scaled to zero.
+      return withMinimum(joined, Size.Rule.AT_LEAST, LISTED);
+    }
+    return withMinimum(joined, Size.Rule.AS_DEPLOYED, "");
+  }
+
+  /** An added pack may rate something better than its base pack can with plain selectors. */
+  private static Part withoutReplacedChecks(Part part) {
+    Part changed = part;
+    for (Pack added : part.packs().stream().filter(Pack::isAddition).toList()) {
+      for (String check : added.hints().disable()) {
+        changed = changed.withoutCheck(check, added.hints().reason());
+      }
+    }
+    return changed;
+  }
+
+  /** A node that has died is still listed, and its targets are still scraped. */
+  private Part withoutNodeCount(Part part) {
+    Optional<String> nodes =
+        part.parameter(one -> one.foundBy().startsWith("count(kube_node_info"))
+            .map(Parameter::name);
+    if (nodes.isPresent()) {
+      return part.size().parameters().contains(nodes.get())
+          ? withMinimum(part, part.size().rule(), LISTED)
+          : part.withCounts(
+                  part.counts().stream()
+                      .filter(count -> !count.parameter().equals(nodes.get()))
+                      .toList())
+              .withParameter(nodes.get(), Value.of(1).because(LISTED));
+    }
+    if (part.kind() != Kind.MACHINES
+        || part.size().parameters().size() != 1
+        || !site.targets(part.jobs()).stream().allMatch(Target::isPod)) {
+      return part;
+    }
+    List<String> names =
+        Target.values(
+            site.targets(part.jobs()),
+            target -> target.labels().value("pod").replaceFirst("-[a-z0-9]+$", ""));
+    String query =
+        UNSCRAPED.formatted(
+            new LabelMatcher("daemonset", names), new LabelMatcher("job", Job.labels(part.jobs())));
+    return withMinimum(part, Size.Rule.AT_LEAST, LISTED)
+        .withCheckKey(SCRAPED, "title", Value.text("Pods of the daemon set that are not scraped"))
+        .withCheckKey(SCRAPED, "query", Value.text(query))
+        .withCheckKey(SCRAPED, "by", Value.text("job"))
+        .withCheckKey(SCRAPED, VOTERS, Value.of(0))
+        .withCheckKey(SCRAPED, "healthy", Value.text("value <= 0"))
+        .withCheckKey(SCRAPED, "else", Value.text("warning"))
+        .withCheckKey(SCRAPED, "for", Value.of(Duration.ofMinutes(5)));
+  }
+
+  /** Returns a part that expects at least one instance, and counts none. */
+  private static Part withMinimum(Part part, Size.Rule rule, String why) {
+    return part.withSize(part.size().withRule(rule).withNumber(1, why))
+        .withCounts(part.counts().stream().filter(count -> count.use() != Count.Use.SIZE).toList());
+  }
+
+  /** Returns whether a family of workloads has a member of this name. */
+  private static boolean isMember(Draft draft, String name) {
+    return draft.families().stream()
+        .map(Family::members)
+        .anyMatch(one -> !one.pack().findsCalls() && one.names().contains(name));
+  }
+}

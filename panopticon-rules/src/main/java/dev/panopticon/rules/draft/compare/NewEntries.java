@@ -1,0 +1,99 @@
+package dev.panopticon.rules.draft.compare;
+
+import dev.panopticon.core.evidence.Position;
+import dev.panopticon.rules.draft.part.Draft;
+import dev.panopticon.rules.draft.part.Edge;
+import dev.panopticon.rules.draft.part.Links;
+import dev.panopticon.rules.draft.part.Part;
+import dev.panopticon.rules.draft.part.Value;
+import dev.panopticon.rules.draft.print.DraftText;
+import dev.panopticon.rules.draft.print.PartKeys;
+import dev.panopticon.rules.draft.print.ValueText;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Prints the components of a draft with the ids and stacks of an existing cluster file. */
+record NewEntries(Draft draft, WrittenFile file, Counterparts counterparts) {
+
+  /** Returns the entries for the jobs that are new, each after an empty line. */
+  List<String> added() {
+    return counterparts.wanted().stream()
+        .filter(
+            one -> counterparts.ids().containsKey(one.id()) && counterparts.of(one.id()) == null)
+        .flatMap(one -> Stream.concat(Stream.of(""), text(one).stream()))
+        .toList();
+  }
+
+  List<String> text(Part part) {
+    Map<String, Value> shared = PartKeys.parameters(part, draft.site());
+    shared
+        .entrySet()
+        .removeIf(one -> !ValueText.of(one.getValue()).equals(file.parameters().get(one.getKey())));
+    Part placed =
+        part.withId(counterparts.ids().getOrDefault(part.id(), part.id())).withLinks(links(part));
+    List<String> stacks = stacksOfNeighbours(part);
+    if (stacks.size() > 1) {
+      placed =
+          placed.withKey("stack", Value.names(stacks).because("keep those that it belongs to"));
+    }
+    return DraftText.entry(placed, draft.site(), shared.keySet());
+  }
+
+  /** Returns the links of a part, with the ids and stacks of the file. */
+  Links links(Part part) {
+    List<String> stacks = stacksOfNeighbours(part);
+    return new Links(stacks.isEmpty() ? part.links().stacks() : stacks, proxies(part), edges(part));
+  }
+
+  /** The user may have renamed or divided a stack, so a component joins those of its neighbours. */
+  private List<String> stacksOfNeighbours(Part part) {
+    return counterparts.wanted().stream()
+        .filter(one -> one.isApplication() && one.links().stacks().equals(part.links().stacks()))
+        .flatMap(
+            one ->
+                Stream.ofNullable(counterparts.of(one.id())).filter(old -> !old.lacksLabelOf(one)))
+        .flatMap(old -> old.part().links().stacks().stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the proxies of a service with the ids of the file, if they have checks by backend. */
+  private Map<String, Map<String, List<String>>> proxies(Part part) {
+    Map<String, Map<String, List<String>>> proxies = new TreeMap<>();
+    part.links()
+        .proxies()
+        .forEach(
+            (proxy, labels) -> {
+              String id = counterparts.ids().get(proxy);
+              WrittenPart old = counterparts.of(proxy);
+              if (id != null && (old == null || old.hasBackends())) {
+                proxies.put(id, labels);
+              }
+            });
+    return proxies;
+  }
+
+  /** Returns the dependencies of a component, with the ids of the file. */
+  private Map<String, Edge> edges(Part part) {
+    Map<String, Edge> edges = new LinkedHashMap<>();
+    part.links()
+        .edges()
+        .forEach((to, impact) -> edges.put(counterparts.ids().getOrDefault(to, ""), impact));
+    edges.keySet().removeIf(id -> id.isEmpty() || id.equals(counterparts.ids().get(part.id())));
+    // No guess follows for a store that has no stack.
+    for (Part store : counterparts.wanted()) {
+      WrittenPart old = counterparts.of(store.id());
+      if (part.isApplication()
+          && store.isStore(draft.site())
+          && old != null
+          && old.part().links().stacks().isEmpty()
+          && Position.overlap(part.links().stacks(), store.links().stacks())) {
+        edges.putIfAbsent(old.id(), Edge.GUESS);
+      }
+    }
+    return edges;
+  }
+}

@@ -1,0 +1,207 @@
+package dev.panopticon.rules.draft.link;
+
+import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.text.Text;
+import dev.panopticon.rules.draft.pack.Words;
+import dev.panopticon.rules.draft.part.Draft;
+import dev.panopticon.rules.draft.part.Family;
+import dev.panopticon.rules.draft.part.Links;
+import dev.panopticon.rules.draft.part.Part;
+import dev.panopticon.rules.draft.part.Value;
+import dev.panopticon.rules.draft.site.Job;
+import dev.panopticon.rules.draft.site.Members;
+import dev.panopticon.rules.draft.site.Site;
+import dev.panopticon.rules.internal.loader.Kind;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the target label that divides a site into stacks, and gives each component its stack. */
+final class StackLabel {
+  private static final String DEFAULT = "main";
+
+  /** With more stores or services in one stack, guesses will often be wrong. */
+  private static final int LARGE = 10;
+
+  private final Site site;
+  private final List<Part> parts;
+  private final List<Job> services;
+  private final String label;
+
+  /** The stacks that have a service. */
+  private final Set<String> stacks;
+
+  private final Set<String> called;
+
+  /** The further stacks that use a store or proxy, by its id. */
+  private final Map<String, Set<String>> guests = new HashMap<>();
+
+  StackLabel(Draft draft) {
+    this.called = draft.familyOfCalls().map(one -> one.members().namespaces()).orElse(Set.of());
+    this.site = draft.site();
+    this.parts = draft.withReplaced();
+    this.services = jobs(Part::isApplication);
+    Stream<String> unusual =
+        site.targets(services).stream()
+            .flatMap(target -> target.labels().asMap().keySet().stream())
+            .distinct()
+            .sorted()
+            .filter(name -> !Words.PLACE_LABELS.matcher(name).matches() && groupsJobs(name));
+    // A label with a single value is used too, so that the stack keeps its name when a second one
+    // comes.
+    this.label =
+        Stream.of(
+                Words.STACK_LABELS.stream()
+                    .filter(name -> values(name, services).size() > 1 && isOnMost(name)),
+                Stream.of("namespace").filter(name -> called.size() > 1),
+                unusual,
+                Words.STACK_LABELS.stream().filter(this::isOnMost))
+            .flatMap(names -> names)
+            .findFirst()
+            .orElse("");
+    this.stacks = values(label, services);
+    if (label.contains("namespace")) {
+      stacks.addAll(called);
+    }
+  }
+
+  void share(Part part, Collection<String> with) {
+    guests.computeIfAbsent(part.id(), id -> new TreeSet<>()).addAll(with);
+  }
+
+  /**
+   * Shares a store with the stacks that have none of its kind, if it has only tools beside it. They
+   * have no users, or there is just one, and several other stacks have no store at all.
+   */
+  void shareStores(Predicate<Part> hasUsers) {
+    int total = stores(parts).size();
+    for (List<Part> group : groupsWithStores()) {
+      boolean isCentral =
+          stacks.size() > 2
+              && stores(group).size() == total
+              && group.stream().filter(Part::isApplication).count() == 1;
+      if (isCentral || group.stream().noneMatch(hasUsers)) {
+        for (Part store : stores(group)) {
+          Set<String> lacking = new TreeSet<>(stacks);
+          parts.stream().filter(store::isSameSystem).map(this::values).forEach(lacking::removeAll);
+          share(store, lacking);
+        }
+      }
+    }
+  }
+
+  /** Returns the parts of each stack that has stores which other stacks might use. */
+  List<List<Part>> groupsWithStores() {
+    Map<String, List<Part>> groups = new TreeMap<>();
+    for (Part part : parts) {
+      of(part).forEach(name -> groups.computeIfAbsent(name, key -> new ArrayList<>()).add(part));
+    }
+    groups
+        .keySet()
+        .removeIf(name -> stacks.size() < 2 || !stacks.contains(name) || called.contains(name));
+    return groups.values().stream().filter(group -> !stores(group).isEmpty()).toList();
+  }
+
+  private List<Part> stores(List<Part> among) {
+    return among.stream().filter(one -> one.isStore(site)).toList();
+  }
+
+  private List<Job> jobs(Predicate<Part> which) {
+    return parts.stream().filter(which).flatMap(one -> one.jobs().stream()).toList();
+  }
+
+  private boolean isOnMost(String name) {
+    return 2
+            * services.stream().filter(job -> !values(name, List.of(job)).contains(DEFAULT)).count()
+        >= Math.max(1, services.size());
+  }
+
+  /**
+   * Returns whether no service has two values of a label, and two values have a service and a store
+   * or proxy.
+   */
+  private boolean groupsJobs(String name) {
+    Set<String> groups = values(name, services);
+    groups.retainAll(
+        values(name, jobs(one -> one.kind() == Kind.STORE || one.kind() == Kind.PROXY)));
+    groups.remove(DEFAULT);
+    return groups.size() > 1
+        && isOnMost(name)
+        && services.stream().allMatch(job -> values(name, List.of(job)).size() <= 1);
+  }
+
+  private Set<String> values(String name, List<Job> jobs) {
+    return site.targets(jobs).stream()
+        .map(target -> target.labels().value(name))
+        .map(value -> value.isEmpty() ? DEFAULT : value.replaceAll("[^\\p{L}\\p{N}_.-]+", "-"))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** A store is in the namespace of its workload, which need not be that of its exporter. */
+  private Set<String> values(Part part) {
+    return !part.workloads().isEmpty() && label.contains("namespace")
+        ? new TreeSet<>(Set.of(part.workloads().get(0).namespace()))
+        : values(label, part.jobs());
+  }
+
+  /** Returns the stacks of a component. A group without a service is shared by all. */
+  List<String> of(Part part) {
+    Set<String> own = values(part);
+    // These serve other namespaces than the one in which they run.
+    boolean isShared =
+        label.contains("namespace")
+            && (part.kind() == Kind.PROBE || part.kind() == Kind.MACHINES || part.isUsedByPods());
+    boolean lacksLabel = !part.isApplication() && own.contains(DEFAULT);
+    if (label.isEmpty()) {
+      return List.of(DEFAULT);
+    }
+    boolean isEverywhere =
+        own.addAll(guests.getOrDefault(part.id(), Set.of())) && own.equals(stacks);
+    return isShared || isEverywhere || lacksLabel || own.isEmpty() || !stacks.containsAll(own)
+        ? List.of(Position.ALL)
+        : List.copyOf(own);
+  }
+
+  /** Returns a family whose members are each in the stack that their label names. */
+  Family place(Family family) {
+    Part template = family.template();
+    Members members = family.members();
+    Set<String> namespaces = members.areJobs() ? Set.of() : members.namespaces();
+    boolean isByNamespace = label.contains("namespace") && !namespaces.isEmpty();
+    Set<String> all = new TreeSet<>(isByNamespace ? stacks : of(template));
+    if (isByNamespace) {
+      // A stateful set in a namespace without services is probably a shared store.
+      all.addAll(template.has("kubernetes-stateful-sets") ? Set.of(Position.ALL) : namespaces);
+    }
+    Value each =
+        Value.field(
+            "labels", Value.name(isByNamespace ? Members.namespaceLabel(members.pack()) : label));
+    Part service =
+        template
+            .withLinks(Links.NONE.withStacks(List.copyOf(all)))
+            .withKey("init", Value.field("kind", Value.text("service")));
+    return family.withTemplate(
+        isByNamespace || all.size() > 1 ? service.withKey("each", each) : service);
+  }
+
+  /** Says how the site was divided, or how to divide a large one. */
+  Optional<String> summary() {
+    if (stacks.size() > 1) {
+      return Optional.of(
+          "stacks, by the label %s: %s".formatted(label, Text.list(List.copyOf(stacks), LARGE)));
+    }
+    long stores = parts.stream().filter(one -> one.kind() == Kind.STORE).count();
+    return Optional.of(
+            "all is one stack, so any store can be blamed for any service; to divide it, edit `stack` in the file, or give the targets a label such as team")
+        .filter(advice -> stores > 1 && Math.max(stores, services.size()) > LARGE);
+  }
+}

@@ -1,0 +1,309 @@
+package dev.panopticon.rules.draft.print;
+
+import dev.panopticon.core.sample.VisibleText;
+import dev.panopticon.rules.draft.pack.Pack;
+import dev.panopticon.rules.draft.pack.Shapes;
+import dev.panopticon.rules.draft.part.Draft;
+import dev.panopticon.rules.draft.part.Edge;
+import dev.panopticon.rules.draft.part.Family;
+import dev.panopticon.rules.draft.part.Part;
+import dev.panopticon.rules.draft.part.Size;
+import dev.panopticon.rules.draft.part.Value;
+import dev.panopticon.rules.draft.site.Site;
+import dev.panopticon.rules.internal.loader.Kind;
+import dev.panopticon.rules.internal.loader.UnratedJobs;
+import dev.panopticon.rules.internal.yaml.YamlValues;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Prints a draft as a cluster file, with comments that say what to change. */
+public final class DraftText {
+  public static final String DOWNGRADE =
+      """
+      # A store that fails while the services are seen to work without it is only a warning for the cluster.
+      downgrade-unneeded: true
+      """;
+
+  private static final String MAY_BE_DOWN =
+      """
+      # The targets that may be down, such as new ones. Checks whose `voters` is a minimum take them for removed.
+      may-be-down: |-
+      """;
+
+  private static final String IGNORED =
+      "# Each status names the jobs that have no rules. Add them with `panopticon init --update`, or list them here.\n";
+
+  private static final String HEAD =
+      """
+      # Written by `panopticon init`; now yours to edit. `panopticon explain` shows every check, and which line to change.
+      panopticon: 1
+      cluster: %s
+      """;
+
+  private static final String COMPONENTS =
+      """
+      # Each component gets its checks from the rule packs that it `extends`. `with` has the jobs and the expected numbers
+      # of instances. A missing instance counts as lost, so keep the numbers up to date.
+      # Each service is guessed to need the stores and services of its `stack`. Correct a guess under `depends-on`: `hard` if
+      # it cannot work without the other, `soft` if it can, or `none` if it does not use it.
+      """;
+
+  private static final String FAMILY =
+      "# A family: it has a member for each service in the data. A component with the id of a member adds to it.";
+
+  private static final String EXAMPLE =
+      """
+      # A check of your own looks like this; only you know what is good enough:
+      # queue:
+      #   title: Length of the queue
+      #   query: queue_length
+      #   healthy: value < 100
+      """;
+
+  private static final String COUNTER =
+      """
+      # service_requests: my_requests_total   # fill in its counter of requests, jobs or messages
+      # service_failed: code=~"5.."           # and those that failed, or a counter of failures
+      """;
+
+  private static final int MAX_WIDTH = 100;
+
+  /** With more components, the file leaves out empty lines and values that are the default. */
+  private static final int MAX_SPACIOUS = 25;
+
+  private final StringBuilder text = new StringBuilder();
+
+  private final Site site;
+  private boolean isCompact;
+
+  private DraftText(Site site) {
+    this.site = site;
+  }
+
+  /** Returns the cluster file. */
+  public static String file(String cluster, Draft draft) {
+    return new DraftText(draft.site()).print(cluster, draft);
+  }
+
+  /** Returns the entry of one component, without the parameters that the file sets for all. */
+  public static List<String> entry(Part part, Site site, Set<String> shared) {
+    DraftText text = new DraftText(site);
+    text.component(part, shared);
+    return text.text.toString().lines().toList();
+  }
+
+  /** Returns the lines under {@code override} that add dependencies to a component. */
+  public static List<String> override(String id, Map<String, Edge> edges, Site site) {
+    DraftText text = new DraftText(site);
+    text.line(1, id + ":");
+    text.section(2, "depends-on", PartKeys.edges(edges));
+    return text.text.toString().lines().toList();
+  }
+
+  /** Returns the line that names the label of machines. */
+  public static String hostLabel(String label) {
+    return "host-label: "
+        + ValueText.line(Value.name(label).because("several machines have the same `instance`"));
+  }
+
+  private void mayBeDown(Draft draft) {
+    boolean mayGrow =
+        draft.parts().stream().anyMatch(Part::isApplication) || !draft.families().isEmpty();
+    String query =
+        Stream.concat(
+                draft.parts().stream().flatMap(part -> part.packs().stream()),
+                site.applications().pack().filter(pack -> mayGrow).stream())
+            .map(pack -> pack.hints().mayBeDown())
+            .filter(one -> !one.isEmpty())
+            .distinct()
+            .collect(Collectors.joining("\nor "));
+    if (!query.isEmpty()) {
+      text.append('\n').append(MAY_BE_DOWN);
+      query.lines().forEach(line -> line(1, line));
+    }
+  }
+
+  private String print(String cluster, Draft draft) {
+    text.append(HEAD.formatted(cluster));
+    if (!site.where().isEmpty()) {
+      Map<String, String> labels = new TreeMap<>(site.where());
+      labels.replaceAll((label, value) -> YamlValues.name(value));
+      line(0, "where: " + YamlValues.map(labels));
+    }
+    site.inventory().machineLabel().ifPresent(label -> line(0, hostLabel(label)));
+    if (draft.hasServices()) {
+      text.append('\n').append(DOWNGRADE);
+    }
+    text.append('\n').append(IGNORED);
+    line(0, UnratedJobs.IGNORED, Value.list(site.inventory().leftOut()));
+    mayBeDown(draft);
+    Map<String, Value> shared = sharedParameters(draft.parts());
+    if (!shared.isEmpty()) {
+      text.append('\n');
+      section(0, "parameters", shared);
+    }
+    text.append('\n').append(COMPONENTS);
+
+    isCompact = draft.parts().size() > MAX_SPACIOUS;
+    text.append(isCompact ? "components:\n" : "components:");
+    for (Family family : draft.families()) {
+      text.append('\n');
+      line(1, FAMILY);
+      component(family.template(), Set.of());
+    }
+    Value off =
+        Value.field("enabled", Value.of(false))
+            .because("each of its namespaces has a component below");
+    draft.exclusions().forEach(member -> line(1, member, off));
+    boolean hasExample = false;
+    for (Part part : draft.parts()) {
+      text.append(isCompact ? "" : "\n");
+      if (draft.lacksRequests(part) && !(isCompact && part.lacksCounter())) {
+        line(1, "# No request metrics were found, so failed requests are not noticed.");
+      }
+      component(part, shared.keySet());
+      if (part.kind() == Kind.UNKNOWN && !part.isApplication() && !hasExample) {
+        EXAMPLE.lines().forEach(line -> line(3, line));
+        hasExample = true;
+      }
+    }
+    for (String job : site.inventory().leftOut()) {
+      line(
+          0,
+          "# Left out: %s never answered. Managed clusters and kubeadm do not expose its metrics."
+              .formatted(VisibleText.of(job)));
+    }
+    draft
+        .remarks()
+        .omissions()
+        .forEach((job, why) -> line(0, VisibleText.of("# Left out: %s; %s.".formatted(job, why))));
+    return text.toString();
+  }
+
+  /**
+   * Returns the timing parameters to write once, if all components have the same scrape interval.
+   */
+  private static Map<String, Value> sharedParameters(List<Part> parts) {
+    Map<String, Value> shared = new LinkedHashMap<>();
+    // The remark of the window names the interval, so equal windows mean equal hold times.
+    if (values(parts, Pack.WINDOW).size() == 1) {
+      for (String name : List.of(Pack.WINDOW, Pack.HOLD)) {
+        values(parts, name).forEach(value -> shared.put(name, value));
+      }
+    }
+    return shared;
+  }
+
+  private static List<Value> values(List<Part> parts, String name) {
+    return parts.stream()
+        .flatMap(part -> Stream.ofNullable(part.settings().parameters().get(name)))
+        .distinct()
+        .toList();
+  }
+
+  private void component(Part part, Set<String> shared) {
+    line(1, part.id() + ":");
+    packs(part.packs().stream().map(pack -> "classpath:" + pack.about().file()).toList());
+
+    Map<String, Value> with = PartKeys.parameters(part, site);
+    with.keySet().removeAll(shared);
+    Map<String, Value> keys = PartKeys.keys(part);
+    if (isCompact && part.has(Shapes.PACK)) {
+      part.packs()
+          .get(0)
+          .parameters()
+          .forEach(
+              one ->
+                  with.computeIfPresent(
+                      one.name(),
+                      (name, value) ->
+                          ValueText.line(value).equals(one.byDefault()) ? null : value));
+      Size size = part.size();
+      if (size.rule() == Size.Rule.AT_LEAST && size.parameters().isEmpty() && size.number() == 1) {
+        keys.remove("voters");
+      }
+    }
+    // Counters are easier to edit on lines of their own, but the entry of a deployment is long.
+    if (part.lacksCounter()
+        || (part.has(Shapes.PACK) && part.size().rule() != Size.Rule.AS_DEPLOYED)) {
+      section(2, "with", with);
+    } else {
+      shortSection("with", with);
+    }
+    if (part.lacksCounter() && !part.links().isBehindProxy()) {
+      COUNTER.lines().forEach(line -> line(3, line));
+    }
+    keys.forEach((key, value) -> line(2, key, value));
+    Map<String, Value> edges = PartKeys.edges(part.links().edges());
+    // Under `depends-on`, the name of a role means the role, so it must be bound to its namesake.
+    Map<String, String> bind = new LinkedHashMap<>();
+    edges.keySet().stream()
+        .filter(id -> part.packs().stream().anyMatch(pack -> hasRole(pack, id)))
+        .forEach(id -> bind.put(id, id));
+    if (!bind.isEmpty()) {
+      line(2, "bind: " + YamlValues.map(bind));
+    }
+    shortSection("depends-on", edges);
+    if (!part.settings().checks().isEmpty()) {
+      line(2, "checks:");
+      part.settings().checks().forEach(this::check);
+    }
+  }
+
+  private static boolean hasRole(Pack pack, String role) {
+    return !pack.isAddition() && pack.about().roles().containsKey(role);
+  }
+
+  private void packs(List<String> files) {
+    String list = files.size() == 1 ? files.get(0) : "[" + String.join(", ", files) + "]";
+    if (list.length() > MAX_WIDTH) {
+      line(2, "extends:");
+      files.forEach(file -> line(3, "- " + file));
+    } else if (!files.isEmpty()) {
+      line(2, "extends: " + list);
+    }
+  }
+
+  private void check(String id, Map<String, Value> keys) {
+    if (keys.size() > 1) {
+      section(3, id, keys);
+    } else {
+      keys.forEach((key, value) -> line(3, id, Value.field(key, value).because(value.remark())));
+    }
+  }
+
+  private void shortSection(String name, Map<String, Value> entries) {
+
+    List<String> remarks =
+        entries.values().stream()
+            .map(Value::remark)
+            .filter(one -> !one.isEmpty())
+            .distinct()
+            .toList();
+    if (isCompact && !entries.isEmpty() && remarks.size() <= 1) {
+      line(2, name, new Value.Fields(entries).because(String.join("", remarks)));
+    } else {
+      section(2, name, entries);
+    }
+  }
+
+  private void section(int level, String name, Map<String, Value> entries) {
+    if (!entries.isEmpty()) {
+      line(level, name + ":");
+      entries.forEach((key, value) -> line(level + 1, key, value));
+    }
+  }
+
+  private void line(int level, String line) {
+    text.append("  ".repeat(level)).append(line).append('\n');
+  }
+
+  private void line(int level, String key, Value value) {
+    line(level, key + ": " + ValueText.line(value));
+  }
+}

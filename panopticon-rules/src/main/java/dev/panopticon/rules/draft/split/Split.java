@@ -1,0 +1,39 @@
+package dev.panopticon.rules.draft.split;
+
+import dev.panopticon.rules.draft.pack.Pack;
+import dev.panopticon.rules.draft.site.Job;
+import dev.panopticon.rules.draft.site.Scrapes;
+import dev.panopticon.rules.draft.site.Target;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Puts each target into the part of its job to which it belongs. */
+public final class Split {
+
+  private Split() {}
+
+  /** Splits jobs by the labels that name applications, and the clusters and roles of systems. */
+  public static List<Target> byLabels(Scrapes scrapes) {
+    List<Target> split =
+        SharedJobs.splitEach(scrapes.targets(), new SharedJobs(scrapes::systems)::split);
+    for (Pack pack : scrapes.catalogue().packs()) {
+      split = JobParts.of(scrapes, pack, split);
+    }
+    return split;
+  }
+
+  /**
+   * Splits jobs further by workload, namespace and probed port.
+   *
+   * @param independent for each job, the selectors of the stores whose servers do not copy each
+   *     other
+   */
+  public static List<Target> byWorkloads(
+      Scrapes scrapes, List<Target> targets, Map<Job, Set<String>> independent) {
+    List<Target> split = WorkloadParts.of(scrapes, targets, independent);
+    split = SharedJobs.namedApart(SharedJobs.splitEach(split, SharedJobs::byNamespace));
+    split = ProbedPorts.split(scrapes.catalogue().packs(), split, scrapes::systems);
+    return JobParts.withoutSidecars(scrapes.jobsWithSidecars(), split);
+  }
+}
