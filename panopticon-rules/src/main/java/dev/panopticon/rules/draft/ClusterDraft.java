@@ -6,12 +6,14 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.draft.compare.DraftComparison;
 import dev.panopticon.rules.draft.measure.Fitting;
 import dev.panopticon.rules.draft.measure.Measure;
+import dev.panopticon.rules.draft.pack.Catalogue;
 import dev.panopticon.rules.draft.pack.Ids;
 import dev.panopticon.rules.draft.part.Draft;
 import dev.panopticon.rules.draft.print.DraftSummary;
 import dev.panopticon.rules.draft.print.DraftText;
 import dev.panopticon.rules.draft.print.Insertion;
 import dev.panopticon.rules.draft.site.RefusalException;
+import dev.panopticon.rules.draft.steps.Steps;
 import dev.panopticon.rules.draft.survey.ServerQueries;
 import dev.panopticon.rules.internal.loader.ClusterLoader;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
@@ -56,7 +58,7 @@ public final class ClusterDraft {
       throws DraftException {
     try {
       ServerQueries server = new ServerQueries(source, where);
-      return new ClusterDraft(Ids.of(cluster), server, Steps.run(server));
+      return new ClusterDraft(Ids.of(cluster), server, Steps.run(server, Catalogue.read()));
     } catch (RefusalException refusal) {
       throw new DraftException(refusal);
     }

@@ -45,7 +45,7 @@ class DraftArchitectureTest {
   void server_isAskedOnlyBySurveyAndMeasure() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(ROOT, ROOT + ".survey", ROOT + ".measure")
+        .resideOutsideOfPackages(ROOT, ROOT + ".steps", ROOT + ".survey", ROOT + ".measure")
         .should()
         .dependOnClassesThat()
         .belongToAnyOf(SampleSource.class, ServerQueries.class, NoData.class)

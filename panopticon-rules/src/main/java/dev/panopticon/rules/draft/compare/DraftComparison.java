@@ -263,7 +263,7 @@ public final class DraftComparison {
     // Nothing but their number shows that a machine has vanished.
     boolean isCounted = part.kind() == Kind.MACHINES && part.size().number() == size;
     int expected = old.size().number();
-    boolean differs = old.size().scales() && !isCounted ? expected > size : expected != size;
+    boolean differs = (old.size().scales() && !isCounted) ? expected > size : expected != size;
     return differs && size > 0 && !old.size().equals(Size.NONE)
         ? Optional.of(
             "different count: %s: %d, and the server has had %d".formatted(name, expected, size))

@@ -12,6 +12,7 @@ import dev.panopticon.rules.draft.print.ValueText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -44,8 +45,27 @@ record NewEntries(Draft draft, WrittenFile file, Counterparts counterparts) {
 
   /** Returns the links of a part, with the ids and stacks of the file. */
   Links links(Part part) {
-    List<String> stacks = stacksOfNeighbours(part);
-    return new Links(stacks.isEmpty() ? part.links().stacks() : stacks, proxies(part), edges(part));
+    List<String> written = stacksOfNeighbours(part);
+    List<String> stacks = written.isEmpty() ? part.links().stacks() : written;
+    return new Links(stacks, proxies(part), edges(part), team(stacks));
+  }
+
+  /**
+   * Routes depend on labels, so a part gets the team that the file gives to its stack. A new stack
+   * names its own team, unless the file names none at all.
+   */
+  private Optional<String> team(List<String> stacks) {
+    List<Links> all = file.parts().stream().map(one -> one.part().links()).toList();
+    List<Optional<String>> ofStack =
+        all.stream()
+            .filter(one -> one.stacks().equals(stacks))
+            .map(Links::team)
+            .distinct()
+            .toList();
+    if (ofStack.isEmpty() && all.stream().anyMatch(one -> one.team().isPresent())) {
+      return Links.teamOf(stacks);
+    }
+    return ofStack.size() == 1 ? ofStack.get(0) : Optional.empty();
   }
 
   /** The user may have renamed or divided a stack, so a component joins those of its neighbours. */

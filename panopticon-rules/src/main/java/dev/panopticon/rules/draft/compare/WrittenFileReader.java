@@ -151,7 +151,11 @@ final class WrittenFileReader {
     behind.keys().forEach(proxy -> proxies.put(proxy, labels(behind.section(proxy))));
     Map<String, Edge> edges = new LinkedHashMap<>();
     component.dependencies().forEach(edge -> edges.put(edge.on(), new Edge(edge.impact(), "")));
-    return new Links(names(keys, "stack"), proxies, edges);
+    return new Links(
+        names(keys, "stack"),
+        proxies,
+        edges,
+        Optional.ofNullable(component.labels().get(Links.TEAM)));
   }
 
   private static Map<String, List<String>> labels(Mapping map) {

@@ -95,7 +95,9 @@ final class Edges {
     behind
         .getOrDefault(part.id(), Map.of())
         .forEach((proxy, labels) -> proxies.put(proxy, Copies.ofLists(new TreeMap<>(labels))));
-    Part placed = part.withLinks(new Links(stacks.of(part), proxies, from(part.id())));
+    Part placed =
+        part.withLinks(
+            new Links(stacks.of(part), proxies, from(part.id()), Links.teamOf(stacks.of(part))));
     return hint(part).map(hint -> placed.withKey("init", hint)).orElse(placed);
   }
 

@@ -27,7 +27,6 @@ import java.util.stream.Stream;
 
 /** Finds the target label that divides a site into stacks, and gives each component its stack. */
 final class StackLabel {
-  private static final String DEFAULT = "main";
 
   /** With more stores or services in one stack, guesses will often be wrong. */
   private static final int LARGE = 10;
@@ -121,7 +120,9 @@ final class StackLabel {
 
   private boolean isOnMost(String name) {
     return 2
-            * services.stream().filter(job -> !values(name, List.of(job)).contains(DEFAULT)).count()
+            * services.stream()
+                .filter(job -> !values(name, List.of(job)).contains(Links.DEFAULT_STACK))
+                .count()
         >= Math.max(1, services.size());
   }
 
@@ -133,7 +134,7 @@ final class StackLabel {
     Set<String> groups = values(name, services);
     groups.retainAll(
         values(name, jobs(one -> one.kind() == Kind.STORE || one.kind() == Kind.PROXY)));
-    groups.remove(DEFAULT);
+    groups.remove(Links.DEFAULT_STACK);
     return groups.size() > 1
         && isOnMost(name)
         && services.stream().allMatch(job -> values(name, List.of(job)).size() <= 1);
@@ -142,7 +143,11 @@ final class StackLabel {
   private Set<String> values(String name, List<Job> jobs) {
     return site.targets(jobs).stream()
         .map(target -> target.labels().value(name))
-        .map(value -> value.isEmpty() ? DEFAULT : value.replaceAll("[^\\p{L}\\p{N}_.-]+", "-"))
+        .map(
+            value ->
+                value.isEmpty()
+                    ? Links.DEFAULT_STACK
+                    : value.replaceAll("[^\\p{L}\\p{N}_.-]+", "-"))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -160,9 +165,9 @@ final class StackLabel {
     boolean isShared =
         label.contains("namespace")
             && (part.kind() == Kind.PROBE || part.kind() == Kind.MACHINES || part.isUsedByPods());
-    boolean lacksLabel = !part.isApplication() && own.contains(DEFAULT);
+    boolean lacksLabel = !part.isApplication() && own.contains(Links.DEFAULT_STACK);
     if (label.isEmpty()) {
-      return List.of(DEFAULT);
+      return List.of(Links.DEFAULT_STACK);
     }
     boolean isEverywhere =
         own.addAll(guests.getOrDefault(part.id(), Set.of())) && own.equals(stacks);
@@ -182,15 +187,20 @@ final class StackLabel {
       // A stateful set in a namespace without services is probably a shared store.
       all.addAll(template.has("kubernetes-stateful-sets") ? Set.of(Position.ALL) : namespaces);
     }
+    String source = isByNamespace ? Members.namespaceLabel(members.pack()) : label;
     Value each =
         Value.field(
-            "labels", Value.name(isByNamespace ? Members.namespaceLabel(members.pack()) : label));
+            "labels",
+            source.equals(Links.TEAM)
+                ? Value.name(source)
+                : Value.field(Links.TEAM, Value.name(source)));
+    boolean isLabelled =
+        isByNamespace || all.size() > 1 || Links.teamOf(List.copyOf(all)).isPresent();
     Part service =
         template
             .withLinks(Links.NONE.withStacks(List.copyOf(all)))
             .withKey("init", Value.field("kind", Value.text("service")));
-    return family.withTemplate(
-        isByNamespace || all.size() > 1 ? service.withKey("each", each) : service);
+    return family.withTemplate(isLabelled ? service.withKey("each", each) : service);
   }
 
   /** Says how the site was divided, or how to divide a large one. */

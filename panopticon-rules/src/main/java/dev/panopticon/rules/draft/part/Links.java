@@ -1,9 +1,11 @@
 package dev.panopticon.rules.draft.part;
 
+import dev.panopticon.core.evidence.Position;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The place of a part among the others.
@@ -11,11 +13,21 @@ import java.util.Map;
  * @param stacks its stacks
  * @param proxies the labels by which each proxy in front of it names it, by the id of the proxy
  * @param edges its dependencies, by their ids
+ * @param team the label by which its alerts are routed; empty if it belongs to no single team
  */
 public record Links(
-    List<String> stacks, Map<String, Map<String, List<String>>> proxies, Map<String, Edge> edges) {
+    List<String> stacks,
+    Map<String, Map<String, List<String>>> proxies,
+    Map<String, Edge> edges,
+    Optional<String> team) {
   /** The links of a part before it is placed. */
-  public static final Links NONE = new Links(List.of(), Map.of(), Map.of());
+  public static final Links NONE = new Links(List.of(), Map.of(), Map.of(), Optional.empty());
+
+  /** The stack of a site that no label divides. */
+  public static final String DEFAULT_STACK = "main";
+
+  /** The label of alerts that names their team. */
+  public static final String TEAM = "team";
 
   /** Copies the collections. */
   public Links {
@@ -31,6 +43,14 @@ public record Links(
 
   /** Returns a copy with other stacks. */
   public Links withStacks(List<String> other) {
-    return new Links(other, proxies, edges);
+    return new Links(other, proxies, edges, team);
+  }
+
+  /** Returns the team for some stacks: the only one of them, if a label has named it. */
+  public static Optional<String> teamOf(List<String> stacks) {
+    return stacks.stream()
+        .findFirst()
+        .filter(
+            one -> stacks.size() == 1 && !one.equals(DEFAULT_STACK) && !one.equals(Position.ALL));
   }
 }

@@ -23,8 +23,8 @@ import java.util.Optional;
 public final class PartKeys {
   private static final List<String> KEY_ORDER =
       List.of(
-          "title", "jobs", "where", "voters", "by", "at-most", "for", "runbook", "stack", "behind",
-          "init", "each");
+          "title", "jobs", "where", "voters", "by", "at-most", "for", "runbook", "stack", "labels",
+          "behind", "init", "each");
   private static final int MAX_NAMED = 5;
 
   private PartKeys() {}
@@ -79,6 +79,9 @@ public final class PartKeys {
     }
     voters(part.size()).ifPresent(voters -> keys.put("voters", voters));
     keys.putIfAbsent("stack", Value.names(part.links().stacks()));
+    part.links()
+        .team()
+        .ifPresent(team -> keys.put("labels", Value.field(Links.TEAM, Value.name(team))));
     if (part.links().isBehindProxy()) {
       keys.put("behind", proxies(part.links()));
     }

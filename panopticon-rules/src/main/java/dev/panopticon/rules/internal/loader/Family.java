@@ -16,6 +16,7 @@ import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,23 @@ record Family(
   /** Returns whether a label of its members only says in which of its stacks they are. */
   boolean namesStacks(String label) {
     return label.contains("namespace") && template.source().map().has(Stacks.KEY);
+  }
+
+  /**
+   * Returns the labels that were found for a member, also under the other names that {@code each}
+   * gives them. A member in several namespaces gets none of them as such a label.
+   */
+  Map<String, String> withOtherNames(Map<String, String> found) {
+    Map<String, String> all = new HashMap<>(found);
+    Mapping names = template.source().map().section(EACH).section(LabelsReader.KEY);
+    for (String name : names.keys()) {
+      String label = names.text(name);
+      String value = found.get(label);
+      if (value != null && !(namesStacks(label) && value.contains(","))) {
+        all.put(name, value);
+      }
+    }
+    return all;
   }
 
   /** Returns how much of the cluster's limit on checks one member uses. Long texts use more. */

@@ -90,7 +90,7 @@ final class FamilyReader {
     Duration remember =
         new CommonKeysReader(each, context).duration("remember").orElse(Duration.ZERO);
     List<String> labels = new ArrayList<>(label.stream().toList());
-    for (Scalar copied : each.someScalars("labels")) {
+    for (Scalar copied : copiedLabels(each)) {
       boolean isStack = copied.text().equals("namespace") && fields.has(Stacks.KEY);
       if ((isStack || LabelsReader.isAllowed(copied, problems))
           && !labels.contains(copied.text().strip())) {
@@ -107,6 +107,20 @@ final class FamilyReader {
     return query
         .filter(any -> label.isPresent())
         .map(text -> new Lookup(text, labels, remember, step));
+  }
+
+  /**
+   * Returns the labels of the series that are copied, under their own names or under others too.
+   */
+  private List<Scalar> copiedLabels(MappingReader each) {
+    if (!(fields.section(Family.EACH).get("labels").orElse(null) instanceof Mapping renamed)) {
+      return each.someScalars("labels");
+    }
+    MappingReader names = new MappingReader(renamed, problems);
+    return renamed.stream()
+        .filter(name -> LabelsReader.isAllowed(name.key(), problems))
+        .flatMap(name -> names.scalar(name.name()).stream())
+        .toList();
   }
 
   private Optional<Lookup> calls(MappingReader calls) {

@@ -88,8 +88,8 @@ record Member(Optional<LoadedComponent> loaded, String problem, Map<String, Writ
             || about.title().contains(ParameterScope.NAME_REFERENCE);
     Map<String, String> labels = new HashMap<>(read.labels());
     List<String> stacks = new ArrayList<>();
-    identity
-        .labels()
+    family
+        .withOtherNames(identity.labels())
         .forEach(
             (label, found) -> {
               if (family.namesStacks(label)) {

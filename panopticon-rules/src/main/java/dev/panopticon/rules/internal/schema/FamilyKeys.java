@@ -46,8 +46,12 @@ final class FamilyKeys {
                 + "sees traffic, so that a dead service does not vanish."),
         Key.optional(
             "labels",
-            new Many(Notation.LABEL, 1, true),
-            "Labels of the series that are copied to the `labels` of its member, such as `team`."));
+            new Value.Either(
+                List.of(
+                    new Many(Notation.LABEL, 1, true),
+                    Value.Named.of(Notation.OWN_LABEL_NAME, Notation.LABEL))),
+            "Labels of the series that are copied to the `labels` of its member, such as `team`. "
+                + "With `{ team: namespace }`, the namespace also becomes the label `team`."));
   }
 
   static List<Key> ofCalls() {

@@ -2,14 +2,33 @@ package dev.panopticon.samples.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.rules.draft.DraftException;
+import dev.panopticon.rules.draft.pack.Catalogue;
+import dev.panopticon.rules.draft.part.Draft;
+import dev.panopticon.rules.draft.print.DraftSummary;
+import dev.panopticon.rules.draft.print.DraftText;
+import dev.panopticon.rules.draft.site.RefusalException;
+import dev.panopticon.rules.draft.steps.Steps;
+import dev.panopticon.rules.draft.survey.ServerQueries;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -18,15 +37,22 @@ import org.junit.jupiter.params.provider.MethodSource;
  * does.
  */
 class InitFilesTest {
+  /** Reading the packs for each site would take most of the time. */
+  private static final Catalogue PACKS = Catalogue.read();
+
+  @TempDir private Path folder;
+
   static List<String> sites() throws IOException {
     return RecordedSite.names();
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("sites")
-  void draft_isThePinnedFile(String site) throws IOException, DraftException {
-    ClusterDraft draft = RecordedSite.read(site).draft();
-    String actual = draft.text() + "---\n" + String.join("\n", draft.summary()) + "\n";
+  void draft_isThePinnedFile(String site) throws IOException, RefusalException {
+    RecordedSite recorded = RecordedSite.read(site);
+    Draft draft = Steps.run(new ServerQueries(recorded, recorded.where()), PACKS);
+    String actual =
+        DraftText.file("site", draft) + "---\n" + String.join("\n", DraftSummary.of(draft)) + "\n";
     Path pinned = RecordedSite.FOLDER.resolve(site + ".txt");
     if (RecordedSite.IS_RECORDING) {
       Files.writeString(pinned, actual);
@@ -36,5 +62,61 @@ class InitFilesTest {
         .as("if this is intended, run with -Dinit.record; after a change of queries, the ITs first")
         .usingCharset(StandardCharsets.UTF_8)
         .hasContent(actual);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    as written         | 'labels: { team: $1 }'   | 'labels: { team: people }'
+    with other names   | 'labels: { team: t-$1 }' | 'labels: { team: t-people }'
+    without any labels | ''                       | ''
+    """)
+  void addedTo_newComponent_getsTheTeamThatTheFileGivesToItsStack(
+      String name, String written, String added) throws IOException, DraftException {
+    ClusterDraft draft = RecordedSite.read("cause-company").draft();
+    String text =
+        draft
+            .text()
+            .replaceAll("labels: \\{ team: (\\w+) }", written)
+            .replaceFirst("(?m)^  memcached-slips:\n(    .*\n)+", "");
+
+    String updated = draft.addedTo(Files.writeString(folder.resolve("cluster.yaml"), text));
+
+    assertThat(
+            updated
+                .substring(updated.indexOf("  memcached-slips:"))
+                .lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith("labels"))
+                .collect(Collectors.joining()))
+        .isEqualTo(added);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({"shop, shop", "shop test, ''"})
+  void member_ofAFamilyByNamespace_hasItsOnlyNamespaceAsItsTeam(String namespaces, String team)
+      throws IOException, DraftException {
+    String text = RecordedSite.read("service-later-namespace-in-a-family").draft().text();
+    Cluster cluster = RuleFiles.load(Files.writeString(folder.resolve("cluster.yaml"), text));
+    Answer rows =
+        Answer.of(
+            Stream.of(namespaces.split(" "))
+                .map(
+                    one -> Sample.of(Labels.of(Map.of("deployment", "later", "namespace", one)), 1))
+                .toList());
+
+    Cluster found =
+        cluster.discover(
+            queries ->
+                new Snapshot(
+                    Instant.EPOCH,
+                    queries.stream()
+                        .distinct()
+                        .collect(Collectors.toMap(query -> query, query -> rows))));
+
+    assertThat(found.component("later").orElseThrow().labels().getOrDefault("team", ""))
+        .isEqualTo(team);
   }
 }

@@ -188,8 +188,9 @@ class InitStacksIT {
           known   | '_names: [api1]'      | blackbox maybe traefik, traefik soft front, front maybe orders, \
           front maybe mysql, orders maybe mysql
           tiers   | 'short_window: 45s'   | blackbox maybe traefik, traefik soft front, \
-            front maybe memcached, orders maybe memcached
-          guessed | 'short_window: 3m'    | blackbox maybe nginx, nginx maybe front, nginx maybe orders
+          front maybe memcached, orders maybe memcached
+          guessed | 'short_window: 3m'    | blackbox maybe nginx, blackbox maybe front, blackbox maybe orders, \
+          nginx maybe front, nginx maybe orders
           peers   | 'http_job: search'    | ''
           quiet   | 'for: 1m'             | front maybe cache
           billing | '_job: billing'       | ''

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.draft;
+package dev.panopticon.rules.draft.steps;
 
 import dev.panopticon.rules.draft.choose.Choose;
 import dev.panopticon.rules.draft.choose.Surroundings;
@@ -18,12 +18,13 @@ import java.util.List;
 import java.util.Set;
 
 /** The steps from a server to a draft. Only those that are given the server can ask it. */
-final class Steps {
+public final class Steps {
 
   private Steps() {}
 
-  static Draft run(ServerQueries server) throws RefusalException {
-    Site site = survey(server, Catalogue.read());
+  /** Returns the draft for a server. */
+  public static Draft run(ServerQueries server, Catalogue catalogue) throws RefusalException {
+    Site site = survey(server, catalogue);
     Draft draft = Choose.parts(site);
     if (site.isOneNamespace()) {
       draft = withSurroundings(server.inAllNamespaces(), draft);
