@@ -106,7 +106,8 @@ class ReleasedFormatTest {
 
   /** Further keys may be printed today. */
   @ParameterizedTest
-  @ValueSource(strings = {"", "-bbbda62c", "-of-status-bbbda62c"})
+  @ValueSource(
+      strings = {"", "-bbbda62c", "-of-status-bbbda62c", "-b684e5e6", "-of-status-b684e5e6"})
   void trackerState_thatWasStored_isReadWhole(String suffix) throws IOException {
     String stored = Files.readString(FOLDER.resolve("tracker-state" + suffix + ".json"));
     String printed = TrackerStateJson.print(TrackerStateJson.read(stored));
