@@ -163,4 +163,28 @@ public final class Selector {
     }
     return true;
   }
+
+  /**
+   * Returns whether another selector has the same metric, and the same matchers in the same order.
+   */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Selector that && parts().equals(that.parts());
+  }
+
+  @Override
+  public int hashCode() {
+    return parts().hashCode();
+  }
+
+  private List<Object> parts() {
+    return List.of(
+        metric,
+        matchers.stream()
+            .map(
+                one ->
+                    List.<Object>of(
+                        one.label(), one.operand(), one.negated(), one.pattern() == null))
+            .toList());
+  }
 }

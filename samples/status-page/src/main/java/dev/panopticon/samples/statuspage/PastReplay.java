@@ -118,7 +118,7 @@ final class PastReplay {
   }
 
   /** Sends one request at a time, and rests for half of the time, to leave room for the rounds. */
-  static void readInstants(
+  private static void readInstants(
       PrometheusSource server, Cluster rules, Instant start, Instant end, Consumer<Snapshot> rate)
       throws IOException, InterruptedException {
     Function<Instant, Snapshot> past =

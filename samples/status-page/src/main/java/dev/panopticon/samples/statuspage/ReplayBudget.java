@@ -18,6 +18,9 @@ record ReplayBudget(long size, long heapBytes) {
   /** The time that one range query covers. */
   static final Duration PART = Duration.ofHours(1);
 
+  /** Beyond this, Prometheus needs minutes for the queries that read a day, whatever the heap. */
+  private static final long MAX_PART_BYTES = 256L << 20;
+
   private static final int BYTES_PER_SAMPLE = 110;
 
   /** A round skips most queries, so it does not show how many samples they have. */
@@ -36,7 +39,8 @@ record ReplayBudget(long size, long heapBytes) {
   }
 
   boolean allowsRanges() {
-    return size * BYTES_PER_SAMPLE * PART.dividedBy(ReplayedPast.STEP) <= heapBytes / 8;
+    return size * BYTES_PER_SAMPLE * PART.dividedBy(ReplayedPast.STEP)
+        <= Math.min(heapBytes / 8, MAX_PART_BYTES);
   }
 
   /** Returns how much of a period is replayed, in whole hours. */

@@ -8,6 +8,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs {@code serve} on a {@link SiteHistory} for twenty minutes of real time in a small heap, with
- * its replay, an Alertmanager and an open page. After ten minutes, a quarter of the services fail.
+ * its replay, an Alertmanager and an open page. Halfway, a quarter of the services fail.
  */
 final class ServeLoad {
   private static final Duration LENGTH = Duration.ofMinutes(20);
@@ -46,7 +47,9 @@ final class ServeLoad {
 
   /** Adds a section. It uses the Prometheus and the Alertmanager on the path. */
   static void measure(Results results, int services) throws IOException, InterruptedException {
-    results.section("`serve` with %d Spring Boot services".formatted(services));
+    results.section(
+        "`serve` with %d Spring Boot services, a round every 30 s and a deadline of 50 s"
+            .formatted(services));
     Instant outage = Instant.now().plus(UNTIL_OUTAGE);
     try (TempFolder folder = TempFolder.create();
         ServerProcess prometheus =
@@ -99,13 +102,19 @@ final class ServeLoad {
         .start()
         .waitFor();
     int port = ServerProcess.freePort();
+    // Prometheus shares the machine, and needs seconds for each round of such a site.
+    Path client =
+        Files.writeString(
+            folder.resolve("client.yaml"), "deadline: 50s\n", StandardOpenOption.APPEND);
     List<String> serve =
         with(
             java,
             "serve",
             folder.resolve("cluster.yaml"),
-            "--prometheus",
-            prometheus,
+            "--client",
+            client,
+            "--interval",
+            "30s",
             "--alertmanager",
             alertmanager,
             "--data",

@@ -1,5 +1,6 @@
 package dev.panopticon.samples.statuspage.archive;
 
+import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.samples.statuspage.summary.Summary;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -37,6 +39,13 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
   private static final int ROUNDS_BETWEEN_CLEANING = 500;
   private static final int ROUNDS_BETWEEN_COMPACTING = 10;
   private static final int FAILURES_UNTIL_DEAD = 3;
+  private static final Duration BETWEEN_VALUES = Duration.ofSeconds(10);
+
+  /** A larger cluster saves its values and its tracker less often, unless a rating changes. */
+  private static final int CHECKS_PER_ROUND = 500;
+
+  /** A fault that was removed from the rules is mentioned for this long. */
+  private static final Duration REMOVAL_SHOWN = Duration.ofDays(1);
 
   /** A damaged file is replaced after two failures, so the third attempt reads the new one. */
   private static final int LOAD_ATTEMPTS = 3;
@@ -59,6 +68,19 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
   private int rounds;
   private volatile int failures;
   private volatile String problem = "";
+  private volatile Optional<Present> present = Optional.empty();
+
+  /**
+   * What the history adds to a status.
+   *
+   * @param incident the id of the open incident of the worst cause
+   * @param lostSince since when each lost node is gone
+   * @param removals what was recently removed from the rules
+   */
+  public record Present(
+      Optional<String> incident,
+      Map<String, Instant> lostSince,
+      List<RemovalRepository.Removal> removals) {}
 
   private Archive(Database database, Optional<DatabaseFile> file, Duration validity, Clock clock) {
     this.database = database;
@@ -154,7 +176,11 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
     try {
       List<Runnable> committed = new ArrayList<>();
       database.write(
-          () -> committed.add(save(summary, alerting)), () -> committed.forEach(Runnable::run));
+          () -> committed.add(save(summary, alerting)),
+          () -> {
+            committed.forEach(Runnable::run);
+            present = Optional.of(readPresent(summary.status()));
+          });
       isMigrated = true;
       if (rounds % ROUNDS_BETWEEN_COMPACTING == 1) {
         database.compact();
@@ -163,10 +189,27 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
       problem = "";
     } catch (RuntimeException bad) {
       ratings.rereadLast();
+      present = Optional.empty();
       failures++;
       problem = String.valueOf(bad.getMessage());
       throw bad;
     }
+  }
+
+  /**
+   * Returns what the history adds to a status. It was read when the last round was saved, so that a
+   * status does not wait while the next one is written.
+   */
+  public Present present(ClusterStatus status) {
+    return present.orElseGet(() -> readPresent(status));
+  }
+
+  private Present readPresent(ClusterStatus status) {
+    Instant now = clock.instant();
+    return new Present(
+        incidents.open(status).map(IncidentRepository.Incident::id),
+        troubles.lostSince(),
+        removals.between(now.minus(REMOVAL_SHOWN), now));
   }
 
   /** Returns whether rounds are saved; false after several failures in a row. */
@@ -195,11 +238,14 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
             .map(removal -> removal.subject().component())
             .collect(Collectors.toSet());
     ratings.save(round.status(), at);
-    numbers.save(round.status(), at);
+    int stride = 1 + round.state().checks().size() / CHECKS_PER_ROUND;
+    numbers.save(round.status(), at, BETWEEN_VALUES.multipliedBy(stride));
     transitions.save(at, round.transitions());
     troubles.save(summary, at, removed);
     incidents.save(summary, alerting, at);
-    TrackerStateRepository.save(database, round.state());
+    if (rounds % stride == 0 || failures > 0 || !round.transitions().isEmpty()) {
+      TrackerStateRepository.save(database, round.state());
+    }
     maintenance.save(now);
     Runnable committed = acknowledgements.save(now);
     if (rounds++ % ROUNDS_BETWEEN_CLEANING == 0) {
@@ -283,7 +329,8 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
         () -> {
           past.copyTo(database, incidents);
           database.update("delete from replay_due");
-        });
+        },
+        () -> present = Optional.empty());
   }
 
   /** Returns the acknowledgements. */

@@ -21,13 +21,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The past values of at most six voters of each check, every ten seconds and whenever the rating of
- * a voter changes. Thread-safe.
+ * The past values of at most six voters of each check, at intervals and whenever the rating of a
+ * voter changes. Thread-safe.
  */
 public final class VoterValueRepository {
   private static final int MAX_VOTERS = 6;
   private static final int MAX_POINTS = 500;
-  private static final Duration APART = Duration.ofSeconds(10);
+
   private static final Duration INCIDENT_MARGIN = Duration.ofMinutes(5);
 
   private final Database database;
@@ -46,12 +46,10 @@ public final class VoterValueRepository {
    */
   public record Point(Instant at, double number) {}
 
-  /** Saves the values of a round; part of a transaction. */
-  void save(ClusterStatus status, Instant at) throws SQLException {
-    save(status, at, APART);
-  }
-
-  /** Saves the values that have changed a rating, and all others if the last ones are this old. */
+  /**
+   * Saves the values that have changed a rating, and all others if the last ones are this old; part
+   * of a transaction.
+   */
   void save(ClusterStatus status, Instant at, Duration apart) throws SQLException {
     boolean isDue = at.isBefore(last) || !at.isBefore(last.plus(apart));
     List<@Nullable Object[]> rows = new ArrayList<>();

@@ -4,13 +4,11 @@ import dev.panopticon.prometheus.SilenceReconciler;
 import dev.panopticon.samples.statuspage.archive.AcknowledgementRepository.Acknowledgement;
 import dev.panopticon.samples.statuspage.archive.Archive;
 import dev.panopticon.samples.statuspage.archive.ArchiveException;
-import dev.panopticon.samples.statuspage.archive.IncidentRepository;
 import dev.panopticon.samples.statuspage.archive.MaintenanceRepository.Window;
 import dev.panopticon.samples.statuspage.archive.RemovalRepository.Removal;
 import dev.panopticon.samples.statuspage.json.JsonObject;
 import dev.panopticon.samples.statuspage.live.AlertState;
 import dev.panopticon.samples.statuspage.live.LiveCluster;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,8 +37,6 @@ public record StoredState(
     List<String> remarks,
     List<String> notices,
     AlertState alerts) {
-  /** A fault that was removed from the rules is mentioned for this long. */
-  private static final Duration REMOVAL_SHOWN = Duration.ofDays(1);
 
   /** Copies the collections. */
   public StoredState {
@@ -66,9 +62,10 @@ public record StoredState(
     Optional<String> incident = Optional.empty();
     Map<String, Instant> lostSince = Map.of();
     try {
-      incident = archive.incidents().open(live.status()).map(IncidentRepository.Incident::id);
-      lostSince = archive.troubles().lostSince();
-      archive.removals().between(now.minus(REMOVAL_SHOWN), now).stream()
+      Archive.Present present = archive.present(live.status());
+      incident = present.incident();
+      lostSince = present.lostSince();
+      present.removals().stream()
           .filter(one -> !one.rating().isHealthy() && !one.isIn(live.status().cluster()))
           .map(Removal::sentence)
           .distinct()

@@ -33,10 +33,13 @@ public final class ToleranceCache {
     this.background = background;
   }
 
-  /** Returns the tolerance of a status, however long that takes. */
-  public FaultTolerance exact(ClusterStatus status) {
+  /**
+   * Returns the tolerance of a status, however long that takes. Only one search runs at a time,
+   * which bounds their memory.
+   */
+  public synchronized FaultTolerance exact(ClusterStatus status) {
     Found known = last;
-    if (known == null || known.status() != status) { // two threads may both look
+    if (known == null || known.status() != status) {
       known = new Found(status, votes(status), FaultTolerance.of(status));
       last = known;
     }

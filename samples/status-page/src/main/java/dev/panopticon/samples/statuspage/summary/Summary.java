@@ -120,7 +120,10 @@ public final class Summary {
   }
 
   private static boolean hasChecks(ClusterStatus status) {
-    return !status.cluster().queries().isEmpty();
+    return status.components().stream()
+            .flatMap(one -> one.checks().stream())
+            .anyMatch(one -> !one.check().queries().isEmpty())
+        || !status.cluster().queries().isEmpty();
   }
 
   private static boolean isOfVerdicts(ClusterStatus status) {

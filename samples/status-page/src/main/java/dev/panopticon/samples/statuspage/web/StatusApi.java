@@ -72,7 +72,8 @@ public final class StatusApi {
 
   /** Returns the document of the last status. */
   public JsonObject status() {
-    return statusWith(rated -> Optional.of(tolerance.exact(rated)));
+    return statusWith(
+        rated -> tolerance.quick(rated).or(() -> Optional.of(tolerance.exact(rated))));
   }
 
   /** Returns that document without waiting for the fault tolerance of a large cluster. */
