@@ -19,6 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SilenceReconcilerTest {
   private static final Instant NOON = WatchedPair.NOON;
@@ -75,6 +76,22 @@ class SilenceReconcilerTest {
     expired.add("1");
     reconciler.reconcile(wanted);
     assertThat(stored.get("2")).contains("12:12:00Z");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 10, 60})
+  void silence_reachesTheNextPoll_atAnyInterval(int minutes) throws Exception {
+    List<Silence> wanted =
+        List.of(new Silence("shop", List.of("db"), NOON, NOON.plusSeconds(86_400), "Ann", "Seen"));
+    reconciler.reconcile(List.of());
+    for (int poll = 0; poll < 5; poll++) {
+      now = now.plusSeconds(60L * minutes);
+      reconciler.reconcile(wanted);
+      reconciler.reconcile(wanted); // as after a click
+      Instant end = Instant.parse(stored.get("1").replaceFirst(".*\"endsAt\":\"([^\"]+).*", "$1"));
+      assertThat(end)
+          .isBetween(now.plusSeconds(120L * minutes), now.plusSeconds(120L * minutes + 300));
+    }
   }
 
   @Test

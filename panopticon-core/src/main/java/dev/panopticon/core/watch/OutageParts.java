@@ -3,16 +3,22 @@ package dev.panopticon.core.watch;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.promql.PromqlExpression;
+import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;
 import dev.panopticon.core.watch.TrackerState.Tracked;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +40,7 @@ record OutageParts(TrackerState before, ClusterStatus status) {
     for (ComponentStatus component : status.components()) {
       for (CheckStatus check : component.checks()) {
         if (mayBePart(check)) {
-          component.checks().stream()
-              .filter(
-                  outage -> accountsFor(outage, check) || hasJustEnded(component, outage, check))
+          outages(component, check)
               .findFirst()
               .ifPresent(outage -> marked.put(check, check.asPartOf(outage.check())));
         }
@@ -45,6 +49,49 @@ record OutageParts(TrackerState before, ClusterStatus status) {
     return marked.isEmpty()
         ? status
         : status.withChecks((component, check) -> marked.getOrDefault(check, check));
+  }
+
+  /**
+   * A pack of trends can be a component of its own. It then has no check of liveness, lists its
+   * system as a dependency without impact, and reads the same job.
+   */
+  private Stream<CheckStatus> outages(ComponentStatus component, CheckStatus part) {
+    Tracked silent = tracked(component, part);
+    Stream<CheckStatus> ofSystem =
+        component.component().checks().stream().anyMatch(Signs::isLiveness) || !isOnlySilent(part)
+            ? Stream.empty()
+            : component.component().dependencies().stream()
+                .filter(edge -> edge.impact().equals(Impact.none()))
+                .flatMap(edge -> status.component(edge.on()).stream())
+                .flatMap(system -> outagesIn(system, part, silent))
+                .filter(outage -> !Collections.disjoint(jobs(outage), jobs(part)));
+    return Stream.concat(outagesIn(component, part, silent), ofSystem);
+  }
+
+  private Stream<CheckStatus> outagesIn(
+      ComponentStatus owner, CheckStatus part, @Nullable Tracked silent) {
+    return owner.checks().stream()
+        .filter(
+            outage ->
+                accountsFor(outage, part)
+                    || hasJustEnded(outage, tracked(owner, outage), part, silent));
+  }
+
+  private static Set<String> jobs(CheckStatus check) {
+    return check.check().queries().stream()
+        .flatMap(query -> PromqlParser.tryParse(query.text()).stream())
+        .flatMap(query -> query.selectors().stream())
+        .flatMap(selector -> selector.matchers().stream())
+        .filter(matcher -> matcher.label().equals("job"))
+        .map(PromqlExpression.Matcher::text)
+        .collect(Collectors.toSet());
+  }
+
+  /** The silence of some instances weighs as much as their loss, which is a warning. */
+  private static Rating weight(CheckStatus part) {
+    return part.rating() == Rating.UNKNOWN && !Signs.isProbe(part.check())
+        ? Rating.best(Rating.UNKNOWN, part.measured().withoutSilentVoters().rating())
+        : part.rating();
   }
 
   private static boolean mayBePart(CheckStatus check) {
@@ -57,15 +104,14 @@ record OutageParts(TrackerState before, ClusterStatus status) {
 
   private static boolean accountsFor(CheckStatus outage, CheckStatus part) {
     CheckStatus now = outage.measured();
-    if (!now.isAnswered()
-        || part.rating().isWorseThan(Rating.best(outage.rating(), now.rating()))) {
+    if (!now.isAnswered() || weight(part).isWorseThan(Rating.best(outage.rating(), now.rating()))) {
       return false;
     }
     boolean isDown =
         Signs.isLiveness(outage.check())
             || (now.rating() == Rating.CRITICAL && Signs.provesFault(now));
-    // The traffic of a service without instances is not missing, but zero.
-    return Signs.isAllDown(now)
+    // A service without instances serves no request, whoever counts them.
+    return (Signs.isAllDown(now) && part.check().idle().isPresent())
         || (isDown && isOnlySilent(part) && coversTheSilent(now, part.measured()));
   }
 
@@ -86,9 +132,8 @@ record OutageParts(TrackerState before, ClusterStatus status) {
   }
 
   /** Returns whether a check that fell silent in an outage has had no time to get samples again. */
-  private boolean hasJustEnded(ComponentStatus component, CheckStatus outage, CheckStatus part) {
-    Tracked tracked = tracked(component, outage);
-    Tracked silent = tracked(component, part);
+  private boolean hasJustEnded(
+      CheckStatus outage, @Nullable Tracked tracked, CheckStatus part, @Nullable Tracked silent) {
     if (tracked == null
         || silent == null
         || !outage.measured().rating().isHealthy()
@@ -100,7 +145,7 @@ record OutageParts(TrackerState before, ClusterStatus status) {
     Standing failed = isOver ? tracked.before().orElse(last) : last;
     Instant end = isOver ? last.since() : status.at();
     return (Signs.isLiveness(outage.check()) || failed.rating() == Rating.CRITICAL)
-        && !part.rating().isWorseThan(failed.rating())
+        && !weight(part).isWorseThan(failed.rating())
         && !silent.standing().rating().isHealthy()
         && !silent.standing().since().isAfter(end)
         && status.at().isBefore(end.plus(REFILL_TIME));

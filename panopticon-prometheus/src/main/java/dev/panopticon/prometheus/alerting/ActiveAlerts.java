@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +37,9 @@ public final class ActiveAlerts {
 
   /** The alerts that were silenced when they were last listed, and may have ended since. */
   private final Set<Alert.Name> silenced = new HashSet<>();
+
+  /** The checks that each firing alert has had. It can outlast them all, as under a silence. */
+  private final Map<Alert.Name, Set<String>> reported = new HashMap<>();
 
   private long changes;
   private boolean isSent;
@@ -123,7 +127,8 @@ public final class ActiveAlerts {
     changes += wanted.keySet().equals(firing.keySet()) ? 0 : 1;
     for (Alert alert : firing.values()) {
       if (!wanted.containsKey(alert.name())) {
-        Alert ended = ResolvedAlerts.of(alert, round.status());
+        Alert ended =
+            ResolvedAlerts.of(alert, reported.getOrDefault(alert.name(), Set.of()), round.status());
         resolved.put(alert.name(), new Resolved(notAfter(ended, now), now, changes));
       }
     }
@@ -133,6 +138,12 @@ public final class ActiveAlerts {
     resolved.values().removeIf(ended -> ended.at().isBefore(oldest));
     firing.clear();
     firing.putAll(wanted);
+    reported.keySet().retainAll(firing.keySet());
+    firing.forEach(
+        (name, alert) ->
+            reported
+                .computeIfAbsent(name, first -> new HashSet<>())
+                .addAll(alert.evidence().checks().keySet()));
     silenced.removeIf(name -> !firing.containsKey(name) && !resolved.containsKey(name));
   }
 

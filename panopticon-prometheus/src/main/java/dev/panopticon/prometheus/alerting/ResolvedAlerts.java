@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Rewrites the annotations of an alert that ends, which would otherwise say that its fault lasts.
@@ -16,13 +17,15 @@ import java.util.Optional;
 final class ResolvedAlerts {
   private ResolvedAlerts() {}
 
-  /** Returns an alert with the ratings and reasons that its checks have now. */
-  static Alert of(Alert alert, ClusterStatus status) {
+  /**
+   * Returns an alert with the ratings and reasons that the checks which it has reported have now.
+   */
+  static Alert of(Alert alert, Set<String> reported, ClusterStatus status) {
     String id = alert.name().component();
     Map<String, AlertEvidence.Finding> checks = new HashMap<>();
     List<String> reasons = new ArrayList<>();
     for (CheckStatus check : status.component(id).map(ComponentStatus::checks).orElse(List.of())) {
-      if (alert.evidence().has(check)) {
+      if (alert.evidence().has(check) || reported.contains(check.check().id())) {
         checks.put(check.check().id(), new AlertEvidence.Finding(check.rating(), false));
         reasons.add(check.toString());
       }

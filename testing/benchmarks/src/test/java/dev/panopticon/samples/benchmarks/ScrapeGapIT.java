@@ -6,6 +6,8 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -74,13 +77,10 @@ class ScrapeGapIT {
           List.of(watch(rules, server, -gap - 30, 480), replay(rules, server, -gap - 30, 480))) {
         assertCauses(statuses(rounds), interval);
         assertThat(notified(rounds, 0)).containsExactly(SOURCE_ONCE);
-        // The dead service is unknown until its hold time is over.
+
         assertThat(notified(rounds, 480))
             .containsExactlyInAnyOrder(
-                SOURCE_ONCE,
-                new Row("failing/requests", 1, 0),
-                new Row("died/requests", 0, 1),
-                new Row("died/up", 1, 0));
+                SOURCE_ONCE, new Row("failing/requests", 1, 0), new Row("died/up", 1, 0));
       }
       for (int second : List.of(5, interval + 5, 2 * interval + 5)) {
         // A new source remembers as little as a single status does.
@@ -111,6 +111,39 @@ class ScrapeGapIT {
     assertThat(causes(rounds.get(240))).contains(RootCause.SOURCE, "died");
     assertThat(causes(rounds.get(2 * interval + (interval < 120 ? 60 : 180)))).contains("failing");
     assertThat(causes(rounds.get(480))).containsExactlyInAnyOrder("failing", "died");
+  }
+
+  @Test
+  void serviceThatDiedInTheGap_needsNoAnswerOfItsExcuse_inAWatchOrInPastRounds() throws Exception {
+    add("calm", 15, 0, second -> second < -600 || second >= 0, second -> 0);
+    int[] scrapes =
+        IntStream.range(-240, 20).map(i -> 15 * i).filter(at -> at < -600 || at >= 0).toArray();
+    add("up{job=\"mail\",instance=\"mail:80\"}", scrapes, at -> at < 0 ? 1 : 0);
+    String file =
+        """
+    panopticon: 1
+    cluster: site
+    may-be-down: up == 0 unless up offset 5m unless max_over_time(up[5m]) == 1 and on (job) (up == 1 and up offset 5m)
+    components:
+      mail: { extends: classpath:service.yaml, with: { service_job: mail } }
+    """;
+    Cluster rules = RuleFiles.load(Files.writeString(folder.resolve("site.yaml"), file));
+    try (ServerProcess server = start();
+        PrometheusSource source =
+            PrometheusSource.at(server.uri()).withDeadline(ExportCost.PATIENCE)) {
+      assertThat(notified(watch(rules, server, -90, 90), 90))
+          .containsExactlyInAnyOrder(SOURCE_ONCE, new Row("mail/up", 1, 0));
+
+      Function<Instant, Snapshot> past = source.withMaxInFlight(1).pastRounds(rules.plan());
+      assertThat(rules.evaluate(past.apply(end.minusSeconds(900))).rating())
+          .isEqualTo(Rating.HEALTHY);
+      assertThat(past.apply(end.minusSeconds(60)).answers().values())
+          .filteredOn(Answer.Failed.class::isInstance)
+          .extracting(answer -> ((Answer.Failed) answer).trouble())
+          .containsOnly(Answer.Trouble.NO_DATA);
+      assertThat(rules.evaluate(past.apply(end.plusSeconds(60))).rating())
+          .isEqualTo(Rating.CRITICAL);
+    }
   }
 
   @Test

@@ -1,0 +1,82 @@
+package dev.panopticon.core.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.rating.Combination;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Snapshot;
+import java.util.Map;
+import java.util.function.Function;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * A check with {@code for: 1m} and no {@code recover-for}. Each letter is a round of 15 seconds.
+ */
+class StreaksTest {
+  private static final Map<Character, String> WORDS =
+      Map.of('.', "healthy", 'w', "warning", 'c', "critical", '?', "failed");
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "three failures in four,   .ccc.ccc.ccc.ccc.........., .........ccccccccccccccc..",
+    "two in three,             .cc.cc.cc.cc.cc.c,          ...........cccccc",
+    "every other round,        .c.c.c.c.c.c.c.c.c.c,       ....................",
+    "two restarts,             .cccc.cccc..,               ............",
+    "three that are far apart, .ccc....ccc....ccc.,        ...................",
+    "an outage ends at once,   .cccccc..,                  .....cc..",
+    "a value near its limit,   .www.www.www.www,           ................",
+    "every fourth round fails, .ccc?ccc?ccc?ccc,           .....uuuucccuccc"
+  })
+  void ratingInEffect(String name, String measured, String expected) {
+    Cluster cluster = Given.single(Given.times(60, 0, 0, 0));
+    assertThat(play(cluster, measured, letter -> Given.answer(WORDS.get(letter))))
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "one instance,      .111.111.111, .........ccc",
+    "a rolling restart, .111.222.333, ............"
+  })
+  void onlyFailuresOfTheSameInstanceAddUp(String name, String down, String expected) {
+    Check plain = Given.hosts("a", Voters.hosts(3));
+    Check check =
+        Check.builder("c", plain.question(), plain.voters(), plain.bands())
+            .combine(Combination.worst())
+            .holdTimes(Given.times(60, 0, 0, 0))
+            .build();
+    Cluster cluster = Given.cluster(Component.builder("a").check(check));
+    assertThat(
+            play(
+                cluster,
+                down,
+                node ->
+                    Given.hosts(
+                        Map.of(
+                            "n1",
+                            node == '1' ? 0 : 1,
+                            "n2",
+                            node == '2' ? 0 : 1,
+                            "n3",
+                            node == '3' ? 0 : 1))))
+        .isEqualTo(expected);
+  }
+
+  private static String play(Cluster cluster, String rounds, Function<Character, Answer> answers) {
+    StatusTracker tracker = StatusTracker.create();
+    StringBuilder shown = new StringBuilder();
+    for (int i = 0; i < rounds.length(); i++) {
+      Snapshot snapshot =
+          Given.snapshot(
+              Given.at(15L * i), Map.of(Given.query("a", "c"), answers.apply(rounds.charAt(i))));
+      shown.append(
+          tracker.track(cluster, snapshot).orElseThrow().status().ratingOf("a").word().charAt(0));
+    }
+    return shown.toString().replace('h', '.');
+  }
+}
