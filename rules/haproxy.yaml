@@ -57,7 +57,7 @@ backends:
       by: job
       critical-from: 1    # as in service.yaml
   unless:                 # A health check or a request gets no connection.
-    - haproxy_server_check_status{job="${haproxy_job}",state=~"L4CON|L4TOUT|L6RSP|SOCKERR"} == 1
+    - haproxy_server_check_status{job="${haproxy_job}",state=~"L4CON|L4TOUT|L6TOUT|L6RSP|SOCKERR"} == 1
     - irate(haproxy_server_connection_errors_total{job="${haproxy_job}"}[2m]) > 0
 checks:
   up:

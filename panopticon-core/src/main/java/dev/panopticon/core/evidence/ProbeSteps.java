@@ -77,7 +77,8 @@ public final class ProbeSteps {
     if (status > 0) {
       return " at the answer, which has the status " + (int) status;
     }
-    if (protocol < 0 && status < 0) {
+    if (status < 0) {
+      // DNS, TCP and gRPC probes have no HTTP status, and may have got a wrong answer.
       return "";
     }
     // The exporter gives the same samples for a rejected certificate as for a refused connection.
