@@ -47,6 +47,7 @@ class StackTest {
         .isEqualTo(
             """
             alertmanager: host warn
+            apache: host warn, php-fpm soft
             argo-cd: kubernetes warn
             billing: windows-host warn, galera hard
             blackbox: haproxy hard
@@ -66,6 +67,7 @@ class StackTest {
             etcd: host warn
             flux: kubernetes warn
             galera: host warn
+            gatus: apache hard
             glusterfs-space: glusterfs none
             glusterfs: host warn
             haproxy: host warn, shop soft
@@ -98,6 +100,7 @@ class StackTest {
             otel-collector: host warn
             patroni: etcd hard
             pgbouncer: patroni hard
+            php-fpm: host warn
             postgres-exporter: host warn
             prometheus: host warn, alertmanager soft
             rabbitmq-exporter: host warn
