@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.DoubleFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -39,8 +41,32 @@ record IncidentDraft(
    *
    * @param computed the samples of computed queries; they need not be in the recording
    * @param stored the samples of stored series, which change in all answers that have them
+   * @param milder the values to which it can shrink, the nearest to health first
+   * @param to returns the moves that give the same samples one of those values
    */
-  record Move(Map<Query, List<Sample>> computed, List<Sample> stored) {}
+  record Move(
+      Map<Query, List<Sample>> computed,
+      List<Sample> stored,
+      List<Double> milder,
+      DoubleFunction<List<Move>> to) {
+    Move(Map<Query, List<Sample>> computed, List<Sample> stored) {
+      this(computed, stored, List.of(), value -> List.of());
+    }
+
+    /** Returns the moves to a value, which can shrink to the milder ones. */
+    static List<Move> shrinkable(double value, List<Double> milder, DoubleFunction<List<Move>> to) {
+      List<Move> moves = to.apply(value);
+      return moves.size() == 1
+          ? List.of(new Move(moves.get(0).computed, moves.get(0).stored, milder, to))
+          : moves;
+    }
+
+    Stream<Move> shrink() {
+      return IntStream.range(0, milder.size())
+          .mapToObj(i -> shrinkable(milder.get(i), milder.subList(0, i), to))
+          .flatMap(List::stream);
+    }
+  }
 
   /** Returns the series that plain selectors have returned. */
   static Set<Labels> storedSeries(Snapshot snapshot) {
@@ -129,14 +155,26 @@ record IncidentDraft(
     return values.isEmpty() ? answer : Answers.edited(answer, all -> all.map(moved));
   }
 
-  /** Returns the drafts with fewer changes, the smallest first. */
+  /**
+   * Returns the drafts with fewer changes, the smallest first, and then those with milder values.
+   */
   Stream<IncidentDraft> shrink() {
     return Stream.concat(
-        shorter(moves, keepsAMove ? 1 : 0)
+        Stream.concat(shorter(moves, keepsAMove ? 1 : 0), moves.stream().flatMap(this::withMilder))
             .map(fewer -> new IncidentDraft(cluster, recording, lost, fewer, minLost, keepsAMove)),
         shorter(lost, minLost)
             .map(
                 fewer -> new IncidentDraft(cluster, recording, fewer, moves, minLost, keepsAMove)));
+  }
+
+  private Stream<List<Move>> withMilder(Move old) {
+    return old.shrink()
+        .map(milder -> moves.stream().map(one -> one.equals(old) ? milder : one).toList());
+  }
+
+  /** Returns how many steps its values can shrink. */
+  int excess() {
+    return moves.stream().mapToInt(move -> move.milder().size()).sum();
   }
 
   /** Returns a list without all its items, without each half, and so on down to single items. */

@@ -7,15 +7,18 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.traffic.SteadyRule;
 import dev.panopticon.rules.property.IncidentDraft.Move;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Chooses the lost hosts and changed values of incidents, from the recording of a healthy cluster.
@@ -200,12 +203,18 @@ final class IncidentGenerator {
     if (steering.numbers().isEmpty() && random.nextInt(8) == 0) {
       return fault.scaled(0, voters);
     }
-    return fault.to(
+    double target =
         steering
             .values()
             .map(range -> within(range, fault.limits(), random))
-            .orElseGet(() -> fault.anyValue(random)),
-        voters);
+            .orElseGet(() -> fault.anyValue(random));
+    double healthy =
+        fault.rule() instanceof SteadyRule ? Math.max(target, 2 * fault.limits().get(0)) : 0;
+    return Move.shrinkable(
+            target,
+            milder(target, healthy, fault.limits(), steering.values()),
+            value -> List.of(fault.to(value, voters)))
+        .get(0);
   }
 
   /** Changes one sample, which may be one of several of its instance. */
@@ -234,14 +243,47 @@ final class IncidentGenerator {
           range.isPresent()
               ? within(range.get(), number.check().limits(number.name(), now), choices)
               : target(number, now, choices);
+      List<Double> milder =
+          milder(
+              target,
+              now.getOrDefault(number.name(), target),
+              number.check().limits(number.name(), now),
+              range);
       moves.addAll(
-          move(
-              number.query(),
-              number
-                  .check()
-                  .valued(series, number.input(), number.query(), number.name(), voter, target)));
+          Move.shrinkable(
+              target,
+              milder,
+              value ->
+                  move(
+                      number.query(),
+                      number
+                          .check()
+                          .valued(
+                              series,
+                              number.input(),
+                              number.query(),
+                              number.name(),
+                              voter,
+                              value))));
     }
     return moves;
+  }
+
+  /**
+   * Returns the values between health and a target that are at a limit, next to one, or at an end
+   * of the range.
+   */
+  private static List<Double> milder(
+      double target, double healthy, List<Double> limits, Optional<Range> range) {
+    return Stream.concat(
+            limits.stream().flatMap(limit -> Thresholds.around(limit).stream()),
+            range.stream().flatMap(ends -> Stream.of(ends.min(), ends.max())))
+        .filter(value -> value > Math.min(target, healthy) && value < Math.max(target, healthy))
+        .filter(
+            value -> range.stream().allMatch(ends -> value >= ends.min() && value <= ends.max()))
+        .distinct()
+        .sorted(Comparator.comparingDouble(value -> Math.abs(value - healthy)))
+        .toList();
   }
 
   /**

@@ -9,7 +9,6 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
-import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.ArrayList;
@@ -29,7 +28,7 @@ final class IncidentText {
 
   private final Incident incident;
 
-  /** The entries of the keys {@code answer} and {@code set}, if they have any. */
+  /** The entries of the keys {@code traffic}, {@code answer} and {@code set}, if they have any. */
   private final Map<String, List<String>> maps = new LinkedHashMap<>();
 
   /** All series of the incident by their metric name. */
@@ -40,7 +39,16 @@ final class IncidentText {
     for (Labels labels : Answers.samples(incident.snapshot()).map(Sample::labels).toList()) {
       series.computeIfAbsent(labels.metric(), metric -> new HashSet<>()).add(labels);
     }
-    incident.computed().forEach((query, samples) -> put("answer", name(query), result(samples)));
+    Map<Query, List<Sample>> answers = new LinkedHashMap<>(incident.computed());
+    for (Component component : incident.cluster().map(Cluster::components).orElse(List.of())) {
+      IncidentTraffic traffic = new IncidentTraffic(incident, component);
+      Map<String, String> statements = traffic.statements();
+      statements.forEach((requests, facts) -> put("traffic", requests, YamlValues.quoted(facts)));
+      if (!statements.isEmpty()) {
+        traffic.queries().forEach(answers::remove);
+      }
+    }
+    answers.forEach((query, samples) -> put("answer", name(query), result(samples)));
     Set<Labels> stored = IncidentDraft.storedSeries(incident.snapshot());
     for (Sample sample : incident.changed()) {
       if (incident.computed().isEmpty() || stored.contains(sample.labels())) {
@@ -54,12 +62,7 @@ final class IncidentText {
     for (Component component : incident.cluster().map(Cluster::components).orElse(List.of())) {
       for (Check check : component.checks()) {
         for (Input input : check.question().inputs()) {
-          if (input.alternatives().equals(List.of(query))
-              && check
-                  .question()
-                  .value()
-                  .flatMap(one -> TrafficRule.of(one.formula()))
-                  .isPresent()) {
+          if (input.alternatives().equals(List.of(query)) && TrafficFault.rule(check).isPresent()) {
             return component.id() + "/" + check.id() + "/" + input.name();
           }
         }

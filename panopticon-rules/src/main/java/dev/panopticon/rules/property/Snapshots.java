@@ -91,7 +91,7 @@ public final class Snapshots {
 
     @Override
     public ShrinkingDistance distance() {
-      return ShrinkingDistance.of(draft.size());
+      return ShrinkingDistance.of(draft.size(), draft.excess());
     }
   }
 

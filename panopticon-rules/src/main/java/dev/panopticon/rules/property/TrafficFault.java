@@ -1,5 +1,6 @@
 package dev.panopticon.rules.property;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -38,7 +39,11 @@ record TrafficFault(
 
   /** Returns the rule of a request check; empty for other checks. */
   static Optional<TrafficRule> rule(SimulatedCheck check) {
-    return check.check().question().value().flatMap(value -> TrafficRule.of(value.formula()));
+    return rule(check.check());
+  }
+
+  static Optional<TrafficRule> rule(Check check) {
+    return check.question().value().flatMap(value -> TrafficRule.of(value.formula()));
   }
 
   /** Returns the voters that have requests. */
@@ -100,8 +105,7 @@ record TrafficFault(
     for (SimulatedCheck other : sharing(RECENT)) {
       ToDoubleFunction<Sample> part = affected(other, voters);
       for (Input input : other.check().question().inputs()) {
-        if (Stream.of(Window.REQUESTS, Window.FAILED, Window.SECONDS, FailureRule.FAILING)
-            .anyMatch(input.name()::contains)) {
+        if (isCount(input.name())) {
           Query query = input.alternatives().get(0);
           results.put(query, changed(query, samples(other, input.name()), part, factor));
         }
@@ -166,7 +170,17 @@ record TrafficFault(
   }
 
   private static Optional<Query> query(SimulatedCheck of, String name) {
-    return of.check().question().inputs().stream()
+    return query(of.check(), name);
+  }
+
+  /** Returns whether an input of a request check grows with its requests. */
+  static boolean isCount(String input) {
+    return Stream.of(Window.REQUESTS, Window.FAILED, Window.SECONDS, FailureRule.FAILING)
+        .anyMatch(input::contains);
+  }
+
+  static Optional<Query> query(Check of, String name) {
+    return of.question().inputs().stream()
         .filter(input -> input.name().equals(name))
         .map(input -> input.alternatives().get(0))
         .findFirst();

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Shrinkable;
@@ -116,6 +117,32 @@ class IncidentsTest {
     var generator = incidents.generator(1_000);
     Random random = new Random(seed);
     return Stream.generate(() -> generator.next(random)).limit(count);
+  }
+
+  /** Shrinks several incidents that falsify a property, as jqwik does. */
+  static List<Incident> smallest(Incidents incidents, Predicate<Incident> falsifies) {
+    return generate(incidents.arbitrary(), 1, 20)
+        .filter(one -> falsifies.test(one.value()))
+        .map(one -> smallest(one, falsifies))
+        .toList();
+  }
+
+  private static Incident smallest(Shrinkable<Incident> from, Predicate<Incident> falsifies) {
+    return from.shrink()
+        .filter(one -> one.compareTo(from) < 0 && falsifies.test(one.value()))
+        .findFirst()
+        .map(one -> smallest(one, falsifies))
+        .orElseGet(from::value);
+  }
+
+  @Test
+  void values_shrinkToTheLimit() throws IOException {
+    Incidents full = incidents().inCheck("relay/spool").between(100, 50_000).losing(0, 0);
+
+    assertThat(smallest(full, one -> one.status().rating() == Rating.CRITICAL))
+        .flatMap(Incident::changed)
+        .map(Sample::value)
+        .containsOnly(500.0);
   }
 
   private static boolean isMostlyFullButNotCritical(Incident incident) {

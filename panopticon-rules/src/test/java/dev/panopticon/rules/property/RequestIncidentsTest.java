@@ -1,6 +1,7 @@
 package dev.panopticon.rules.property;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.panopticon.core.cluster.Cluster;
@@ -104,7 +105,33 @@ class RequestIncidentsTest {
 
     assertThat(incident.values("web/" + seenBy).values()).containsExactly(value);
     assertThat(incident.status().isHealthy()).isFalse();
+    assertThat(incident.toString()).startsWith("traffic: ").doesNotContain("answer");
     test(incident.explain()).verifyStrictly();
+  }
+
+  @Test
+  void everyIncident_pastedAsATest_hasTheSameRating() throws IOException {
+    String byInstance =
+        "      pods: { requests: 'r{job=\"${name}\"}', failed: { code: 5.. }, healthy: 9% }";
+    List<Incident> all = some(incidents(RULES + byInstance), 100);
+
+    assertThat(all)
+        .map(Incident::toString)
+        .anyMatch(text -> text.matches("traffic: .*instance=.* % fail.*"));
+    for (Incident incident : all) {
+      assertThatCode(test(incident.explain())::verifyStrictly)
+          .as(incident.explain())
+          .doesNotThrowAnyException();
+    }
+  }
+
+  @Test
+  void failures_shrinkToTheEndOfTheirRange() throws IOException {
+    Incidents failing = incidents(RULES).inCheck("web/errors").between(0.5, 1);
+
+    assertThat(IncidentsTest.smallest(failing, incident -> true))
+        .map(Incident::toString)
+        .containsOnly("traffic: { 'web/errors': '50 % fail' }");
   }
 
   @Test
