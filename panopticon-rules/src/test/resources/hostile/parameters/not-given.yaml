@@ -1,4 +1,4 @@
-# cluster.yaml:8:7: error: the parameter 'n' has no value: set it in the cluster file, add a default here, or pass --set n=... [PAN-012]
+# cluster.yaml:8:7: error: the parameter 'n' has no value: add `parameters: { n: ... }` to the cluster file or to the test, or add a default here [PAN-012]
 panopticon: 1
 cluster: attack
 voters: 3

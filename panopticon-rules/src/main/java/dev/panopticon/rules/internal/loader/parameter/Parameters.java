@@ -151,7 +151,7 @@ public final class Parameters {
       problems.add(
           Code.MISSING_PARAMETER,
           parameter.place(),
-          "the parameter '%s' has no value: set it in the cluster file, add a default here, or pass --set %s=..."
+          "the parameter '%s' has no value: add `parameters: { %s: ... }` to the cluster file or to the test, or add a default here"
               .formatted(name, name));
     } else {
       values.read(parameter, source.get(), resolved).ifPresent(v -> resolved.put(name, v));
