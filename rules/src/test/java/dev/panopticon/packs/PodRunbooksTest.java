@@ -17,12 +17,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PodRunbooksTest {
   private static final Map<String, String> PLACES =
       Map.of(
-          "runbook", "runbook: 'First: `kubectl -n shop logs deploy/door`.'",
-          "where", "stack: a, where: { namespace: shop }",
-          "odd name", "stack: a, where: { namespace: 'a; b' }",
-          "machine", "stack: a",
+          "runbook",
+          "runbook: 'First: `kubectl -n shop logs deploy/door`.'",
+          "pods",
+          "stack: a, where: { namespace: shop, pod: door-* }",
+          "where",
+          "stack: a, where: { namespace: shop }",
+          "odd name",
+          "stack: a, where: { namespace: 'a; b' }",
+          "machine",
+          "stack: a",
           "own text",
-              "stack: a, where: { namespace: shop }, checks: { reachable: { runbook: 'First: `call us`.' } }");
+          "stack: a, where: { namespace: shop }, checks: { reachable: { runbook: 'First: `call us`.' } }");
 
   @ParameterizedTest
   @CsvSource(
@@ -32,12 +38,13 @@ class PodRunbooksTest {
           redis;           redis_servers: 1;                 where;    reachable;     `kubectl -n shop get pods -o wide`, and `redis-cli ping`
           redis;           redis_servers: 1;                 odd name; reachable;     `redis-cli ping`
           redis;           redis_servers: 1;                 machine;  reachable;     `redis-cli ping`
+          redis;           redis_servers: 1;                 runbook;  reachable;     `redis-cli ping`
           redis;           redis_servers: 1;                 own text; reachable;     `call us`
-          haproxy;         haproxy_servers: 1;               runbook;  up;            `kubectl -n shop get pods -o wide | grep door`, and `kubectl -n shop logs POD`
-          ingress-nginx;   ingress_controllers: 1;           runbook;  configuration; `kubectl -n shop logs -l
-          ingress-nginx;   ingress_controllers: 1;           runbook;  certificates;  `kubectl get certificate -A`
+          haproxy;         haproxy_servers: 1;               pods;     up;            `kubectl -n shop get pods -o wide | grep door`, and `kubectl -n shop logs POD`
+          ingress-nginx;   ingress_controllers: 1;           pods;     configuration; `kubectl -n shop logs -l
+          ingress-nginx;   ingress_controllers: 1;           pods;     certificates;  `kubectl get certificate -A`
           cloudnative-pg;  cnpg_instances: 1;                where;    up;            `kubectl cnpg status -n shop CLUSTER`
-          kubernetes-pods; deployment: a, deployment_job: a; runbook;  progress;      `kubectl rollout status -n shop deployment/a`
+          kubernetes-pods; deployment: a, deployment_job: a; pods;     progress;      `kubectl rollout status -n shop deployment/a`
           """)
   void runbook_startsWithACommandForItsPlace(
       String pack, String with, String place, String check, String start, @TempDir Path folder)

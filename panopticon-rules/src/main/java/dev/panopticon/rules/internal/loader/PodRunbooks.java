@@ -1,16 +1,14 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.text.PodNames;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -25,17 +23,10 @@ record PodRunbooks(String namespace, String workload, boolean isDeployment) {
   private static final String KEY = "runbook";
   private static final String FIRST = "First: ";
   private static final String NAME = "[a-z0-9][a-z0-9.-]*";
-  private static final Pattern KUBECTL =
-      Pattern.compile("First: `kubectl -n (%1$s) [^`]*?(?:(?:/|grep )(%1$s))?`".formatted(NAME));
 
-  /**
-   * Takes the place from the component's own runbook, from its parameters, or from {@code where}.
-   */
+  /** Takes the place from the component's parameters, or from {@code where}. */
   static PodRunbooks of(Mapping component, Context context) {
-    Matcher own = KUBECTL.matcher(component.text(KEY));
-    if (own.lookingAt() && ofPack(component).isEmpty()) {
-      return new PodRunbooks(own.group(1), Objects.toString(own.group(2), ""), false);
-    }
+
     Map<String, Object> parameters = context.parameters(component.place());
     if (parameters.get("workload_namespace") instanceof String namespace
         && parameters.get("workloads") instanceof List<?> names) {
@@ -48,9 +39,9 @@ record PodRunbooks(String namespace, String workload, boolean isDeployment) {
         && parameters.containsKey("deployment_job")) {
       return new PodRunbooks(selected, name, true);
     }
-    boolean isStore =
-        component.has(Stacks.KEY) && component.section("init").text("kind").equals("store");
-    return new PodRunbooks(isStore ? selected : "", "", false);
+    String pods = PodNames.LABELS.stream().map(where::text).collect(Collectors.joining());
+    return new PodRunbooks(
+        component.has(Stacks.KEY) ? selected : "", pods.replace(PodNames.WILDCARD, ""), false);
   }
 
   private static Optional<Scalar> ofPack(Mapping keys) {
