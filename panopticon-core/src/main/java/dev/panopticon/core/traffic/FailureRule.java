@@ -14,9 +14,13 @@ import java.util.Optional;
  *
  * <ol>
  *   <li>The short window decides. A longer one counts too, unless a shorter one has enough requests
- *       to contradict it.
- *   <li>A limit is exceeded when chance cannot explain the failures.
- *   <li>A rating gets worse only with a new failure, and better only with a new success.
+ *       to contradict it. So five minutes count unless the short window has 20 requests and meets
+ *       the limit, and thirty count if five have fewer than 20.
+ *   <li>A limit is exceeded when chance cannot explain the failures. They must be two standard
+ *       deviations above what the limit allows, plus two or three requests.
+ *   <li>A rating gets worse only with a new failure, and better only with a new success. To get
+ *       better, the latest 20 or more requests must meet the limit. A worse rating does not take
+ *       effect while the failures are dying away.
  * </ol>
  *
  * @param limits shares of failed requests, from 0 to 1

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * The rule for latency. It rates the mean, which needs no buckets: many services lack them, or end
- * them at one second. The short window decides if it has a few requests. Otherwise the last five
- * minutes do, if they have enough. Only new requests change a rating.
+ * them at one second. The short window decides if it has 5 requests. Otherwise the last five
+ * minutes do, if they have 20. Only new requests change a rating.
  *
  * @param limits mean durations in seconds
  * @param outliers the share of the requests that may take any time, if a bucket shows the others to

@@ -9,6 +9,11 @@ import java.util.Set;
  * The rule for steady traffic that stops. Requests are expected if they were steady at this time
  * yesterday or, without samples of yesterday, in the last hours. The fault lasts until they return.
  *
+ * <p>The usual rate is the lowest of the hour around this time yesterday, or else the highest that
+ * lasted half an hour within the last three hours. Traffic has stopped if it is below 2 % of that.
+ * A service is busy if both its usual rate and that of the quietest tenth of a day reach {@code
+ * criticalFrom}. Less than a quarter of the lower one is then critical.
+ *
  * @param limits the healthy limit is the number of requests a second from which traffic is steady
  * @param criticalFrom the requests a second in its quietest hours from which a service is busy, so
  *     that losing most of them is critical
