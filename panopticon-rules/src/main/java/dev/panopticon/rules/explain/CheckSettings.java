@@ -114,7 +114,7 @@ final class CheckSettings {
   }
 
   private Map<String, Object> parameters() {
-    return owner.parameters().values();
+    return owner.parameters().valuesOf(loaded.check().id(), loaded.map());
   }
 
   private void query() {

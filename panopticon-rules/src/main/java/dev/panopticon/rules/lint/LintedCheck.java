@@ -60,7 +60,7 @@ record LintedCheck(
   }
 
   Map<String, Object> parameters() {
-    return owner.parameters().values();
+    return owner.parameters().valuesOf(loaded.check().id(), loaded.map());
   }
 
   /** Returns {@code component/check}. */

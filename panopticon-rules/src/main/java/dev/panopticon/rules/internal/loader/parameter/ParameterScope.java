@@ -1,6 +1,7 @@
 package dev.panopticon.rules.internal.loader.parameter;
 
 import dev.panopticon.rules.internal.loader.source.ExtendedFile;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Source;
 import java.util.HashMap;
@@ -97,6 +98,28 @@ public record ParameterScope(
       return list.stream().map(item -> insert(name, item)).toList();
     }
     return value instanceof String text ? text.replace(NAME_REFERENCE, name) : value;
+  }
+
+  /** Returns the values that the keys of a check name, in whichever file each key is written. */
+  public Map<String, Object> valuesOf(String id, Mapping check) {
+    if (ofExtended.isEmpty()) {
+      return values;
+    }
+    ParameterScope scope = ofCheck(id);
+    Map<String, Object> all = new HashMap<>(values);
+    check
+        .scalars()
+        .forEach(
+            text ->
+                scope
+                    .at(text.place())
+                    .forEach(
+                        (name, value) -> {
+                          if (text.text().contains(name)) {
+                            all.put(name, value);
+                          }
+                        }));
+    return all;
   }
 
   /** Returns the values of the parameters that are in scope at a place. */
