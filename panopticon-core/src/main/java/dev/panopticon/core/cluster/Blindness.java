@@ -4,6 +4,7 @@ import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.lazy.Memoized;
@@ -87,7 +88,9 @@ final class Blindness {
   private static boolean lacksScrapes(CheckStatus check) {
     return !check.rating().isHealthy()
         && check.isAnswered()
-        && (check.check().isUp() || !Signs.provesFault(check) || JointFailures.ratesTraffic(check));
+        && (check.check().isUp()
+            || !Signs.provesFault(check)
+            || Meaning.of(check.check()) == Meaning.TRAFFIC);
   }
 
   private static boolean isCandidate(List<CheckStatus> checks) {

@@ -2,6 +2,7 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.promql.PromqlParser;
@@ -9,9 +10,9 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.text.Conventions;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,8 +20,6 @@ import java.util.stream.Stream;
 record CheckedWorkloads(Snapshot snapshot) {
   /** Stands for anything that is no workload. */
   static final Workload UNKNOWN = new Workload("", "", "");
-
-  private static final Pattern BY_NAME = Pattern.compile("[{,](deployment|statefulset|pod)=");
 
   /** Returns the deployment whose pods a check selects, if it has no target. */
   Stream<Workload> vanished(CheckStatus check) {
@@ -32,16 +31,7 @@ record CheckedWorkloads(Snapshot snapshot) {
   }
 
   static boolean isByName(CheckStatus check) {
-    return stateQueries(check).anyMatch(query -> BY_NAME.matcher(query.text()).find());
-  }
-
-  /** Returns the main queries of a check if they read kube-state-metrics. */
-  private static Stream<Query> stateQueries(CheckStatus check) {
-    return queries(check)
-        .filter(
-            query ->
-                check.check().voters().by().contains("namespace")
-                    && query.text().contains("kube_"));
+    return Meaning.of(check.check()) == Meaning.NAMED_WORKLOADS;
   }
 
   private static Stream<Query> queries(CheckStatus check) {
@@ -57,7 +47,7 @@ record CheckedWorkloads(Snapshot snapshot) {
 
   /** On the series of a workload, the label {@code pod} is that of kube-state-metrics itself. */
   Stream<Workload> failing(CheckStatus check) {
-    if (stateQueries(check).findAny().isEmpty()) {
+    if (!Meaning.of(check.check()).isOfWorkloads()) {
       return Stream.empty();
     }
     List<String> by = check.check().voters().by();
@@ -66,12 +56,14 @@ record CheckedWorkloads(Snapshot snapshot) {
             .filter(VoterStatus::provesFault)
             .map(VoterStatus::identity)
             .collect(Collectors.toSet());
-    return samples(stateQueries(check))
+    return samples(queries(check))
         .map(Sample::labels)
         .filter(labels -> voters.contains(by.stream().map(labels::value).toList()))
         .map(
             labels ->
-                (by.contains("pod") ? Workload.ofPod(labels) : Workload.describedBy(labels))
+                (by.contains(Conventions.POD_LABEL)
+                        ? Workload.ofPod(labels)
+                        : Workload.describedBy(labels))
                     .orElse(UNKNOWN));
   }
 

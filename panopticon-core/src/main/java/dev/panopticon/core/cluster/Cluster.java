@@ -55,7 +55,7 @@ public final class Cluster {
   /** The components, each after its dependencies. */
   private final List<Component> order;
 
-  private final DependencyGraph graph;
+  private final Topology topology;
 
   /**
    * The settings of a cluster. They are only changed before the cluster that holds them is created.
@@ -102,8 +102,8 @@ public final class Cluster {
       require(byId.put(component.id(), component) == null, "component ids must differ", component);
     }
     this.components = byId;
-    this.graph = new DependencyGraph(byId.values());
-    this.order = graph.order();
+    this.topology = new Topology(byId.values());
+    this.order = topology.order();
   }
 
   /**
@@ -408,8 +408,18 @@ public final class Cluster {
         : CustomLabels.inherit(labels(), found.labels());
   }
 
-  DependencyGraph graph() {
-    return graph;
+  Topology topology() {
+    return topology;
+  }
+
+  /**
+   * Returns whether one of its components may need another, directly or indirectly, as far as
+   * dependencies and the guesses of stacks say.
+   *
+   * @hidden
+   */
+  public boolean mayNeed(Component user, Component used) {
+    return topology.mayNeed(user, used);
   }
 
   /** Returns the components in the order of the rule files. */

@@ -68,12 +68,12 @@ final class ClusterEvaluator {
         .filter(change -> change.fits(start, cluster.together()));
   }
 
-  /** Returns whether somebody changed a component itself just before this fault of it began. */
-  private boolean followsOwnChange(Fault fault) {
+  /**
+   * Returns the change of its own component that came just before a fault, unless it was harmless.
+   */
+  private Optional<RecentChange> ownChange(Fault fault) {
     return change(fault.component(), fault.since())
-        .filter(change -> change.isDeliberate() && !change.isHarmless())
-        .filter(change -> change.component().equals(fault.component()))
-        .isPresent();
+        .filter(change -> !change.isHarmless() && change.component().equals(fault.component()));
   }
 
   ClusterEvaluator withChecks(BiFunction<Component, CheckStatus, CheckStatus> replacement) {
@@ -121,26 +121,20 @@ final class ClusterEvaluator {
   }
 
   private Diagnosis diagnose() {
-    CauseGraph inEffect =
-        new CauseGraph(
-            scenario, nodes, checks, history, this::followsOwnChange, CheckStatus::rating, ratings);
+    CauseGraph inEffect = causeGraph(CheckStatus::rating, ratings);
     boolean isAnyWaiting =
         !history.isEmpty()
             && checks.values().stream()
                 .flatMap(List::stream)
                 .anyMatch(check -> Diagnosis.upcoming(check) != check.rating());
     CauseGraph upcoming =
-        isAnyWaiting
-            ? new CauseGraph(
-                scenario,
-                nodes,
-                checks,
-                history,
-                this::followsOwnChange,
-                Diagnosis::upcoming,
-                ratings(Diagnosis::upcoming))
-            : inEffect;
+        isAnyWaiting ? causeGraph(Diagnosis::upcoming, ratings(Diagnosis::upcoming)) : inEffect;
     return new Diagnosis(history, inEffect, upcoming);
+  }
+
+  private CauseGraph causeGraph(Function<CheckStatus, Rating> rating, RatingTable table) {
+    return new CauseGraph(
+        new Troubles(scenario, nodes, checks, history, this::ownChange, rating, table));
   }
 
   ClusterStatus combine() {

@@ -3,6 +3,7 @@ package dev.panopticon.core.cluster;
 import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Ids;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.rating.Rating;
@@ -168,7 +169,7 @@ public final class Component {
    * @hidden
    */
   public boolean isServiceOfStack() {
-    return position.depth() > 0 && !stacks().isEmpty();
+    return position.kind() == Kind.SERVICE && !stacks().isEmpty();
   }
 
   @Override

@@ -17,6 +17,7 @@ final class FaultPlaces {
   private final Supplier<Nodes> nodes;
   private final Map<String, List<CheckStatus>> checks;
   private final Map<String, Machines> machines = new HashMap<>();
+  private final Map<List<String>, List<String>> placesOfComponents = new HashMap<>();
 
   FaultPlaces(Cluster cluster, Supplier<Nodes> nodes, Map<String, List<CheckStatus>> checks) {
     this.cluster = cluster;
@@ -46,18 +47,24 @@ final class FaultPlaces {
    * no machine only counts for a component that says that it runs on them.
    */
   private Set<String> onPath(Component start, Collection<String> own, String id, Machines hosts) {
-    Set<String> path = new HashSet<>(cluster.graph().neededBy(start::equals));
-    path.add(start.id());
-    Set<String> places = new HashSet<>();
-    for (String name : path) {
-      Component one = cluster.component(name).orElseThrow();
-      if (name.equals(start.id()) || !one.representsMachines()) {
-        boolean runsThere = one.dependencies().stream().anyMatch(edge -> edge.on().equals(id));
-        (name.equals(start.id()) ? own : hosts.placesOf(checks(name)))
-            .stream().filter(place -> runsThere || hosts.contains(place)).forEach(places::add);
-      }
-    }
+    Set<String> places = new HashSet<>(counted(start, own, id, hosts));
+    Topology topology = cluster.topology();
+    topology
+        .components(topology.neededBy(start))
+        .filter(one -> !one.representsMachines())
+        .map(
+            one ->
+                placesOfComponents.computeIfAbsent(
+                    List.of(id, one.id()),
+                    key -> counted(one, hosts.placesOf(checks(one.id())), id, hosts)))
+        .forEach(places::addAll);
     return places;
+  }
+
+  private static List<String> counted(
+      Component component, Collection<String> places, String id, Machines hosts) {
+    boolean runsThere = component.dependencies().stream().anyMatch(edge -> edge.on().equals(id));
+    return places.stream().filter(place -> runsThere || hosts.contains(place)).toList();
   }
 
   private List<CheckStatus> checks(String component) {

@@ -3,14 +3,17 @@ package dev.panopticon.core.cluster;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.text.Conventions;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,11 +32,37 @@ record FaultStacks(Snapshot snapshot, Supplier<Nodes> nodes, String hostLabel) {
     return !failing.isEmpty() && all.containsAll(failing) ? failing : all;
   }
 
+  /**
+   * Returns whether a trouble belongs to other stacks than the fault of a probe. A shared proxy
+   * leads to all stacks, and passes on the errors of all.
+   */
+  static boolean isBeyondSharedProxy(Trouble cause, Trouble fault, Troubles all) {
+    if (fault.isOf(Kind.SERVICE) || fault.isOf(Kind.PROXY)) {
+      return false;
+    }
+    Topology topology = all.cluster().topology();
+    List<Trouble> behind =
+        cause.isSymptom() && cause.isOf(Kind.PROXY)
+            ? BlameRule.KNOWN_DEPENDENCY.causes(cause, all)
+            : List.of();
+    Predicate<Trouble> isUnrelated =
+        one -> areUnrelated(fault.component(), one.component(), topology);
+    return isUnrelated.test(cause) || (!behind.isEmpty() && behind.stream().allMatch(isUnrelated));
+  }
+
+  private static boolean areUnrelated(Component one, Component other, Topology topology) {
+    return !one.stacks().isEmpty()
+        && !other.stacks().isEmpty()
+        && !one.sharesStackWith(other)
+        && !topology.mayUse(one, other)
+        && !topology.mayUse(other, one);
+  }
+
   /** One member of a family stands for the services of its name in all namespaces. */
   private static List<String> namespaces(CheckStatus fault) {
     String label =
         fault.check().voters().by().stream()
-            .filter(one -> one.endsWith("namespace"))
+            .filter(one -> one.endsWith(Conventions.NAMESPACE_LABEL))
             .reduce("", (first, last) -> last);
     return fault.voters().stream()
         .filter(VoterStatus::provesFault)

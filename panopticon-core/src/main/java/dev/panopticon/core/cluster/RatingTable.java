@@ -145,7 +145,7 @@ final class RatingTable {
                       || impact.equals(Impact.maybe())
                       || (isOnlyUnseen(dependency.on()) && isInStack(component, dependency)))
                   && !isIdleBackend(dependency.on(), component)
-                  && !cluster.graph().areOnCycle(component.id(), dependency.on());
+                  && !cluster.topology().areOnCycle(component.id(), dependency.on());
           isUnneeded.merge(
               dependency.on(),
               isOptional && service.apply(component) == ServiceState.WORKING,

@@ -23,13 +23,13 @@ final class RootCauseFinder {
   private final ClusterEvaluator evaluator;
   private final Diagnosis diagnosis;
   private final List<ComponentStatus> statuses;
-  private final DependencyGraph graph;
+  private final Topology topology;
 
   RootCauseFinder(ClusterEvaluator evaluator, List<ComponentStatus> statuses) {
     this.evaluator = evaluator;
     this.diagnosis = evaluator.diagnosis();
     this.statuses = statuses;
-    this.graph = evaluator.scenario().cluster().graph();
+    this.topology = evaluator.scenario().cluster().topology();
   }
 
   /** Returns the root causes in the order that {@link ClusterStatus#rootCauses} describes. */
@@ -145,9 +145,9 @@ final class RootCauseFinder {
   private List<String> takesDown(String id) {
     // A cause that has ended passes on nothing.
     Rating passed = Rating.best(diagnosis.blamedRating(id), diagnosis.faultRating(id));
-    BitSet indexes = graph.reachedBy(Map.of(id, passed), this::groupRating);
-    diagnosis.effects(id).forEach(other -> indexes.set(graph.index(other)));
-    indexes.clear(graph.index(id));
+    BitSet indexes = topology.reachedBy(Map.of(id, passed), this::groupRating);
+    diagnosis.effects(id).forEach(other -> indexes.set(topology.index(other)));
+    indexes.clear(topology.index(id));
     return indexes.stream()
         .mapToObj(statuses::get)
         .filter(status -> !status.rating().isHealthy())
@@ -187,7 +187,7 @@ final class RootCauseFinder {
     }
     if (!reasons.isEmpty()) {
       List<String> reached =
-          graph.reachedBy(unanswered, this::groupRating).stream()
+          topology.reachedBy(unanswered, this::groupRating).stream()
               .mapToObj(index -> statuses.get(index).component().id())
               .toList();
       causes.add(0, new RootCause(RootCause.SOURCE, Rating.UNKNOWN, reasons, reached));

@@ -207,7 +207,7 @@ public final class StatusSummary {
             one ->
                 one.dependencies().stream()
                     .filter(edge -> !edge.impact().equals(Impact.none()))
-                    .filter(edge -> !status.cluster().graph().areOnCycle(one.id(), edge.on()))
+                    .filter(edge -> !status.cluster().topology().areOnCycle(one.id(), edge.on()))
                     .forEach(edge -> behind.add(edge.on())));
     List<String> front =
         status.components().stream()
@@ -224,12 +224,9 @@ public final class StatusSummary {
 
   private boolean isInner(Component service) {
     return status.cluster().components().stream()
-        .map(Component::position)
-        .anyMatch(
-            outer ->
-                outer.depth() > 0
-                    && outer.depth() < service.position().depth()
-                    && outer.mayCall(service.position()));
+        .filter(Component::isServiceOfStack)
+        .filter(outer -> outer.position().distance() < service.position().distance())
+        .anyMatch(outer -> status.cluster().topology().mayUse(outer, service));
   }
 
   private static boolean isProbe(Component component) {
@@ -259,7 +256,7 @@ public final class StatusSummary {
             Comparator.comparing(CheckStatus::rating)
                 .thenComparing(Signs::provesFault)
                 .thenComparing(check -> failedShare(check).isPresent())
-                .thenComparing(check -> check.check().idle().isPresent()));
+                .thenComparing(check -> !Signs.isProbe(check.check())));
     return symptoms.stream().reduce((one, later) -> order.compare(one, later) > 0 ? one : later);
   }
 

@@ -37,11 +37,16 @@ final class Timing {
     boolean isTooOld =
         lead.compareTo(together) > 0 || (cause.isFirstSeen() && lead.equals(together));
     return (!isTooOld && lead.negated().compareTo(MAX_CAUSE_DELAY) <= 0)
-        || isKnownCause(cause, effect);
+        || isKnownCause(trouble, fault);
   }
 
   /** Returns whether a fault was seen to begin within about a scrape of another, or soon after. */
-  static boolean followsAtOnce(Fault cause, Fault effect) {
+  static boolean followsAtOnce(Trouble trouble, Trouble fault) {
+    Fault cause = trouble.history();
+    Fault effect = fault.history();
+    if (cause == null || effect == null) {
+      return false;
+    }
     Duration lead = Duration.between(cause.since(), effect.since());
     return !cause.isFirstSeen()
         && !effect.isFirstSeen()
@@ -49,13 +54,27 @@ final class Timing {
         && lead.negated().compareTo(USUAL_SCRAPE_INTERVAL) <= 0;
   }
 
-  static boolean isKnownCause(Fault cause, Fault effect) {
-    return effect.causes().stream()
-        .anyMatch(
-            known ->
-                known.ended().isEmpty()
-                    && known.component().equals(cause.component())
-                    && known.check().equals(cause.check()));
+  /**
+   * Returns whether two faults began within two minutes, or the first already explains the second.
+   */
+  static boolean beganTogether(Trouble trouble, Trouble fault) {
+    return followsAtOnce(trouble, fault)
+        || followsAtOnce(/* trouble= */ fault, /* fault= */ trouble)
+        || isKnownCause(trouble, fault);
+  }
+
+  /** Returns whether a trouble was a root cause of a fault in the last round. */
+  static boolean isKnownCause(Trouble trouble, Trouble fault) {
+    Fault cause = trouble.history();
+    Fault effect = fault.history();
+    return cause != null
+        && effect != null
+        && effect.causes().stream()
+            .anyMatch(
+                known ->
+                    known.ended().isEmpty()
+                        && known.component().equals(cause.component())
+                        && known.check().equals(cause.check()));
   }
 
   /**
@@ -65,7 +84,7 @@ final class Timing {
   static List<String> recentInstances(Trouble trouble, Trouble fault) {
     Fault cause = trouble.history();
     Fault effect = fault.history();
-    return cause == null || effect == null || isKnownCause(cause, effect)
+    return cause == null || effect == null || isKnownCause(trouble, fault)
         ? List.of()
         : cause.recentInstances();
   }

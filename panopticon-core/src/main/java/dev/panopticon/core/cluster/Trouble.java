@@ -1,6 +1,8 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
@@ -65,8 +67,49 @@ record Trouble(
         && !Position.overlap(stacks(), other.stacks());
   }
 
+  boolean means(Meaning meaning) {
+    return check != null && Meaning.of(check.check()) == meaning;
+  }
+
+  /** Returns whether a busy service has lost its requests. */
+  boolean isLostTraffic() {
+    return isCritical() && means(Meaning.TRAFFIC);
+  }
+
+  boolean isCritical() {
+    return rating == Rating.CRITICAL;
+  }
+
+  boolean isAsBadAs(Trouble other) {
+    return !other.rating.isWorseThan(rating);
+  }
+
+  boolean isOf(Kind kind) {
+    return component.position().kind() == kind;
+  }
+
+  /** Returns whether it is about instances that do not answer scrapes, and is no symptom. */
+  boolean isOfScrapes() {
+    return check != null && check.check().isUp() && !isSymptom();
+  }
+
+  /** Returns whether it shows no more than that instances or their samples are missing. */
+  boolean showsOnlyAbsence() {
+    return check != null && (Signs.isLiveness(check.check()) || !Signs.provesFault(check));
+  }
+
   boolean isAllDown() {
     return check != null && Signs.isAllDown(check);
+  }
+
+  /** Returns whether this remembered cause was only a guess for a fault. */
+  boolean wasGuessFor(Trouble fault) {
+    Fault.Cause ended = remembered;
+    Fault effect = fault.history();
+    return ended != null
+        && effect != null
+        && !effect.causes().contains(ended)
+        && !effect.causes().contains(ended.with(false, Optional.empty()));
   }
 
   boolean isHarmless() {

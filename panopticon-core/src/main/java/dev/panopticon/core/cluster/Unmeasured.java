@@ -17,8 +17,6 @@ import dev.panopticon.core.traffic.Window;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds what counts as healthy only because nothing was measured. */
@@ -88,16 +86,9 @@ final class Unmeasured {
 
   /** Returns the services that a component may call, and whose failures nothing would show. */
   List<String> calleesOf(Component caller) {
-    Set<String> listed =
-        caller.dependencies().stream()
-            .filter(edge -> !edge.impact().equals(Impact.none()))
-            .map(Dependency::on)
-            .collect(Collectors.toSet());
+
     return status.components().stream()
-        .filter(
-            one ->
-                listed.contains(one.component().id())
-                    || status.cluster().graph().guessedCalls().mayCall(caller, one.component()))
+        .filter(one -> status.cluster().topology().mayUse(caller, one.component()))
         .filter(this::lacksCounter)
         .map(one -> one.component().id())
         .toList();

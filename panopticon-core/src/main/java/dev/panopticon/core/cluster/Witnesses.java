@@ -2,12 +2,10 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.evidence.Signs;
+import java.util.BitSet;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -18,20 +16,21 @@ import java.util.function.Predicate;
 final class Witnesses {
 
   /** The components that a component with a bad symptom depends on, directly or indirectly. */
-  private final Set<String> suspects;
+  private final BitSet suspects = new BitSet();
 
-  /** For each component, the dependents that are seen working, with the impact of their edge. */
-  private final Map<String, Map<Component, Impact>> working = new HashMap<>();
+  private final BitSet working = new BitSet();
+  private final Cluster cluster;
+  private final Topology topology;
 
   Witnesses(Cluster cluster, Function<Component, List<CheckStatus>> checks) {
-    suspects =
-        cluster.graph().neededBy(one -> checks.apply(one).stream().anyMatch(Witnesses::hurts));
+    this.cluster = cluster;
+    this.topology = cluster.topology();
     for (Component component : cluster.components()) {
-      if (Symptoms.isSeenWorking(checks.apply(component))) {
-        for (Dependency edge : component.dependencies()) {
-          working.computeIfAbsent(edge.on(), id -> new HashMap<>()).put(component, edge.impact());
-        }
+      List<CheckStatus> own = checks.apply(component);
+      if (own.stream().anyMatch(Witnesses::hurts)) {
+        suspects.or(topology.neededBy(component));
       }
+      working.set(topology.index(component), Symptoms.isSeenWorking(own));
     }
   }
 
@@ -43,14 +42,20 @@ final class Witnesses {
 
   /** Returns whether a component may be the cause of a failing symptom. */
   boolean isSuspect(String component) {
-    return suspects.contains(component);
+    return suspects.get(topology.index(component));
   }
 
   /** Returns a dependent that works although it depends on a component in the given way. */
   Optional<Component> of(String component, Predicate<Impact> counts) {
-    return working.getOrDefault(component, Map.of()).entrySet().stream()
-        .filter(witness -> !isSuspect(component) && counts.test(witness.getValue()))
-        .map(Map.Entry::getKey)
+    Component used = cluster.component(component).orElse(null);
+    if (used == null || working.isEmpty() || isSuspect(component)) {
+      return Optional.empty();
+    }
+    BitSet users = topology.usersOf(used);
+    users.and(working);
+    return topology
+        .components(users)
+        .filter(user -> counts.test(topology.impact(user, used)))
         .min(Comparator.comparing(Component::id));
   }
 
@@ -63,7 +68,7 @@ final class Witnesses {
     Predicate<Fault> isHarmless =
         fault ->
             !fault.since().isAfter(status.at().minus(Signs.HARMLESS_AFTER))
-                && witnesses.of(fault.component(), edge -> !edge.equals(Impact.none())).isPresent()
+                && witnesses.of(fault.component(), any -> true).isPresent()
                 && checks(status, fault.component()).stream()
                     .anyMatch(one -> one.check().id().equals(fault.check()) && isOutage(one));
     return faults.stream()

@@ -6,6 +6,7 @@ import dev.panopticon.core.check.Unit;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.text.Numbers;
 import dev.panopticon.core.text.Text;
 import java.math.BigDecimal;
@@ -24,7 +25,7 @@ import java.util.regex.Pattern;
  * @param limit empty if the condition does not compare the value with a constant
  */
 record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
-  private static final Set<String> NODES = Set.of("host", "instance", "node", "pod");
+
   private static final Set<String> SELF_ROUNDING_UNITS = Set.of("ratio", "bytes", "seconds");
 
   private static final Pattern JUNCTION = Pattern.compile("\\|\\||&&");
@@ -101,7 +102,7 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
   /** Returns whether the voters of a check are machines or instances. */
   static boolean isOfNodes(Check check) {
     List<String> by = check.voters().by();
-    return !by.isEmpty() && NODES.contains(by.get(0));
+    return !by.isEmpty() && Conventions.NODE_LABELS.contains(by.get(0));
   }
 
   /** Returns the name of a voter for a sentence, without the labels that it lacks. */

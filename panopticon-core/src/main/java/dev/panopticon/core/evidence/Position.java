@@ -11,16 +11,28 @@ import java.util.stream.Stream;
  * Where a component stands on the way from users to stores, as far as dependencies do not say so.
  *
  * @param stacks the stacks that it belongs to
- * @param depth 0 for a proxy, more for a service the further it is from users, and -1 for all else
+ * @param kind the part that it plays in them
+ * @param distance orders the services of a stack: it is higher for those further from users
  * @param guessesCalls whether it may call services that it does not list
  * @param proxies what proxies measure of it
  */
-public record Position(List<String> stacks, int depth, boolean guessesCalls, List<Proxy> proxies) {
+public record Position(
+    List<String> stacks, Kind kind, int distance, boolean guessesCalls, List<Proxy> proxies) {
   /** The stack of what all stacks share. */
   public static final String ALL = "all";
 
   /** The position of a component that has no stack and no proxy. */
-  public static final Position NONE = new Position(List.of(), -1, false, List.of());
+  public static final Position NONE = new Position(List.of(), List.of());
+
+  /** Creates the position of a component whose kind has not been derived yet. */
+  public Position(List<String> stacks, List<Proxy> proxies) {
+    this(stacks, Kind.UNKNOWN, 0, false, proxies);
+  }
+
+  /** Creates a position without a kind. */
+  public Position(List<String> stacks, int distance, boolean guessesCalls, List<Proxy> proxies) {
+    this(stacks, Kind.UNKNOWN, distance, guessesCalls, proxies);
+  }
 
   /**
    * A proxy in front of a service.
@@ -41,7 +53,10 @@ public record Position(List<String> stacks, int depth, boolean guessesCalls, Lis
 
   /** Returns whether the other is a service of the same stack that is no closer to users. */
   public boolean mayCall(Position other) {
-    return guessesCalls && other.depth > 0 && other.depth >= depth && overlap(stacks, other.stacks);
+    return guessesCalls
+        && other.kind == Kind.SERVICE
+        && other.distance >= distance
+        && overlap(stacks, other.stacks);
   }
 
   /** Returns whether a check of the component reads the metrics of a proxy. */

@@ -47,7 +47,7 @@ public final class Signs {
 
   /** Returns whether a check is a symptom that does not count the requests of users. */
   public static boolean isProbe(Check check) {
-    return check.isSymptom() && check.idle().isEmpty();
+    return Meaning.of(check) == Meaning.PROBE;
   }
 
   /** Returns the shortest range in a check's queries, for which it sees a fault that has ended. */

@@ -5,6 +5,7 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleList;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.text.Conventions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -49,7 +50,7 @@ public final class NodeSamples {
       Set<String> declared,
       UnreadyPods pods) {
     for (Labels pod : pods.stranded()) {
-      String address = pod.value("pod_ip");
+      String address = pod.value(Conventions.POD_ADDRESS_LABEL);
       if (!address.isEmpty()) {
         nodeByHost.put(address.contains(":") ? "[" + address + "]" : address, pod.value(NODE));
       }
@@ -92,7 +93,8 @@ public final class NodeSamples {
 
   private void readFailedProbes(SampleList samples) {
     for (int i = 0; i < samples.size(); i++) {
-      if (samples.value(i) == 0 && samples.label(i, Labels.NAME).equals("probe_success")) {
+      if (samples.value(i) == 0
+          && samples.label(i, Labels.NAME).equals(Conventions.PROBE_SUCCESS)) {
         failedProbes.add(target(samples.labels(i)));
       }
     }

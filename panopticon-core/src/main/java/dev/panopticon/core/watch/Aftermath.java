@@ -5,10 +5,8 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
-import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.Impact;
-import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.traffic.Window;
@@ -16,15 +14,11 @@ import dev.panopticon.core.watch.TrackerState.CheckMemory;
 import dev.panopticon.core.watch.TrackerState.Tracked;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /**
  * Keeps a repair from raising a new alarm. Requests that waited for a store end late or fail just
@@ -68,10 +62,30 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
     Duration within = check.rating() == Rating.CRITICAL ? LATE : LATE.plus(range);
     return countsRequests(check)
         && !check.check().holdTimes().worse().isZero()
-        && Stream.concat(
-                onPath(component).stream(),
-                component.position().proxies().stream().map(Position.Proxy::id))
-            .anyMatch(id -> end(Subject.component(id), Rating.CRITICAL, within).isPresent());
+        && cluster.components().stream().anyMatch(other -> wasRepaired(other, component, within));
+  }
+
+  /** Returns whether an outage that may have hurt a user of a component has just ended. */
+  private boolean wasRepaired(Component used, Component user, Duration within) {
+    if (end(Subject.component(used.id()), Rating.CRITICAL, within).isEmpty()) {
+      return false;
+    }
+    return user.position().proxies().stream().anyMatch(proxy -> proxy.id().equals(used.id()))
+        || mayHurt(
+            used,
+            user,
+            check ->
+                end(Subject.check(used.id(), check.id()), Rating.CRITICAL, within).isPresent());
+  }
+
+  /** If it is only guessed that two components need each other, their symptoms do not count. */
+  private boolean mayHurt(Component used, Component user, Predicate<Check> failed) {
+    return cluster.mayNeed(user, used)
+        && (!cluster.mayNeed(used, user)
+            || user.dependencies().stream()
+                .anyMatch(
+                    edge -> edge.on().equals(used.id()) && !edge.impact().equals(Impact.maybe()))
+            || used.checks().stream().anyMatch(check -> !check.isSymptom() && failed.test(check)));
   }
 
   private boolean hasReturned(
@@ -93,14 +107,17 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
     if (!countsRequests(check.measured())) {
       return List.of();
     }
-    Set<String> path = onPath(component);
+
     Map<Subject, Fault.Cause> causes = new LinkedHashMap<>();
     for (Fault fault : before.faults()) {
       for (Fault.Cause cause :
           fault.causes().isEmpty() ? List.of(asCause(fault)) : fault.causes()) {
         if (cause.wasInEffect()
             && cause.rating() == Rating.CRITICAL
-            && path.contains(cause.component())
+            && cluster
+                .component(cause.component())
+                .filter(used -> mayHurt(used, component, one -> one.id().equals(cause.check())))
+                .isPresent()
             && cause
                 .ended()
                 .map(end -> at.isBefore(end.plus(LATE)))
@@ -150,22 +167,6 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
         && !Signs.isLiveness(check.check())
         && !Signs.shortestRange(check.check()).isZero()
         && !Signs.provesFault(check);
-  }
-
-  /** Returns the ids of all that a component depends on, directly or indirectly. */
-  private Set<String> onPath(Component component) {
-    Set<String> ids = new HashSet<>();
-    Deque<Component> open = new ArrayDeque<>(List.of(component));
-    while (!open.isEmpty()) {
-      for (Dependency edge : open.poll().dependencies()) {
-        if (!edge.impact().equals(Impact.none()) && ids.add(edge.on())) {
-          cluster.component(edge.on()).ifPresent(open::add);
-        }
-      }
-    }
-
-    ids.remove(component.id());
-    return ids;
   }
 
   private Rating inEffect(Subject subject) {

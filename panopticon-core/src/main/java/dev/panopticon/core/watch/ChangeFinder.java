@@ -10,6 +10,7 @@ import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.cluster.Role;
+import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.RecentChange.Outcome;
 import dev.panopticon.core.evidence.Signs;
@@ -17,7 +18,7 @@ import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.traffic.SteadyRule;
+import dev.panopticon.core.text.Conventions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -203,10 +204,7 @@ final class ChangeFinder {
         Collections.max(
             List.of(start.minus(RecentChange.MAX_DELAY), change.at().plus(Signs.HARMLESS_AFTER)));
     List<Check> symptoms =
-        changed.checks().stream()
-            .filter(check -> check.isSymptom() && check.idle().isPresent())
-            .filter(check -> !check.question().names().contains(SteadyRule.USUAL))
-            .toList();
+        changed.checks().stream().filter(check -> Meaning.of(check) == Meaning.REQUESTS).toList();
     if (symptoms.isEmpty()
         || !change.isDeliberate()
         || !change.component().equals(changed.id())
@@ -246,7 +244,7 @@ final class ChangeFinder {
   private static Set<String> namespaces(ClusterStatus status, Component component) {
     Set<String> failing = new HashSet<>();
     for (CheckStatus check : status.component(component.id()).orElseThrow().troubled()) {
-      int index = check.check().voters().by().indexOf("namespace");
+      int index = check.check().voters().by().indexOf(Conventions.NAMESPACE_LABEL);
       check.voters().stream()
           .filter(
               voter ->

@@ -9,6 +9,7 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.text.Conventions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,9 +24,6 @@ import java.util.stream.Collectors;
 
 /** Reads the changes of one component from consecutive snapshots. */
 final class ChangeReader {
-  /** If no version changed, a new revision counts. */
-  private static final List<String> VERSION_LABELS =
-      List.of("version", "service_version", "revision");
 
   /** A process loads its configuration within this time of its start. That is no reload. */
   private static final Duration STARTUP = Duration.ofMinutes(1);
@@ -57,7 +55,7 @@ final class ChangeReader {
       return;
     }
     int before = found.size();
-    for (String label : VERSION_LABELS) {
+    for (String label : Conventions.VERSION_LABELS) {
       if (found.size() == before) {
         versions(label, steps);
       }
@@ -173,7 +171,7 @@ final class ChangeReader {
   }
 
   private static boolean isIn(Set<String> namespaces, Sample sample) {
-    String own = sample.labels().value("namespace");
+    String own = sample.labels().value(Conventions.NAMESPACE_LABEL);
     return namespaces.isEmpty() || own.isEmpty() || namespaces.contains(own);
   }
 

@@ -5,6 +5,7 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.mapping.MappingReader;
@@ -25,7 +26,8 @@ import java.util.stream.Stream;
 
 /**
  * Guesses what the components of each stack depend on. A dependency that is written always wins.
- * Calls between services do not become dependencies, but follow from their {@link Position}.
+ * The calls between services are too many to list, so the cluster derives them from each {@link
+ * Position}.
  */
 final class Stacks {
   static final String KEY = "stack";
@@ -154,7 +156,11 @@ final class Stacks {
     return Components.copy(component, component.checks(), edges.values())
         .position(
             new Position(
-                part.stacks(), depth(part), guessesCalls(part), component.position().proxies()))
+                part.stacks(),
+                part.kind(),
+                distance(part),
+                guessesCalls(part),
+                component.position().proxies()))
         .build();
   }
 
@@ -202,9 +208,9 @@ final class Stacks {
   /**
    * Users reach the backends of proxies first, and among equals those with the name of an entrance.
    */
-  private int depth(Part part) {
+  private int distance(Part part) {
     if (part.kind() != Kind.SERVICE) {
-      return part.kind() == Kind.PROXY ? 0 : -1;
+      return 0;
     }
     return (backends.contains(part) ? 1 : 3) + (ENTRANCE.matcher(part.id()).matches() ? 0 : 1);
   }

@@ -2,6 +2,7 @@ package dev.panopticon.core.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
 import java.util.List;
 import java.util.Random;
@@ -9,7 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Compares the sets of guessed calls with the rule for each pair of components. */
-class GuessedCallsTest {
+class TopologyTest {
   private static final int SIZE = 8;
   private static final List<List<String>> STACKS =
       List.of(List.of(), List.of("a"), List.of("b"), List.of("a", "b"), List.of(Position.ALL));
@@ -19,22 +20,27 @@ class GuessedCallsTest {
     Random random = new Random(1);
     for (int run = 0; run < 300; run++) {
       List<Component> all = IntStream.range(0, SIZE).mapToObj(i -> component(i, random)).toList();
-      GuessedCalls calls = new DependencyGraph(all).guessedCalls();
+      Topology topology = new Topology(all);
       for (int from = 0; from < SIZE; from++) {
         for (int to = 0; to < SIZE; to++) {
           Component caller = all.get(from);
           Component callee = all.get(to);
-          boolean expected =
+          boolean isGuessed =
               from != to
                   && caller.position().mayCall(callee.position())
                   && caller.dependencies().stream().noneMatch(edge -> edge.on().equals(callee.id()))
                   && !needs(callee, caller, all, SIZE);
+          boolean expected = isGuessed || needs(caller, callee, all, 1);
+          assertThat(topology.areOnCycle(caller.id(), callee.id()))
+              .isEqualTo(
+                  from == to
+                      || (topology.mayNeed(caller, callee) && topology.mayNeed(callee, caller)));
 
           assertThat(
                   List.of(
-                      calls.mayCall(caller, callee),
-                      calls.callees(from).get(to),
-                      calls.callers(to).get(from)))
+                      topology.mayUse(caller, callee),
+                      topology.usedBy(caller).get(to),
+                      topology.usersOf(callee).get(from)))
               .as("run %d, from %d to %d", run, from, to)
               .containsOnly(expected);
         }
@@ -55,7 +61,12 @@ class GuessedCallsTest {
     Component.Builder builder =
         Component.builder("c" + index)
             .position(
-                new Position(stacks, random.nextInt(-1, 4), random.nextInt(4) > 0, List.of()));
+                new Position(
+                    stacks,
+                    random.nextInt(3) > 0 ? Kind.SERVICE : Kind.STORE,
+                    random.nextInt(3),
+                    random.nextInt(4) > 0,
+                    List.of()));
     for (int other = 0; other < SIZE; other++) {
       if (other != index && random.nextInt(6) == 0) {
         builder.dependsOn("c" + other, random.nextInt(3) == 0 ? Impact.none() : Impact.maybe());

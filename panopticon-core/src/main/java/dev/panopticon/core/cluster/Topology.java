@@ -1,5 +1,6 @@
 package dev.panopticon.core.cluster;
 
+import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.rating.Rating;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,23 +14,42 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The dependencies and group members of all components, by their index in the rule files. */
-final class DependencyGraph {
+/**
+ * Answers who may need whom, whether that is known or guessed. Sets of components are sets of their
+ * indexes in the rule files. Thread-safe.
+ *
+ * <p>Besides the dependencies and group members that components list, there are the calls that a
+ * stack guesses between its services. Each counts as a {@code maybe} dependency of the caller.
+ * Because nearly every service may call every other one, chains of such guesses would connect
+ * everything, and undo what the rules do say. Therefore:
+ *
+ * <ul>
+ *   <li>No call is guessed in place of a listed dependency, or against one.
+ *   <li>A guessed call can only be the first step of a path.
+ *   <li>Such a path does not lead to another stack, or to what the caller rules out with {@code
+ *       none}.
+ * </ul>
+ */
+final class Topology {
   /** The edges along which a fault is searched for. */
   enum Edges {
     /** Those that pass on a rating that is bad enough. */
     RATINGS,
     /** All except {@code maybe} and {@code none}, whatever they pass on. */
     CERTAIN,
-    /** All except {@code none}. */
+    /** All except {@code none}, including guessed calls. */
     POSSIBLE
   }
 
@@ -40,7 +60,26 @@ final class DependencyGraph {
   private final int[][] dependencies;
   private final int[][] members;
 
-  private final GuessedCalls guessedCalls;
+  /** The dependencies except those with the impact {@code none}. */
+  private final int[][] possible;
+
+  /** The components that stand at the same position, whatever their proxies are. */
+  private final Map<Position, BitSet> peers = new HashMap<>();
+
+  /** These grow with the square of the services, so they are only computed when they are read. */
+  private final Map<Integer, Reach> reaches = new ConcurrentHashMap<>();
+
+  /**
+   * The surroundings of one component.
+   *
+   * @param used what it may use directly
+   * @param users what may use it directly
+   * @param guessed what its guessed calls lead to
+   * @param needed all that it may need, directly or indirectly
+   * @param dependents all from which listed dependencies lead to it
+   */
+  private record Reach(
+      BitSet used, BitSet users, BitSet guessed, BitSet needed, BitSet dependents) {}
 
   /** For each component, the edges that lead to it. */
   private final List<List<Use>> uses = new ArrayList<>();
@@ -51,16 +90,18 @@ final class DependencyGraph {
   /** For each component, a number that it shares with exactly those that are on a cycle with it. */
   private final int[] cycles;
 
-  DependencyGraph(Collection<Component> all) {
+  Topology(Collection<Component> all) {
     components = List.copyOf(all);
     components.forEach(component -> indexes.put(component.id(), indexes.size()));
     components.forEach(component -> uses.add(new ArrayList<>()));
     dependencies = new int[components.size()][];
     members = new int[components.size()][];
+    possible = new int[components.size()][];
     for (int i = 0; i < components.size(); i++) {
       Component component = components.get(i);
       dependencies[i] =
           indexes(component, component.dependencies().stream().map(Dependency::on).toList());
+      possible[i] = dependencies(i, Topology::isPossible).toArray();
       members[i] = indexes(component, component.group().map(Group::members).orElse(List.of()));
       for (int edge = 0; edge < dependencies[i].length; edge++) {
         uses.get(dependencies[i][edge])
@@ -69,9 +110,12 @@ final class DependencyGraph {
       for (int member : members[i]) {
         uses.get(member).add(new Use(i, null));
       }
+      Position own = component.position();
+      Position shared =
+          new Position(own.stacks(), own.kind(), own.distance(), own.guessesCalls(), List.of());
+      peers.computeIfAbsent(shared, key -> new BitSet()).set(i);
     }
-    cycles = cycles(DependencyGraph::isPossible);
-    guessedCalls = new GuessedCalls(this, components);
+    cycles = cycles(Topology::isPossible);
   }
 
   private int[] indexes(Component component, List<String> ids) {
@@ -102,16 +146,17 @@ final class DependencyGraph {
   }
 
   private int[] needed(int index, Predicate<Impact> counts) {
-    List<Dependency> edges = components.get(index).dependencies();
-    return IntStream.concat(
-            IntStream.range(0, edges.size())
-                .filter(i -> counts.test(edges.get(i).impact()))
-                .map(i -> dependencies[index][i]),
-            IntStream.of(members[index]))
-        .toArray();
+    return IntStream.concat(dependencies(index, counts), IntStream.of(members[index])).toArray();
   }
 
-  static boolean isPossible(Impact impact) {
+  private IntStream dependencies(int index, Predicate<Impact> counts) {
+    List<Dependency> edges = components.get(index).dependencies();
+    return IntStream.range(0, edges.size())
+        .filter(i -> counts.test(edges.get(i).impact()))
+        .map(i -> dependencies[index][i]);
+  }
+
+  private static boolean isPossible(Impact impact) {
     return !impact.equals(Impact.none());
   }
 
@@ -153,46 +198,159 @@ final class DependencyGraph {
     return Objects.requireNonNull(indexes.get(id), id);
   }
 
-  /** Returns whether each of two components can explain a symptom of the other. */
+  int index(Component component) {
+    return index(component.id());
+  }
+
+  Stream<Component> components(BitSet set) {
+    return set.stream().mapToObj(components::get);
+  }
+
+  /** Returns whether each of two components may need the other. */
   boolean areOnCycle(String one, String other) {
-    return cycles[index(one)] == cycles[index(other)];
+    int first = index(one);
+    int second = index(other);
+    return cycles[first] == cycles[second]
+        || (guessesCalls(first)
+            && guessesCalls(second)
+            && reachOf(first).needed.get(second)
+            && reachOf(second).needed.get(first));
   }
 
-  GuessedCalls guessedCalls() {
-    return guessedCalls;
+  /** Returns whether a component may need another directly. */
+  boolean mayUse(Component user, Component used) {
+    return reachOf(index(user)).used.get(index(used));
   }
 
-  /** Returns the components that list one as a dependency with such an impact. */
-  IntStream dependents(int index, Predicate<Impact> counts) {
+  /** Returns whether a component may need another, directly or indirectly. */
+  boolean mayNeed(Component user, Component used) {
+    return reachOf(index(user)).needed.get(index(used));
+  }
+
+  /**
+   * Returns whether nothing but their guessed distances from users speaks against a call from one
+   * service to another.
+   */
+  boolean couldCall(Component caller, Component callee) {
+    return mayUse(caller, callee)
+        || (caller.position().guessesCalls()
+            && listed(caller, callee).isEmpty()
+            && !reachOf(index(caller)).dependents.get(index(callee)));
+  }
+
+  /**
+   * Returns the impact of a direct dependency: {@code maybe} for a guess, and {@code none} if there
+   * is no dependency.
+   */
+  Impact impact(Component user, Component used) {
+    return listed(user, used).orElseGet(() -> mayUse(user, used) ? Impact.maybe() : Impact.none());
+  }
+
+  /** Returns a new set of all that a component may use directly. */
+  BitSet usedBy(Component user) {
+    return (BitSet) reachOf(index(user)).used.clone();
+  }
+
+  /** Returns a new set of all that may use a component directly. */
+  BitSet usersOf(Component used) {
+    return (BitSet) reachOf(index(used)).users.clone();
+  }
+
+  /** Returns a new set of all others that a component may need, directly or indirectly. */
+  BitSet neededBy(Component user) {
+    return (BitSet) reachOf(index(user)).needed.clone();
+  }
+
+  /**
+   * Returns the last guess on each path from one component to another, as the ids of the users by
+   * the id of what they may use. With {@code none} for all of them, no path is left.
+   */
+  Map<String, Set<String>> lastGuesses(Component from, Component to) {
+    BitSet certain = reachable(i -> users(i, impact -> !mayCloseCycle(impact)), index(to));
+    certain.set(index(to));
+    BitSet before =
+        reachable(i -> certain.get(i) ? new int[0] : needed(i, Topology::isPossible), index(from));
+    before.set(index(from));
+    before.andNot(certain);
+    Map<String, Set<String>> guesses = new TreeMap<>();
+    for (Component user : components(before).toList()) {
+      user.dependencies().stream()
+          .filter(edge -> isPossible(edge.impact()) && certain.get(index(edge.on())))
+          .forEach(
+              edge -> guesses.computeIfAbsent(edge.on(), id -> new TreeSet<>()).add(user.id()));
+    }
+    if (guesses.isEmpty() || reachOf(index(from)).guessed.get(index(to))) {
+      guesses.computeIfAbsent(to.id(), id -> new TreeSet<>()).add(from.id());
+    }
+    return guesses;
+  }
+
+  private static Optional<Impact> listed(Component user, Component used) {
+    return user.dependencies().stream()
+        .filter(edge -> edge.on().equals(used.id()))
+        .map(Dependency::impact)
+        .findFirst();
+  }
+
+  private boolean guessesCalls(int index) {
+    return components.get(index).position().guessesCalls();
+  }
+
+  private Reach reachOf(int index) {
+    return reaches.computeIfAbsent(index, this::findReach);
+  }
+
+  private Reach findReach(int index) {
+    Position own = components.get(index).position();
+    BitSet needed = reachable(i -> needed(i, Topology::isPossible), index);
+    BitSet dependents = reachable(i -> users(i, Topology::isPossible), index);
+
+    BitSet users = at(other -> other.mayCall(own));
+    users.clear(index);
+    users.andNot(needed);
+    for (Use use : uses.get(index)) {
+      if (use.impact != null) {
+        users.set(use.user, isPossible(use.impact));
+      }
+    }
+
+    BitSet used = at(own::mayCall);
+    used.clear(index);
+    used.andNot(dependents);
+    IntStream.of(dependencies[index]).forEach(used::clear);
+    BitSet guessed = behindCalls(index, used);
+    IntStream.of(possible[index]).forEach(used::set);
+
+    needed.or(guessed);
+    needed.clear(index);
+    return new Reach(used, users, guessed, needed, dependents);
+  }
+
+  /** Returns the guessed callees of a component, with the dependencies that they list. */
+  private BitSet behindCalls(int caller, BitSet callees) {
+    List<String> stacks = components.get(caller).stacks();
+    BitSet allowed =
+        at(other -> other.stacks().isEmpty() || Position.overlap(stacks, other.stacks()));
+    dependencies(caller, Impact.none()::equals).forEach(allowed::clear);
+    BitSet found =
+        reachable(i -> allowed.get(i) ? possible[i] : new int[0], callees.stream().toArray());
+    found.and(allowed);
+    found.or(callees);
+    return found;
+  }
+
+  private BitSet at(Predicate<Position> where) {
+    BitSet found = new BitSet();
+    peers.keySet().stream().filter(where).map(peers::get).forEach(found::or);
+    return found;
+  }
+
+  /** Returns the groups of a component, and those that list it with such an impact. */
+  private int[] users(int index, Predicate<Impact> counts) {
     return uses.get(index).stream()
-        .filter(use -> use.impact != null && counts.test(use.impact))
-        .mapToInt(Use::user);
-  }
-
-  /** Returns the ids of all components that the selected ones depend on, directly or indirectly. */
-  Set<String> neededBy(Predicate<Component> selected) {
-    int[] starts =
-        IntStream.range(0, components.size())
-            .filter(i -> selected.test(components.get(i)))
-            .toArray();
-    return neededBy(starts).stream()
-        .mapToObj(i -> components.get(i).id())
-        .collect(Collectors.toSet());
-  }
-
-  BitSet neededBy(int... starts) {
-    return reachable(i -> needed(i, DependencyGraph::isPossible), starts);
-  }
-
-  /** Returns all components that depend on one, directly or indirectly. */
-  BitSet needing(int index) {
-    return reachable(
-        i ->
-            uses.get(i).stream()
-                .filter(use -> use.impact == null || isPossible(use.impact))
-                .mapToInt(Use::user)
-                .toArray(),
-        index);
+        .filter(use -> use.impact == null || counts.test(use.impact))
+        .mapToInt(Use::user)
+        .toArray();
   }
 
   private static BitSet reachable(IntFunction<int[]> edges, int... starts) {
@@ -238,7 +396,6 @@ final class DependencyGraph {
   /** Searches the graph for the faults that can explain another one. Not thread-safe. */
   final class Search {
     private final Function<String, Rating> groups;
-    private final BitSet troubled;
 
     /** The mildest sufficient rating of each component that the current search has reached. */
     private final @Nullable Rating[] sufficient = new Rating[components.size()];
@@ -255,18 +412,16 @@ final class DependencyGraph {
      * Prepares searches.
      *
      * @param groups returns the rating that a group gets from its members
-     * @param troubled the components that have a fault; only these are returned
      */
-    Search(Function<String, Rating> groups, BitSet troubled) {
+    Search(Function<String, Rating> groups) {
       this.groups = groups;
-      this.troubled = troubled;
     }
 
     /**
-     * Returns the troubled components that a component depends on, each with the mildest rating
-     * that would explain a fault of the given rating.
+     * Returns those of the troubled components that a component depends on, each with the mildest
+     * rating that would explain a fault of the given rating.
      */
-    Map<Integer, Rating> from(int start, Rating rating, Edges edges) {
+    Map<Integer, Rating> from(int start, Rating rating, Edges edges, BitSet troubled) {
       reach(start, rating);
       while (openCount > 0) {
         visit(open[--openCount], edges);
@@ -280,6 +435,11 @@ final class DependencyGraph {
         sufficient[index] = null;
       }
       reachedCount = 0;
+      if (edges == Edges.POSSIBLE && guessesCalls(start)) {
+        BitSet guessed = (BitSet) troubled.clone();
+        guessed.and(reachOf(start).guessed);
+        guessed.stream().forEach(index -> found.putIfAbsent(index, rating));
+      }
       return found;
     }
 

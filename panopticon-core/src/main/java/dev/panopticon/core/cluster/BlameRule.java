@@ -1,0 +1,511 @@
+package dev.panopticon.core.cluster;
+
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.Meaning;
+import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.rating.Rating;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The rules by which one fault is blamed for another, in the order in which they are tried.
+ *
+ * <p>A <i>fault</i> is a failing check. A <i>symptom</i> is a fault in what users get: failed or
+ * slow requests, lost traffic or a failed probe. Each fault is explained by the first rule that has
+ * a candidate which no {@link Veto} rejects, and then by all such candidates of that rule.
+ * Candidates are always faults of other components. A component with a fault that no rule explains
+ * is a root cause, whether or not it explains anything.
+ *
+ * <p>{@link Topology} says what a component <i>may need</i>: its dependencies except those with
+ * {@code none}, and the guesses of its stack. A service may need the stores of its stack, and the
+ * services that are no closer to users. The backends of a proxy are closest, and among equals those
+ * with a name such as {@code web}. So two ordinary services of a stack may each need the other.
+ *
+ * <p>The manual's page on root causes lists the same names in the same order.
+ */
+enum BlameRule {
+  /**
+   * Two components report the same Kubernetes workload. The worse report explains the other. Among
+   * equals, the workload's own component explains one that rates all workloads.
+   */
+  SAME_WORKLOAD(Certainty.KNOWN, "both report the same workload") {
+    @Override
+    boolean isFor(Trouble fault) {
+      return true;
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.repeatedBy(fault).stream();
+    }
+
+    /** These are two views of one fault, and not a cause and its effect. */
+    @Override
+    Set<Veto> waived() {
+      return EnumSet.allOf(Veto.class);
+    }
+  },
+
+  /**
+   * A direct or indirect dependency with no {@code maybe} on the way has a fault. That explains a
+   * symptom if it is at least as bad. It explains any other fault only if the rating that it passes
+   * on is at least as bad: {@code hard} passes on every rating, and {@code soft} turns critical
+   * into a warning and a warning into nothing.
+   */
+  KNOWN_DEPENDENCY(Certainty.KNOWN, "FAULT depends on it") {
+    @Override
+    boolean isFor(Trouble fault) {
+      return true;
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.ofKnownDependencies(fault);
+    }
+  },
+
+  /**
+   * A machine that the component directly depends on still runs, but has a critical fault such as a
+   * full disk. That explains what stops or breaks there, whatever rating the dependency passes on.
+   * Failed requests are left to the rules for dependencies, and a machine that is gone is reported
+   * as a lost node.
+   */
+  BROKEN_MACHINE(Certainty.GUESS, "FAULT may run on the broken machine") {
+    @Override
+    boolean isFor(Trouble fault) {
+      return fault.check() != null && (!fault.isSymptom() || fault.showsOnlyAbsence());
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.ofDirectDependencies(fault)
+          .filter(one -> one.component().representsMachines() && one.check() != null)
+          .filter(one -> one.isCritical() && !one.showsOnlyAbsence());
+    }
+  },
+
+  /**
+   * All instances stopped answering scrapes between one minute before and two minutes after a
+   * direct, guessed dependency became critical, or while it was already blamed for the component.
+   * Their threads probably wait for it. Nobody waits for a dependency that only fails requests, and
+   * a proxy answers scrapes without its backends. The rule does not apply if each of the two may
+   * need the other.
+   */
+  BLOCKED_SERVICE(Certainty.GUESS, "FAULT stopped answering when it failed") {
+    @Override
+    boolean isFor(Trouble fault) {
+      return fault.showsOnlyAbsence() && !fault.isOf(Kind.PROXY);
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.ofDirectDependencies(fault)
+          .filter(one -> one.isCritical() && !one.component().representsMachines())
+          .filter(one -> !one.isSymptom() || one.means(Meaning.PROBE))
+          .filter(one -> all.waitsFor(one, fault));
+    }
+
+    /** A service can go on working until its last thread is taken. */
+    @Override
+    Set<Veto> waived() {
+      return EnumSet.of(Veto.HARMLESS);
+    }
+  },
+
+  /**
+   * A proxy reports failures of a service behind it, but the service has no fault of its own, and
+   * either the proxy cannot connect while Prometheus can, or the service still serves other
+   * callers. A symptom of the proxy that is at least as bad explains these reports.
+   */
+  UNREACHED_BACKEND(Certainty.KNOWN, "it cannot reach FAULT, which is sound") {
+    @Override
+    boolean isFor(Trouble fault) {
+      return !fault.component().position().proxies().isEmpty();
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.isUnreached(fault)
+          ? all.ofProxies(fault).filter(Trouble::isSymptom)
+          : Stream.empty();
+    }
+
+    /** Both checks count the same failures, whenever each crosses its threshold. */
+    @Override
+    Set<Veto> waived() {
+      return EnumSet.of(Veto.TIME);
+    }
+  },
+
+  /**
+   * A busy service has lost its traffic, and something that may call it directly has a critical
+   * fault. That fault may be lost traffic too, unless each of the two may call the other.
+   */
+  FAILING_CALLER(Certainty.GUESS, "FAULT may get its requests from it") {
+    @Override
+    boolean isFor(Trouble fault) {
+      return fault.isLostTraffic();
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.ofCallers(fault).filter(Trouble::isCritical);
+    }
+
+    /** A caller that sends nothing takes the traffic away, whatever state the service is in. */
+    @Override
+    Set<Veto> waived() {
+      return EnumSet.of(Veto.EFFECT, Veto.MUTUAL, Veto.OWN_CHANGE, Veto.DOWN);
+    }
+  },
+
+  /**
+   * A service has less traffic than usual, and all instances of a proxy that it is behind are down.
+   */
+  DEAD_PROXY(Certainty.GUESS, "it is down, and FAULT is behind it") {
+    @Override
+    boolean isFor(Trouble fault) {
+      return fault.means(Meaning.TRAFFIC);
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.ofProxies(fault).filter(Trouble::isAllDown);
+    }
+
+    /** No request passes for as long as the proxy is down, whatever state the service is in. */
+    @Override
+    Set<Veto> waived() {
+      return EnumSet.of(Veto.TIME, Veto.MUTUAL, Veto.OWN_CHANGE, Veto.DOWN);
+    }
+  },
+
+  /**
+   * Something that the component may need, directly or indirectly, has a fault that is at least as
+   * bad as the symptom.
+   */
+  GUESSED_DEPENDENCY(Certainty.GUESS, "FAULT may need it") {
+    @Override
+    boolean isFor(Trouble fault) {
+      return fault.isSymptom();
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.ofPossibleDependencies(fault);
+    }
+  },
+
+  /**
+   * Services of a stack got symptoms within two minutes of each other, and only one is known to
+   * have just been restarted or changed. It explains the symptoms of the others that are no worse
+   * than its own, whatever their names are. It does not explain a service that it lists as a
+   * dependency, that rules it out, or whose calls are known and go elsewhere.
+   */
+  CHANGED_SERVICE(
+      Certainty.GUESS,
+      "they began to fail together, and it alone had just been restarted or changed") {
+    @Override
+    boolean isFor(Trouble fault) {
+      return fault.isSymptom() && fault.component().isServiceOfStack();
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.ofOnlyChangedService(fault).filter(one -> one.isAsBadAs(fault));
+    }
+
+    /** The change shows which of the two came first. */
+    @Override
+    Set<Veto> waived() {
+      return EnumSet.of(Veto.MUTUAL);
+    }
+  },
+
+  /**
+   * An earlier cause has ended, but the range of the fault's query, plus its hold time, still
+   * covers the outage. The cause remains a root cause for that long, and is marked as recovering.
+   * It is a guess if it was one before, and then yields to a new version or configuration of the
+   * failing component.
+   */
+  REPAIRED_CAUSE(
+      Certainty.AS_BEFORE,
+      "it has just been repaired, and the checks of FAULT still cover its outage") {
+    @Override
+    boolean isFor(Trouble fault) {
+      return true;
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.endedCausesOf(fault);
+    }
+
+    /** The vetoes were applied while the cause lasted. */
+    @Override
+    Set<Veto> waived() {
+      return EnumSet.allOf(Veto.class);
+    }
+  },
+
+  /**
+   * Like {@link #KNOWN_DEPENDENCY}, for a dependency whose exporter is down or whose queries fail.
+   */
+  UNSEEN_DEPENDENCY(
+      Certainty.KNOWN, "it cannot be seen, FAULT depends on it, and no measured fault fits") {
+    @Override
+    boolean isFor(Trouble fault) {
+      return true;
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.ofKnownDependencies(fault);
+    }
+
+    /** No measured fault has been found. */
+    @Override
+    Set<Veto> waived() {
+      return EnumSet.of(Veto.UNSEEN);
+    }
+  },
+
+  /** Like {@link #GUESSED_DEPENDENCY}, for a dependency whose exporter is down. */
+  UNSEEN_GUESS(
+      Certainty.GUESS, "it cannot be seen, FAULT may need it, and no measured fault fits") {
+    @Override
+    boolean isFor(Trouble fault) {
+      return fault.isSymptom();
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.ofPossibleDependencies(fault);
+    }
+
+    /** No measured fault has been found. */
+    @Override
+    Set<Veto> waived() {
+      return EnumSet.of(Veto.UNSEEN);
+    }
+  };
+
+  /**
+   * The reasons to reject a candidate. Each applies to all rules, or to all that guess, unless a
+   * rule waives it.
+   */
+  enum Veto {
+    /**
+     * The candidate is not measured: its exporter refuses scrapes and no sample shows a fault, or
+     * its queries fail. An exporter that times out in a stack, or whose node is lost, does count as
+     * a measured fault.
+     */
+    UNSEEN(/* isOnlyForGuesses= */ false) {
+      @Override
+      boolean rejects(Trouble cause, Trouble fault, Troubles all) {
+        return !cause.isOpen() || all.isSilentExporter(cause);
+      }
+    },
+
+    /**
+     * The candidate began more than {@code together} (10 minutes) before the fault, or more than 2
+     * minutes after it. A cause that was accepted stays accepted, and unknown starts always fit.
+     */
+    TIME(/* isOnlyForGuesses= */ false) {
+      @Override
+      boolean rejects(Trouble cause, Trouble fault, Troubles all) {
+        return !Timing.fits(cause, fault, all.cluster().together());
+      }
+    },
+
+    /**
+     * The candidate is a fault of other machines. For a symptom, the machines of the component and
+     * of all that it may need count. For any other fault, only those of the failing instances do.
+     */
+    PLACE(/* isOnlyForGuesses= */ false) {
+      @Override
+      boolean rejects(Trouble cause, Trouble fault, Troubles all) {
+        return all.isElsewhere(cause, fault);
+      }
+    },
+
+    /**
+     * The fault is a symptom, and the candidate is a dead instance or exporter that has hurt
+     * nobody: a minute or more after it died, a direct user was seen working, and nothing that may
+     * need it had a symptom. Other faults, such as a full disk, never become harmless.
+     */
+    HARMLESS(/* isOnlyForGuesses= */ false) {
+      @Override
+      boolean rejects(Trouble cause, Trouble fault, Troubles all) {
+        return fault.isSymptom() && cause.isHarmless();
+      }
+    },
+
+    /** Only the exporter of the candidate has failed, and a witness shows that the system works. */
+    WITNESSED(/* isOnlyForGuesses= */ false) {
+      @Override
+      boolean rejects(Trouble cause, Trouble fault, Troubles all) {
+        CheckStatus check = cause.check();
+        return check != null
+            && fault.check() != null
+            && cause.rating() == Rating.UNKNOWN
+            && Blindness.isBlind(cause.component(), check);
+      }
+    },
+
+    /**
+     * The candidate is itself only an effect: the lesser report on a workload, a backend that its
+     * proxy cannot reach, or, if the fault is critical, lost traffic.
+     */
+    EFFECT(/* isOnlyForGuesses= */ false) {
+      @Override
+      boolean rejects(Trouble cause, Trouble fault, Troubles all) {
+        return fault.check() != null
+            && (!all.repeatedBy(cause).isEmpty()
+                || all.isUnreached(cause)
+                || (cause.isLostTraffic() && fault.isCritical()));
+      }
+    },
+
+    /**
+     * The fault is a lost instance, and both are warnings. A dependency with a warning still works,
+     * so it stops no process, unless it is the machine.
+     */
+    ONLY_A_WARNING(/* isOnlyForGuesses= */ false) {
+      @Override
+      boolean rejects(Trouble cause, Trouble fault, Troubles all) {
+        CheckStatus effect = fault.check();
+        return cause.rating() == Rating.WARNING
+            && fault.rating() == Rating.WARNING
+            && cause.check() != null
+            && !cause.component().representsMachines()
+            && effect != null
+            && Signs.isLiveness(effect.check());
+      }
+    },
+
+    /**
+     * The candidate is in another stack. A component with targets in several stacks fails only in
+     * those of its failing targets, and a probe does not reach other stacks through a shared proxy.
+     */
+    STACK(/* isOnlyForGuesses= */ true) {
+      @Override
+      boolean rejects(Trouble cause, Trouble fault, Troubles all) {
+        return cause.isApartFrom(fault) || FaultStacks.isBeyondSharedProxy(cause, fault, all);
+      }
+    },
+
+    /**
+     * Each of the two may need the other, and the candidate is only a symptom, or is known to need
+     * the failing component.
+     */
+    MUTUAL(/* isOnlyForGuesses= */ true) {
+      @Override
+      boolean rejects(Trouble cause, Trouble fault, Troubles all) {
+        return all.areOnCycle(cause, fault)
+            && (cause.isSymptom() || all.isKnownToNeed(cause, fault));
+      }
+    },
+
+    /**
+     * The failing component got a new version or configuration within {@code together} before the
+     * fault, and was not seen working a minute or more after that. A mere restart, in the 2 minutes
+     * before the fault, only rejects the symptoms that the component itself explains by {@link
+     * BlameRule#CHANGED_SERVICE}.
+     */
+    OWN_CHANGE(/* isOnlyForGuesses= */ true) {
+      @Override
+      boolean rejects(Trouble cause, Trouble fault, Troubles all) {
+        return all.followsOwnRelease(fault)
+            || (fault.isSymptom() && all.changeBefore(fault).isPresent()
+                && CHANGED_SERVICE.causes(cause, all).stream()
+                    .anyMatch(one -> one.component().equals(fault.component())));
+      }
+    },
+
+    /**
+     * The fault is a symptom, and so many instances of its own component are down that this is as
+     * bad. That needs no guess, unless {@link BlameRule#BROKEN_MACHINE} or {@link
+     * BlameRule#BLOCKED_SERVICE} explains why they are down.
+     */
+    DOWN(/* isOnlyForGuesses= */ true) {
+      @Override
+      boolean rejects(Trouble cause, Trouble fault, Troubles all) {
+        return fault.isSymptom() && all.isDownAlone(fault);
+      }
+    };
+
+    private final boolean isOnlyForGuesses;
+
+    Veto(boolean isOnlyForGuesses) {
+      this.isOnlyForGuesses = isOnlyForGuesses;
+    }
+
+    abstract boolean rejects(Trouble cause, Trouble fault, Troubles all);
+  }
+
+  /** Whether a rule guesses, so that its causes are reported as probable. */
+  private enum Certainty {
+    KNOWN,
+    GUESS,
+    AS_BEFORE
+  }
+
+  private final Certainty certainty;
+  private final String reason;
+
+  BlameRule(Certainty certainty, String reason) {
+    this.certainty = certainty;
+    this.reason = reason;
+  }
+
+  /** Returns whether the rule can explain this kind of fault. */
+  abstract boolean isFor(Trouble fault);
+
+  /** Returns the troubles that would explain a fault, if it were not for the vetoes. */
+  abstract Stream<Trouble> candidates(Trouble fault, Troubles all);
+
+  /** Returns the vetoes that do not apply to this rule. */
+  Set<Veto> waived() {
+    return EnumSet.noneOf(Veto.class);
+  }
+
+  /** Returns the troubles that explain a fault by this rule. */
+  final List<Trouble> causes(Trouble fault, Troubles all) {
+    return causes(fault, all, waived());
+  }
+
+  /** Returns the troubles that would explain a fault if exactly these vetoes were waived. */
+  final List<Trouble> causes(Trouble fault, Troubles all, Set<Veto> waived) {
+    if (!isFor(fault)) {
+      return List.of();
+    }
+    List<Trouble> causes = new ArrayList<>(candidates(fault, all).toList());
+    for (Veto veto : Veto.values()) {
+      if (!waived.contains(veto) && (certainty == Certainty.GUESS || !veto.isOnlyForGuesses)) {
+        causes.removeIf(cause -> veto.rejects(cause, fault, all));
+      }
+    }
+    return causes;
+  }
+
+  final boolean isGuess(Trouble cause, Trouble fault) {
+    return certainty == Certainty.GUESS
+        || (certainty == Certainty.AS_BEFORE && cause.wasGuessFor(fault));
+  }
+
+  /** Returns the name under which users see the rule. */
+  final String title() {
+    return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  /** Returns a clause on why the cause, which it calls "it", is blamed for a fault. */
+  final String reason(Trouble fault) {
+    return reason.replace("FAULT", fault.component().id());
+  }
+}

@@ -1,0 +1,410 @@
+package dev.panopticon.core.cluster;
+
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.evidence.RecentChange;
+import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.node.Nodes;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Snapshot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The troubles of one status, and the facts about them that rules and vetoes ask for. Not
+ * thread-safe.
+ */
+final class Troubles {
+  private final Cluster cluster;
+  private final Topology topology;
+  private final Snapshot snapshot;
+  private final Supplier<Nodes> nodes;
+  private final Map<String, List<CheckStatus>> checks;
+  private final Function<Fault, Optional<RecentChange>> ownChange;
+  private final FaultPlaces places;
+  private final Topology.Search search;
+
+  private final List<Trouble> troubles = new ArrayList<>();
+  private final Map<Integer, List<Trouble>> byComponent = new HashMap<>();
+  private final Map<Fault.Cause, Trouble> endedCauses = new HashMap<>();
+
+  /**
+   * The components that have a trouble, and those among them that have more than symptoms or lost
+   * traffic.
+   */
+  private final BitSet troubled = new BitSet();
+
+  private final BitSet beyondSymptoms = new BitSet();
+  private final BitSet beyondTraffic = new BitSet();
+
+  /** The faults of sound services that their proxy cannot reach. */
+  private final BitSet unreached = new BitSet();
+
+  /** For each fault that only repeats others, those others. */
+  private final Map<Integer, List<Trouble>> repeated = new HashMap<>();
+
+  /** The symptoms of services that were restarted or changed just before. */
+  private final List<Trouble> afterChanges;
+
+  private final Map<String, Boolean> isSilentExporter = new HashMap<>();
+  private final Map<Integer, Boolean> isDownAlone = new HashMap<>();
+
+  /** The results of searches from the component that was last asked about. */
+  private final Map<List<Object>, Map<Integer, Rating>> searches = new HashMap<>();
+
+  private int lastSearched = -1;
+
+  /**
+   * Collects the troubles.
+   *
+   * @param ownChange returns the change of its own component that may have caused a fault
+   * @param rating returns the rating of a check: the one in effect, or the one that is about to be
+   * @param ratings the ratings of the components that follow from that
+   */
+  Troubles(
+      Change.Scenario scenario,
+      Supplier<Nodes> nodes,
+      Map<String, List<CheckStatus>> checks,
+      Map<String, Fault> history,
+      Function<Fault, Optional<RecentChange>> ownChange,
+      Function<CheckStatus, Rating> rating,
+      RatingTable ratings) {
+    this.cluster = scenario.cluster();
+    this.topology = cluster.topology();
+    this.snapshot = scenario.snapshot();
+    this.checks = checks;
+    this.nodes = nodes;
+    this.places = new FaultPlaces(cluster, nodes, checks);
+    this.ownChange = ownChange;
+    this.search =
+        topology
+        .new Search(id -> scenario.given().containsKey(id) ? Rating.HEALTHY : ratings.own(id));
+    SameWorkloads workloads = new SameWorkloads(snapshot);
+    for (Component component : cluster.components()) {
+      List<Trouble> own = new ArrayList<>();
+      Rating given = scenario.given().getOrDefault(component.id(), Rating.HEALTHY);
+      if (!given.isHealthy()) {
+        own.add(add(component, given, null, null, null));
+      }
+      for (CheckStatus check : checks(component.id())) {
+        Fault known = history.get(Fault.key(component.id(), check.check().id()));
+        if (!rating.apply(check).isHealthy()) {
+          own.add(add(component, rating.apply(check), check, known, null));
+        }
+        if (known != null && !Signs.isOwn(check)) { // an unanswered check keeps its place
+          own.add(
+              add(
+                  component,
+                  known.rating(),
+                  check,
+                  known,
+                  known.asCause(known.rating(), false, true)));
+        }
+      }
+      if (!own.isEmpty()) {
+        troubled.set(topology.index(component));
+        beyondSymptoms.set(topology.index(component), !own.stream().allMatch(Trouble::isSymptom));
+        beyondTraffic.set(
+            topology.index(component), !own.stream().allMatch(Trouble::isLostTraffic));
+        byComponent.put(topology.index(component), own);
+        workloads.add(component, checks(component.id()), own);
+        UnreachedServices.effects(own, checks(component.id()), snapshot)
+            .forEach(one -> unreached.set(one.index()));
+      }
+    }
+
+    faults().forEach(fault -> repeated.put(fault.index(), workloads.repeatedBy(fault)));
+    afterChanges =
+        faults().stream()
+            .filter(
+                one ->
+                    one.isSymptom()
+                        && one.component().isServiceOfStack()
+                        && changeBefore(one).isPresent())
+            .toList();
+  }
+
+  private Trouble add(
+      Component component,
+      Rating rating,
+      @Nullable CheckStatus check,
+      @Nullable Fault history,
+      Fault.@Nullable Cause remembered) {
+    List<String> stacks =
+        check == null
+            ? component.stacks()
+            : new FaultStacks(snapshot, nodes, cluster.hostLabel())
+                .of(component, check, checks(component.id()));
+    Trouble trouble =
+        new Trouble(troubles.size(), component, stacks, rating, check, history, remembered);
+    troubles.add(trouble);
+    return trouble;
+  }
+
+  Cluster cluster() {
+    return cluster;
+  }
+
+  /** Returns the current troubles in the order of the rule files, followed by the ended causes. */
+  List<Trouble> list() {
+    return troubles;
+  }
+
+  /** Returns the troubles that need an explanation. */
+  List<Trouble> faults() {
+    return troubles.stream().filter(Trouble::isOpen).toList();
+  }
+
+  /** Returns the troubles of known dependencies that are bad enough to explain a fault. */
+  Stream<Trouble> ofKnownDependencies(Trouble fault) {
+    Stream<Trouble> passedOn = along(Topology.Edges.RATINGS, fault);
+    return fault.isSymptom()
+        ? Stream.concat(passedOn, along(Topology.Edges.CERTAIN, fault).filter(Trouble::isOpen))
+        : passedOn;
+  }
+
+  /** Returns the faults of all that may be needed, if they are bad enough to explain a symptom. */
+  Stream<Trouble> ofPossibleDependencies(Trouble symptom) {
+    return along(Topology.Edges.POSSIBLE, symptom).filter(Trouble::isOpen);
+  }
+
+  private Stream<Trouble> along(Topology.Edges edges, Trouble fault) {
+    int start = topology.index(fault.component());
+    if (start != lastSearched) {
+      searches.clear();
+      lastSearched = start;
+    }
+    List<Trouble> found = new ArrayList<>();
+    searches
+        .computeIfAbsent(
+            List.of(fault.rating(), edges),
+            key ->
+                search.from(
+                    start,
+                    fault.rating(),
+                    edges,
+                    edges == Topology.Edges.POSSIBLE
+                        ? withoutPeers(fault, beyondSymptoms)
+                        : troubled))
+        .forEach(
+            (component, sufficient) -> {
+              for (Trouble trouble : byComponent.getOrDefault(component, List.of())) {
+                if (!sufficient.isWorseThan(trouble.rating())) {
+                  found.add(trouble);
+                }
+              }
+            });
+    return found.stream();
+  }
+
+  /**
+   * Returns the troubled components except those that both use and are used by that of a fault. The
+   * rules would reject these one by one, which takes too long when all services of a large stack
+   * fail.
+   */
+  private BitSet withoutPeers(Trouble fault, BitSet kept) {
+    BitSet peers = topology.usedBy(fault.component());
+    peers.and(topology.usersOf(fault.component()));
+    peers.andNot(kept);
+    BitSet others = (BitSet) troubled.clone();
+    others.andNot(peers);
+    return others;
+  }
+
+  /**
+   * Returns the troubles of what a fault's component may use directly, unless that may need it in
+   * turn.
+   */
+  Stream<Trouble> ofDirectDependencies(Trouble fault) {
+    BitSet used = topology.usedBy(fault.component());
+    used.and(withoutPeers(fault, new BitSet()));
+    return of(used).filter(one -> !areOnCycle(one, fault));
+  }
+
+  /**
+   * Returns the troubles of what may send requests to a fault's component, except the lost traffic
+   * of its peers.
+   */
+  Stream<Trouble> ofCallers(Trouble fault) {
+    BitSet users = topology.usersOf(fault.component());
+    users.and(withoutPeers(fault, beyondTraffic));
+    return of(users).filter(one -> !one.isLostTraffic() || !areOnCycle(one, fault));
+  }
+
+  /** Returns the faults of the proxies that a service is behind, if they are as bad as its own. */
+  Stream<Trouble> ofProxies(Trouble fault) {
+    return fault.component().position().proxies().stream()
+        .flatMap(proxy -> cluster.component(proxy.id()).stream())
+        .flatMap(this::of)
+        .filter(one -> one.isOpen() && one.isAsBadAs(fault));
+  }
+
+  /**
+   * Returns the symptoms of another service, if it alone was changed among those of the stack that
+   * began to fail with this one.
+   */
+  Stream<Trouble> ofOnlyChangedService(Trouble symptom) {
+    Component own = symptom.component();
+    List<Trouble> together =
+        afterChanges.stream()
+            .filter(
+                one ->
+                    one.component().equals(own)
+                        || (Position.overlap(one.stacks(), symptom.stacks())
+                            && Timing.beganTogether(one, symptom)))
+            .toList();
+    return together.stream().map(Trouble::component).distinct().count() == 1
+        ? together.stream()
+            .filter(one -> !one.component().equals(own) && topology.couldCall(own, one.component()))
+        : Stream.empty();
+  }
+
+  private Stream<Trouble> of(BitSet components) {
+    return topology.components(components).flatMap(this::of);
+  }
+
+  private Stream<Trouble> of(Component component) {
+    return byComponent.getOrDefault(topology.index(component), List.of()).stream();
+  }
+
+  /** Returns the better reports on the workload that a fault is about. */
+  List<Trouble> repeatedBy(Trouble fault) {
+    return repeated.getOrDefault(fault.index(), List.of());
+  }
+
+  /**
+   * Returns the earlier causes of a fault that have ended, while its queries may still see them.
+   * They become troubles of the status.
+   */
+  Stream<Trouble> endedCausesOf(Trouble fault) {
+    Fault history = fault.history();
+    CheckStatus check = fault.check();
+    if (history == null || check == null || !Signs.isOwn(check.measured())) {
+      return Stream.empty();
+    }
+    List<Trouble> found = new ArrayList<>();
+    for (Fault.Cause cause : history.causes()) {
+      Instant end = cause.ended().orElse(snapshot.at());
+      if (hasEnded(cause)
+          && !(cause.isGuess() && followsOwnRelease(fault))
+          && (check.measured().rating().isHealthy()
+              || snapshot.at().isBefore(end.plus(Timing.aftermath(check, cluster.together()))))) {
+        found.add(
+            endedCauses.computeIfAbsent(
+                cause.with(false, Optional.of(end)),
+                key ->
+                    add(
+                        cluster.component(key.component()).orElseThrow(),
+                        key.rating(),
+                        null,
+                        null,
+                        key)));
+      }
+    }
+    return found.stream();
+  }
+
+  private boolean hasEnded(Fault.Cause cause) {
+    for (CheckStatus check : checks(cause.component())) {
+      if (check.check().id().equals(cause.check())) {
+        return check.isAnswered()
+            && (cause.ended().isPresent() || cause.rating().isWorseThan(Diagnosis.upcoming(check)));
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether all that is known of a component is that its exporter refuses scrapes. */
+  boolean isSilentExporter(Trouble trouble) {
+    return isSilentExporter.computeIfAbsent(
+        trouble.component().id(),
+        id ->
+            Signs.hasOnlySilentExporters(checks(id))
+                && !HangingExporters.hasAny(trouble.component(), snapshot)
+                && !Blindness.hasLostExporter(checks(id), nodes.get()));
+  }
+
+  /** Returns whether a fault is of a sound service that its proxy cannot reach. */
+  boolean isUnreached(Trouble fault) {
+    return unreached.get(fault.index());
+  }
+
+  /**
+   * Returns the restart or change of its own component that came just before a fault, unless it was
+   * harmless.
+   */
+  Optional<RecentChange> changeBefore(Trouble fault) {
+    return Optional.ofNullable(fault.history()).flatMap(ownChange);
+  }
+
+  /** Returns whether somebody changed a component just before this fault of it began. */
+  boolean followsOwnRelease(Trouble fault) {
+    return changeBefore(fault).filter(RecentChange::isDeliberate).isPresent();
+  }
+
+  /**
+   * Returns whether enough instances are down to account for a symptom, and nothing took them down.
+   */
+  boolean isDownAlone(Trouble symptom) {
+    return isDownAlone.computeIfAbsent(
+        symptom.index(),
+        key ->
+            of(symptom.component())
+                .filter(own -> own.isOwn() && own.isOfScrapes() && own.isAsBadAs(symptom))
+                .anyMatch(
+                    own ->
+                        BlameRule.BROKEN_MACHINE.causes(own, this).isEmpty()
+                            && BlameRule.BLOCKED_SERVICE.causes(own, this).isEmpty()));
+  }
+
+  /**
+   * Returns whether all instances of a fault's component stopped answering when a guessed
+   * dependency failed.
+   */
+  boolean waitsFor(Trouble cause, Trouble fault) {
+    Component service = fault.component();
+    return of(service)
+            .filter(Trouble::isOfScrapes)
+            .anyMatch(
+                scrapes ->
+                    Timing.isKnownCause(cause, scrapes)
+                        || (scrapes.isAllDown()
+                            && (Timing.followsAtOnce(cause, scrapes)
+                                || of(service).anyMatch(own -> Timing.isKnownCause(cause, own)))))
+        && topology.impact(service, cause.component()).equals(Impact.maybe());
+  }
+
+  /** Returns whether a trouble is on machines that a fault has nothing to do with. */
+  boolean isElsewhere(Trouble cause, Trouble fault) {
+    CheckStatus broken = cause.check();
+    CheckStatus effect = fault.check();
+    return cause.component().representsMachines()
+        && broken != null
+        && effect != null
+        && !places.match(cause, broken, fault, effect);
+  }
+
+  boolean areOnCycle(Trouble one, Trouble other) {
+    return topology.areOnCycle(one.component().id(), other.component().id());
+  }
+
+  /** Returns whether the component of one trouble is known to need that of another. */
+  boolean isKnownToNeed(Trouble user, Trouble used) {
+    return search
+        .from(topology.index(user.component()), Rating.WARNING, Topology.Edges.CERTAIN, troubled)
+        .containsKey(topology.index(used.component()));
+  }
+
+  private List<CheckStatus> checks(String component) {
+    return checks.getOrDefault(component, List.of());
+  }
+}
