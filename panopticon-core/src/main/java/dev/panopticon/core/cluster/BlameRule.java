@@ -422,7 +422,8 @@ enum BlameRule {
       @Override
       boolean rejects(Trouble cause, Trouble fault, Troubles all) {
         return all.followsOwnRelease(fault)
-            || (fault.isSymptom() && all.changeBefore(fault).isPresent()
+            || (fault.isSymptom()
+                && all.changeBefore(fault).isPresent()
                 && CHANGED_SERVICE.causes(cause, all).stream()
                     .anyMatch(one -> one.component().equals(fault.component())));
       }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * One reason why a cluster is not healthy: a faulty component, the source of samples, or the lost
@@ -223,6 +224,17 @@ public final class Cause {
     return affected().isEmpty()
         ? ""
         : "This affects %s.".formatted(Text.list(affected(), MAX_NAMED));
+  }
+
+  /**
+   * Returns why it is blamed for the faults of other components, with one line for each of up to 20
+   * components. A line names the rule that applied. For a guess, it also says what to write in the
+   * cluster file to confirm the guess or to rule it out.
+   */
+  public List<String> why() {
+    Set<String> ids = roots.stream().map(RootCause::id).collect(Collectors.toSet());
+    return new BlameSentences(status.cluster().topology())
+        .of(status.diagnosis().linksFrom(ids), ids);
   }
 
   /** Returns sentences on further faults of the component, or on the worst result of the loss. */

@@ -23,6 +23,7 @@ final class ClusterEvaluator {
   private final Map<String, List<CheckStatus>> checks;
   private final Map<String, Fault> history;
   private final Map<String, RecentChange> changes;
+  private final Map<String, String> failingHosts;
   private final boolean isHypothetical;
   private final Supplier<Nodes> nodes;
   private final RatingTable ratings;
@@ -42,6 +43,18 @@ final class ClusterEvaluator {
       Map<String, RecentChange> changes,
       boolean isHypothetical,
       Supplier<Nodes> nodes) {
+    this(scenario, checks, history, changes, Map.of(), isHypothetical, nodes);
+  }
+
+  private ClusterEvaluator(
+      Change.Scenario scenario,
+      Map<String, List<CheckStatus>> checks,
+      Map<String, Fault> history,
+      Map<String, RecentChange> changes,
+      Map<String, String> failingHosts,
+      boolean isHypothetical,
+      Supplier<Nodes> nodes) {
+    this.failingHosts = failingHosts;
     this.nodes = nodes;
     this.isHypothetical = isHypothetical;
     this.scenario = scenario;
@@ -55,11 +68,21 @@ final class ClusterEvaluator {
   ClusterEvaluator withHistory(List<Fault> faults) {
     Map<String, Fault> byKey = new LinkedHashMap<>();
     faults.forEach(fault -> byKey.put(Fault.key(fault.component(), fault.check()), fault));
-    return new ClusterEvaluator(scenario, checks, byKey, changes, isHypothetical, nodes);
+    return new ClusterEvaluator(
+        scenario, checks, byKey, changes, failingHosts, isHypothetical, nodes);
   }
 
   ClusterEvaluator withChanges(Map<String, RecentChange> found) {
-    return new ClusterEvaluator(scenario, checks, history, found, isHypothetical, nodes);
+    return new ClusterEvaluator(
+        scenario, checks, history, found, failingHosts, isHypothetical, nodes);
+  }
+
+  ClusterEvaluator withFailingHosts(Map<String, String> found) {
+    return new ClusterEvaluator(scenario, checks, history, changes, found, isHypothetical, nodes);
+  }
+
+  Optional<String> failingHost(String component) {
+    return Optional.ofNullable(failingHosts.get(component));
   }
 
   /** Returns what changed before a fault of a component that has this start. */
@@ -83,7 +106,8 @@ final class ClusterEvaluator {
           component.id(),
           checks(component).stream().map(check -> replacement.apply(component, check)).toList());
     }
-    return new ClusterEvaluator(scenario, replaced, history, changes, isHypothetical, nodes);
+    return new ClusterEvaluator(
+        scenario, replaced, history, changes, failingHosts, isHypothetical, nodes);
   }
 
   private RatingTable ratings(Function<CheckStatus, Rating> rating) {

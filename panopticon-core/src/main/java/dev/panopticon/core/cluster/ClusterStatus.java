@@ -194,6 +194,16 @@ public final class ClusterStatus {
   }
 
   /**
+   * Returns a copy that knows the one host for which the outgoing calls of a service fail, by the
+   * id of the service. Only sentences change.
+   *
+   * @hidden
+   */
+  public ClusterStatus withFailingHosts(Map<String, String> hosts) {
+    return hosts.isEmpty() ? this : evaluator.withFailingHosts(Map.copyOf(hosts)).combine();
+  }
+
+  /**
    * Returns the faults that were passed to {@code withFaults}, with the causes that were found for
    * them.
    *
@@ -242,6 +252,10 @@ public final class ClusterStatus {
   /** Returns the name of a voter's node; empty if the voter is something else, such as a queue. */
   public String nodeOf(VoterStatus voter) {
     return nodes().of(voter);
+  }
+
+  Diagnosis diagnosis() {
+    return evaluator.diagnosis();
   }
 
   /** Returns the time of the snapshot that was evaluated. */

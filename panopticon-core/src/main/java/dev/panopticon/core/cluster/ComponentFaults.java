@@ -90,6 +90,11 @@ final class ComponentFaults {
 
   /** Returns the fault that decides the rating. */
   String main() {
+    return decidingFault()
+        + status.failingHost().map("; its calls to %s fail"::formatted).orElse("");
+  }
+
+  private String decidingFault() {
     if (status.isBlamedForEndedFault()) {
       return failing.stream()
           .filter(check -> !CheckClauses.hasImproved(check))
@@ -172,6 +177,9 @@ final class ComponentFaults {
       return (isOwn && status.explainedBy().isEmpty())
           ? where + "; suspect the service itself"
           : where;
+    }
+    if (status.failingHost().isPresent()) {
+      return where;
     }
     List<String> unseen = unmeasured.calleesOf(status.component());
     if (!unseen.isEmpty() && status.explainedBy().isEmpty()) {

@@ -86,6 +86,11 @@ public final class ComponentStatus {
         .min(Comparator.naturalOrder());
   }
 
+  /** Returns the one host for which its outgoing calls have begun to fail, if that is known. */
+  Optional<String> failingHost() {
+    return evaluator.failingHost(component.id());
+  }
+
   /** Returns what changed just before the worst fault of this component, if that is known. */
   Optional<RecentChange> change() {
     return since().flatMap(start -> evaluator.change(component.id(), start));

@@ -121,6 +121,12 @@ final class Diagnosis {
     return hasEnded(component) ? worst : worst.stream().filter(Trouble::isOpen).toList();
   }
 
+  /** Returns the links from some root causes to the faults in effect that they explain. */
+  Stream<CauseGraph.Link> linksFrom(Set<String> causes) {
+    return inEffect.graph.linksFrom(
+        inEffect.graph.roots().stream().filter(root -> causes.contains(root.causeId())).toList());
+  }
+
   boolean isPassedOver(String component) {
     return inEffect.graph.isPassedOver(component);
   }

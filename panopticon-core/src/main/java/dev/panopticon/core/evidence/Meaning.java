@@ -10,9 +10,9 @@ import java.util.List;
 /** What a check measures, as far as the search for causes needs to know. */
 public enum Meaning {
   /** Whether requests still arrive. Their loss is critical if the service is never quiet. */
-TRAFFIC,
-/** Whether any other steady rate keeps up, such as that of finished requests. */
-THROUGHPUT,
+  TRAFFIC,
+  /** Whether any other steady rate keeps up, such as that of finished requests. */
+  THROUGHPUT,
   /** The pods of workloads that the check selects by name. */
   NAMED_WORKLOADS,
   /** The pods of whatever workloads there are. */
@@ -37,7 +37,8 @@ THROUGHPUT,
   }
 
   private static Meaning derive(Check check) {
-    if (check.question().names().contains(SteadyRule.USUAL)) { return check.question().names().contains(SteadyRule.QUIETEST) ? TRAFFIC : THROUGHPUT;
+    if (check.question().names().contains(SteadyRule.USUAL)) {
+      return check.question().names().contains(SteadyRule.QUIETEST) ? TRAFFIC : THROUGHPUT;
     }
     List<String> ofWorkloads =
         check.question().inputs().get(0).alternatives().stream()

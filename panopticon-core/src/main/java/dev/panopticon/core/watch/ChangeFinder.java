@@ -49,7 +49,14 @@ final class ChangeFinder {
   private static final int MAX_LOOKUPS = 10;
   private static final int MAX_COMPONENTS = 20;
 
+  private final FailingHosts hosts = new FailingHosts();
   private Map<String, Lookup> known = Map.of();
+
+  /**
+   * The faults of the last round whose causes differ from those that the tracker found without
+   * knowing of changes.
+   */
+  private Map<Subject, Fault> revised = Map.of();
 
   /** A source of past snapshots. */
   @FunctionalInterface
@@ -110,7 +117,45 @@ final class ChangeFinder {
       }
     }
     known = next;
-    return status.withChanges(changes);
+    return hosts.addTo(revise(status, changes), past, isLate);
+  }
+
+  /**
+   * Applies the changes. A cause that only they revealed is remembered, so that it still explains
+   * its effects after a rollback.
+   */
+  private ClusterStatus revise(ClusterStatus status, Map<String, RecentChange> changes) {
+    if (changes.isEmpty() && revised.isEmpty()) {
+      return status;
+    }
+    List<Fault> tracked = status.faults();
+    ClusterStatus result =
+        (revised.isEmpty()
+                ? status
+                : status.withFaults(tracked.stream().map(this::withRevisedCauses).toList()))
+            .withChanges(changes);
+    Set<Fault> unchanged = new HashSet<>(tracked);
+    revised =
+        FaultHistory.bySubject(
+            result.faults().stream().filter(one -> !unchanged.contains(one)).toList());
+    return result;
+  }
+
+  private Fault withRevisedCauses(Fault fault) {
+    Fault last = revised.get(Subject.check(fault.component(), fault.check()));
+    return last == null || !last.since().equals(fault.since())
+        ? fault
+        : new Fault(
+            fault.component(),
+            fault.check(),
+            fault.rating(),
+            fault.since(),
+            fault.isFirstSeen(),
+            fault.instances(),
+            fault.recentInstances(),
+            fault.maxFailing(),
+            fault.isHarmless(),
+            last.causes());
   }
 
   /** A fault that was there from the beginning may be older than any change, so it has no start. */
@@ -231,7 +276,7 @@ final class ChangeFinder {
         : Outcome.UNANSWERED;
   }
 
-  private static List<Snapshot> snapshots(
+  static List<Snapshot> snapshots(
       Past past, Set<Query> queries, Instant from, Instant to, Duration step) {
     try {
       return past.snapshots(queries, from, to, step).toList();

@@ -23,9 +23,9 @@ import tools.jackson.core.JsonGenerator;
  * shows them in HTML or a terminal.
  *
  * <p>If there are root causes, the list {@code causes} has them as people see them: lost nodes and
- * the components that they explain are one entry, whose {@code kind} is {@code nodes}. The key
- * {@code unmeasured} is present if {@linkplain ClusterStatus#unmeasured() something was not
- * measured}.
+ * the components that they explain are one entry, whose {@code kind} is {@code nodes}. A cause that
+ * explains other faults says {@linkplain Cause#why() why} in the list {@code why}. The key {@code
+ * unmeasured} is present if {@linkplain ClusterStatus#unmeasured() something was not measured}.
  *
  * <p>The cluster and each component have the key {@code service}, which says how well they serve
  * their users: {@code working}, {@code degraded}, {@code failing} or {@code not-measured}.
@@ -117,6 +117,10 @@ public final class StatusJson {
       json.writeStringProperty("change", cause.change());
     }
     json.writeStringProperty("firstStep", cause.firstStep());
+    List<String> why = cause.why();
+    if (!why.isEmpty()) {
+      texts("why", why);
+    }
     json.writeEndObject();
   }
 

@@ -23,6 +23,7 @@ const HOURS = 24;
 const KEEP_MILLIS = 30e3;
 const MAX_CHANGES = 5;
 const MAX_LANES = 3;
+const MAX_REASONS = 2;
 const SIDE_WIDTH = 500;
 const SYMPTOM_HEIGHT = 110;
 
@@ -50,6 +51,7 @@ function screen(data, status, worst) {
             symptom(data?.symptom, status),
             foreignSilences(status),
             spread(data?.map, status),
+            why(status),
             nodes(status),
             changes(data?.changes),
           ]),
@@ -165,6 +167,19 @@ function symptom(answer, status) {
     sideLink(addressOf(check.component, check.check), "Open the check"),
     "symptom",
     lines(past, check, status.interval, { room: SIDE_WIDTH, height: SYMPTOM_HEIGHT, changedAt: cause?.changedAt }),
+  );
+}
+
+/** Why each cause is blamed for other faults, and how to correct a guess. */
+function why(status) {
+  const reasons = [...new Set(status.causes.flatMap((cause) => cause.why ?? []))].map((one) => quiet(prose(one)));
+  if (reasons.length === 0 || isBlind(status)) return null;
+  const more = reasons.slice(MAX_REASONS);
+  return section(
+    status.causes.length > 1 ? "Why these causes" : "Why this cause",
+    "why",
+    reasons.slice(0, MAX_REASONS),
+    more.length > 0 && h("details", {}, h("summary", {}, `${more.length} more`), more),
   );
 }
 

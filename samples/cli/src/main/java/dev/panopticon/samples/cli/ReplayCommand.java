@@ -4,6 +4,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.prometheus.alerting.NotificationCount;
@@ -186,6 +187,7 @@ final class ReplayCommand implements Callable<Integer> {
       Consumer<Round> listener) {
     try (ProgressBar progress = ProgressBar.of(shell, first, last)) {
       progress.reach(first);
+      StatusTracker changes = StatusTracker.create();
       return Timeline.discovering(
           cluster,
           queries ->
@@ -194,7 +196,7 @@ final class ReplayCommand implements Callable<Integer> {
                   .snapshots(queries)
                   .peek(snapshot -> note(snapshot, progress)),
           step,
-          listener);
+          round -> listener.accept(changes.lookUpChanges(round, prometheus, () -> false)));
     }
   }
 
