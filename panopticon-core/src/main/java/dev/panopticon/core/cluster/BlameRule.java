@@ -143,31 +143,11 @@ enum BlameRule {
   },
 
   /**
-   * A busy service has lost its traffic, and something that may call it directly has a critical
-   * fault. That fault may be lost traffic too, unless each of the two may call the other.
+   * A service has lost its traffic, and something that may call it directly, such as its proxy, has
+   * a critical fault. That fault may be lost traffic too, unless each of the two may call the
+   * other. If the loss is only a warning, all instances of the caller must be down.
    */
   FAILING_CALLER(Certainty.GUESS, "FAULT may get its requests from it") {
-    @Override
-    boolean isFor(Trouble fault) {
-      return fault.isLostTraffic();
-    }
-
-    @Override
-    Stream<Trouble> candidates(Trouble fault, Troubles all) {
-      return all.ofCallers(fault).filter(Trouble::isCritical);
-    }
-
-    /** A caller that sends nothing takes the traffic away, whatever state the service is in. */
-    @Override
-    Set<Veto> waived() {
-      return EnumSet.of(Veto.EFFECT, Veto.MUTUAL, Veto.OWN_CHANGE, Veto.DOWN);
-    }
-  },
-
-  /**
-   * A service has less traffic than usual, and all instances of a proxy that it is behind are down.
-   */
-  DEAD_PROXY(Certainty.GUESS, "it is down, and FAULT is behind it") {
     @Override
     boolean isFor(Trouble fault) {
       return fault.means(Meaning.TRAFFIC);
@@ -175,13 +155,14 @@ enum BlameRule {
 
     @Override
     Stream<Trouble> candidates(Trouble fault, Troubles all) {
-      return all.ofProxies(fault).filter(Trouble::isAllDown);
+      return all.ofCallers(fault)
+          .filter(one -> one.isCritical() && (fault.isCritical() || one.isAllDown()));
     }
 
-    /** No request passes for as long as the proxy is down, whatever state the service is in. */
+    /** A caller that sends nothing takes the traffic away, whatever state the service is in. */
     @Override
     Set<Veto> waived() {
-      return EnumSet.of(Veto.TIME, Veto.MUTUAL, Veto.OWN_CHANGE, Veto.DOWN);
+      return EnumSet.of(Veto.EFFECT, Veto.MUTUAL, Veto.OWN_CHANGE, Veto.DOWN);
     }
   },
 

@@ -59,8 +59,7 @@ record BlameSentences(Topology topology) {
           " If it runs elsewhere, write %s.".formatted(line(cause.id(), Impact.none(), fault.id()));
       case FAILING_CALLER ->
           " To rule that out, write %s.".formatted(line(fault.id(), Impact.none(), cause.id()));
-      case DEAD_PROXY ->
-          " To rule that out, remove %s from `behind` under %s.".formatted(cause.id(), fault.id());
+
       // The rule that first blamed it is no longer known, and may have pointed at a caller.
       case REPAIRED_CAUSE -> topology.mayNeed(fault, cause) ? confirmOrRuleOut(fault, cause) : "";
       default -> confirmOrRuleOut(fault, cause);

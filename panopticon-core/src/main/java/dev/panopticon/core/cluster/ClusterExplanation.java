@@ -43,7 +43,6 @@ final class ClusterExplanation {
       if (!cause.change().isEmpty()) {
         line("  changed: " + cause.change());
       }
-      cause.why().forEach(reason -> line("  why: " + reason));
     }
     for (ComponentStatus component : status.components()) {
       if (component.role() == Role.MASKED) {

@@ -1,5 +1,6 @@
 package dev.panopticon.core.cluster;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Votes;
 import java.util.HashMap;
@@ -160,6 +161,10 @@ final class RatingTable {
     isUnneeded
         .keySet()
         .removeIf(id -> service.apply(cluster.component(id).orElseThrow()) == ServiceState.FAILING);
+    // A job of unknown kind may do work that no request shows.
+    isUnneeded
+        .keySet()
+        .removeIf(id -> cluster.component(id).orElseThrow().position().kind() == Kind.UNKNOWN);
     return isUnneeded.keySet();
   }
 

@@ -8,11 +8,16 @@ public enum Kind {
   PROXY,
   /** An application that answers requests or works off jobs. */
   SERVICE,
-  /** A job that no pack knows, or any component of a cluster without stacks. */
+  /**
+   * A job that no pack knows. Services may need it like a store, but it never counts as unneeded.
+   */
   UNKNOWN,
   /** A database, pooler, cache or message broker. */
   STORE,
-  /** Anything else, such as an orchestrator or monitoring. */
+  /**
+   * Anything else, such as an orchestrator or monitoring, and all parts of a cluster without
+   * stacks.
+   */
   PLATFORM,
   /** The hosts on which the other components run. */
   MACHINES

@@ -26,12 +26,12 @@ public record Position(
 
   /** Creates the position of a component whose kind has not been derived yet. */
   public Position(List<String> stacks, List<Proxy> proxies) {
-    this(stacks, Kind.UNKNOWN, 0, false, proxies);
+    this(stacks, Kind.PLATFORM, 0, false, proxies);
   }
 
   /** Creates a position without a kind. */
   public Position(List<String> stacks, int distance, boolean guessesCalls, List<Proxy> proxies) {
-    this(stacks, Kind.UNKNOWN, distance, guessesCalls, proxies);
+    this(stacks, Kind.PLATFORM, distance, guessesCalls, proxies);
   }
 
   /**

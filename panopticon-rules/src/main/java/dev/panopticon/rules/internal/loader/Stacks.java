@@ -168,7 +168,8 @@ final class Stacks {
     boolean knowsServices = known(part, Kind.SERVICE).findAny().isPresent();
     return switch (part.kind()) {
       // The calls of a family show who uses a store that is one of its members.
-      case SERVICE -> all(Kind.STORE).filter(store -> !store.hasCalls() || !part.hasCalls());
+      case SERVICE ->
+          all(Kind.STORE, Kind.UNKNOWN).filter(store -> !store.hasCalls() || !part.hasCalls());
       case PROXY -> knowsServices ? Stream.empty() : all(Kind.PROXY, Kind.SERVICE);
       case PROBE -> {
         if (part.component().dependencies().stream()

@@ -45,8 +45,15 @@ final class StatusText {
 
   /** Returns the status with every component and reason, as lines that end with a newline. */
   static String whole(ClusterStatus status, Colours colours) {
+    List<String> why =
+        status.causes().stream()
+            .flatMap(cause -> cause.why().stream())
+            .distinct()
+            .map(line -> "why: " + line)
+            .toList();
     return blocks(
-        List.of(verdict(status, colours), wholeTable(status, colours), reasons(status, colours)));
+        List.of(
+            verdict(status, colours), wholeTable(status, colours), reasons(status, colours), why));
   }
 
   /** Returns the status for one screen: what users get, what broke, and what to do first. */

@@ -187,6 +187,83 @@ class WhatChangedIT {
     assertThat(status(file, "--format", "json")).containsPattern("\"change\" ?: ?\"" + sentence);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    # job   | seconds since the calls to pay and to mail fail | host
+    spring  | 180 | 0    | pay.example.com
+    traced  | 0   | 180  | mail.example.com
+    chronic | 180 | 2000 | pay.example.com
+    both    | 180 | 180  | ''
+    neither | 0   | 0    | ''
+    """)
+  void cause_namesTheOnlyHostWhoseCallsBeganToFail(String job, int pay, int mail, String host)
+      throws Exception {
+    Cluster cluster = RuleFiles.load(service(job, "", CHANGE, FAULT));
+    RemoteWrite write = new RemoteWrite(Instant.now());
+    boolean isOtel = job.equals("traced");
+    String metric =
+        isOtel
+            ? "http_client_request_duration_seconds_count"
+            : "http_client_requests_seconds_count";
+    Map.of("pay.example.com", pay, "mail.example.com", mail)
+        .forEach(
+            (name, since) -> {
+              Map<String, String> calls =
+                  Map.of("job", job, isOtel ? "server_address" : "client_name", name);
+              write.add(metric, calls, OLDEST, 0, age -> 9e4 - age);
+              write.add(
+                  metric,
+                  with(calls, isOtel ? "error_type" : "status", "503"),
+                  OLDEST,
+                  0,
+                  age -> Math.max(0, since - age));
+            });
+    write.sendTo(prometheus.uri());
+
+    String sentence = source.lookBack(cluster.evaluate(source)).causes().get(0).sentence();
+
+    if (host.isEmpty()) {
+      assertThat(sentence).doesNotContain("its calls");
+    } else {
+      assertThat(sentence).endsWith("; its calls to " + host + " fail.");
+    }
+  }
+
+  @Test
+  void statusAndReplay_blameTheOnlyServiceThatWasRestarted() throws Exception {
+    service("market", "", CHANGE, FAULT);
+    service("catalog", "restart", 195, FAULT);
+    Path file =
+        Files.writeString(
+            folder.resolve("pair.yaml"),
+            """
+      panopticon: 1
+      cluster: shop
+      components:
+        market: { extends: classpath:http-service.yaml, stack: a, with: { http_job: market, http_instances: 1 } }
+        catalog: { extends: classpath:http-service.yaml, stack: a, with: { http_job: catalog, http_instances: 1 } }
+      """);
+
+    CommandRun replay =
+        CommandRun.inFolder(
+            folder,
+            Map.of(),
+            "replay",
+            file.toString(),
+            "--prometheus=" + prometheus.uri(),
+            "--from=6m",
+            "--step=15s");
+
+    assertThat(status(file, "-v"))
+        .contains("why: catalog probably explains the fault of market", "(rule: changed service)");
+    assertThat(replay.out())
+        .containsPattern("catalog/\\S+: 1 page")
+        .doesNotContainPattern("market/\\S+: 1 page");
+  }
+
   @Test
   void status_ofAHealthyCluster_asksForNoChanges() throws Exception {
     Path file = service("calm", "release", CHANGE, 0);

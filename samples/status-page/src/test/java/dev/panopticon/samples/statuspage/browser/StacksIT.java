@@ -48,6 +48,8 @@ class StacksIT {
 
       assertThat(visit.at(".say")).not().containsText("because of another fault");
 
+      assertThat(visit.at("#why")).containsText("cart probably explains the fault of web");
+
       String stranger =
           "  ads: { stack: media, checks: { c: { query: bad, symptom: true, healthy: value == 1 } } }\n";
       Files.writeString(rules, RULES + stranger);
