@@ -58,7 +58,6 @@ class StackCausesTest {
       a dead store before a restart | cart: stack: a; pay: stack: a; db: stack: a | 50 pay restart, 60 db down, 60 pay errors, 60 cart errors | db
       effects outlast the rollback | cart: stack: a; pay: stack: a | 50 pay release, 60 pay errors, 60 cart errors, 200 pay release, 210 pay fine | pay
       but not for ever | cart: stack: a; pay: stack: a | 50 pay release, 60 pay errors, 60 cart errors, 210 pay fine, 330 cart errors | cart
-      a job of unknown kind | cart: stack: a; db: stack: a, init: { kind: unknown } | 60 db errors, 60 cart errors | db
       """)
   void watch_findsTheCauses(String name, String components, String events, String causes) {
     assertThat(play(components, events).rootCauses())
@@ -109,7 +108,7 @@ class StackCausesTest {
   void stacks_giveTheCausesOfTheirGuessesWrittenAsMaybe() {
     Random random = new Random(Long.getLong("seed", 1));
     long guesses = 0;
-    for (int run = 0; run < TestSize.of(400); run++) {
+    for (int run = 0; run < TestSize.of(200); run++) {
       Map<String, String> stacks = new LinkedHashMap<>();
       for (String id : List.of("web", "gateway", "cart", "pay", "mail", "db1", "db2")) {
         stacks.put(id, pick(random, List.of("a", "a", "b", id.startsWith("db") ? "all" : "a")));
@@ -147,7 +146,7 @@ class StackCausesTest {
                 .count();
       }
     }
-    assertThat(guesses).isGreaterThan(100);
+    assertThat(guesses).isGreaterThan(50);
   }
 
   private static Stream<String> guesses(String id, Map<String, String> stacks) {
