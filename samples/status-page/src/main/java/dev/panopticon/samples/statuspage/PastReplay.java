@@ -92,8 +92,7 @@ final class PastReplay {
           LOG.info("{}: replayed the {} before {}", cluster, Words.duration(replayed), past.end());
         }
       }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
+    
     } catch (IOException | ArchiveException failed) {
       LOG.warn(
           "{}: history could not be replayed, and will be retried at the next start: {}",
@@ -117,19 +116,19 @@ final class PastReplay {
     }
   }
 
-  /** Sends one request at a time, and rests for half of the time, to leave room for the rounds. */
+  /** Sends one request at a time, to leave room for the rounds. */
   private static void readInstants(
       PrometheusSource server, Cluster rules, Instant start, Instant end, Consumer<Snapshot> rate)
-      throws IOException, InterruptedException {
+      throws IOException {
     Function<Instant, Snapshot> past =
         server.withMaxInFlight(1).withDeadline(INSTANT_DEADLINE).pastRounds(rules.plan());
     for (Instant at = start; at.isBefore(end); at = at.plus(ReplayedPast.STEP)) {
-      long beganNanos = System.nanoTime();
+      
       Snapshot snapshot = past.apply(at);
       if (hasSamples(snapshot)) {
         rate.accept(snapshot);
       }
-      TimeUnit.NANOSECONDS.sleep(System.nanoTime() - beganNanos);
+      
     }
   }
 

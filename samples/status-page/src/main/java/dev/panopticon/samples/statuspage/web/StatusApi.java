@@ -20,6 +20,7 @@ import dev.panopticon.samples.statuspage.document.IncidentReport;
 import dev.panopticon.samples.statuspage.document.LastKnownDocument;
 import dev.panopticon.samples.statuspage.document.MapDocument;
 import dev.panopticon.samples.statuspage.document.StatusDocument;
+import dev.panopticon.samples.statuspage.document.StatusCache;
 import dev.panopticon.samples.statuspage.document.StoredState;
 import dev.panopticon.samples.statuspage.document.ToleranceDocument;
 import dev.panopticon.samples.statuspage.document.WhatIfDocument;
@@ -45,6 +46,7 @@ public final class StatusApi {
   private final Archive archive;
   private final CheckTuning tuning;
   private final int clusters;
+private final StatusCache documents = new StatusCache();
   private final Supplier<AlertState> alerts;
   private final Supplier<List<String>> problems;
   private final ToleranceCache tolerance = new ToleranceCache(ForkJoinPool.commonPool());
@@ -83,7 +85,7 @@ public final class StatusApi {
 
   private JsonObject statusWith(Function<ClusterStatus, Optional<FaultTolerance>> search) {
     Summary summary = live.detailed();
-    return StatusDocument.of(live, summary, stored(), search.apply(summary.status()))
+    return StatusDocument.of(live, summary, stored(), search.apply(summary.status()), documents)
         .with("lastKnown", LastKnownDocument.of(summary, archive))
         .with("clusters", clusters);
   }

@@ -103,7 +103,7 @@ final class AlertmanagerModel {
     if (!time(json, "endsAt").isAfter(clock.instant())) {
       return new Response(400, "end time can't be in the past");
     }
-    expire(json.path("id").asString(""));
+    silences.remove(json.path("id").asString("")); // a renewal leaves no expired silence
     List<LabelMatcher> matchers = new ArrayList<>();
     for (JsonNode one : json.path("matchers")) {
       matchers.add(
