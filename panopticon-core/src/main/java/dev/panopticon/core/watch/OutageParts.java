@@ -131,20 +131,27 @@ record OutageParts(TrackerState before, ClusterStatus status) {
         || Signs.votes(part).silent() <= votes.expected() - votes.healthy() - stillHeard;
   }
 
-  /** Returns whether a check that fell silent in an outage has had no time to get samples again. */
+  /**
+   * Returns whether the range of a check that failed in an outage has had no time to fill again.
+   */
   private boolean hasJustEnded(
       CheckStatus outage, @Nullable Tracked tracked, CheckStatus part, @Nullable Tracked silent) {
-    if (tracked == null
-        || silent == null
-        || !outage.measured().rating().isHealthy()
-        || !isOnlySilent(part)) {
+    if (tracked == null || silent == null || !outage.measured().rating().isHealthy()) {
       return false;
     }
     Standing last = tracked.standing();
     boolean isOver = last.rating().isHealthy();
     Standing failed = isOver ? tracked.before().orElse(last) : last;
     Instant end = isOver ? last.since() : status.at();
-    return (Signs.isLiveness(outage.check()) || failed.rating() == Rating.CRITICAL)
+    boolean wasCritical = failed.rating() == Rating.CRITICAL;
+    boolean isOfOutage =
+        isOnlySilent(part)
+            ? Signs.isLiveness(outage.check()) || wasCritical
+            : outage.check().isUp()
+                && wasCritical
+                && part.check().idle().isPresent()
+                && part.rating() == silent.standing().rating();
+    return isOfOutage
         && !weight(part).isWorseThan(failed.rating())
         && !silent.standing().rating().isHealthy()
         && !silent.standing().since().isAfter(end)

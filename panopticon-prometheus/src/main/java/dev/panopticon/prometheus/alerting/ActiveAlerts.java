@@ -32,6 +32,7 @@ public final class ActiveAlerts {
   private final AlertSettings settings;
   private final Acknowledgements acknowledgements = new Acknowledgements();
   private final AlertRules rules;
+  private final UnprovenRepairs repairs = new UnprovenRepairs();
   private final Map<Alert.Name, Alert> firing = new LinkedHashMap<>();
   private final Map<Alert.Name, Resolved> resolved = new LinkedHashMap<>();
 
@@ -99,6 +100,7 @@ public final class ActiveAlerts {
     long before = changes;
     if (last == null) {
       firstRoundAt = now;
+      repairs.interrupted(now);
       changes++;
     } else {
       betweenRounds = Duration.between(lastRoundAt, now);
@@ -124,6 +126,10 @@ public final class ActiveAlerts {
           open == null || source.confirms(alert, round.status()) ? lastRoundAt : open.seenAt();
       wanted.put(alert.name(), notAfter(alert.seen(seenAt), now));
     }
+    if (source.isUnanswered() || source.isEmpty()) {
+      repairs.interrupted(now);
+    }
+    keepUnproven(wanted, round.status(), now);
     changes += wanted.keySet().equals(firing.keySet()) ? 0 : 1;
     for (Alert alert : firing.values()) {
       if (!wanted.containsKey(alert.name())) {
@@ -145,6 +151,21 @@ public final class ActiveAlerts {
                 .computeIfAbsent(name, first -> new HashSet<>())
                 .addAll(alert.evidence().checks().keySet()));
     silenced.removeIf(name -> !firing.containsKey(name) && !resolved.containsKey(name));
+  }
+
+  /** Such an alert starts anew, so that the return of its fault is not taken for a later one. */
+  private void keepUnproven(Map<Alert.Name, Alert> wanted, ClusterStatus status, Instant now) {
+    Set<String> failing =
+        wanted.values().stream()
+            .filter(
+                alert -> !alert.evidence().checks().isEmpty() || !firing.containsKey(alert.name()))
+            .map(alert -> alert.name().component())
+            .collect(Collectors.toSet());
+    for (Alert alert : firing.values()) {
+      if (!failing.contains(alert.name().component()) && repairs.keeps(alert, status, now)) {
+        wanted.put(alert.name(), alert.startedAt(now));
+      }
+    }
   }
 
   /**

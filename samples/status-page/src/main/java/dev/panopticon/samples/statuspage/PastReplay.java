@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -92,7 +91,7 @@ final class PastReplay {
           LOG.info("{}: replayed the {} before {}", cluster, Words.duration(replayed), past.end());
         }
       }
-    
+
     } catch (IOException | ArchiveException failed) {
       LOG.warn(
           "{}: history could not be replayed, and will be retried at the next start: {}",
@@ -123,12 +122,11 @@ final class PastReplay {
     Function<Instant, Snapshot> past =
         server.withMaxInFlight(1).withDeadline(INSTANT_DEADLINE).pastRounds(rules.plan());
     for (Instant at = start; at.isBefore(end); at = at.plus(ReplayedPast.STEP)) {
-      
+
       Snapshot snapshot = past.apply(at);
       if (hasSamples(snapshot)) {
         rate.accept(snapshot);
       }
-      
     }
   }
 

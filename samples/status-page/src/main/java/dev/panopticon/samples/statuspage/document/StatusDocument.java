@@ -29,13 +29,17 @@ public final class StatusDocument {
 
   /** Returns the document of a round. */
   public static JsonObject of(
-      LiveCluster live, Summary round, StoredState stored, Optional<FaultTolerance> tolerance, StatusCache cache) { CauseDocument causes = new CauseDocument(live.plan(), round, stored);
+      LiveCluster live,
+      Summary round,
+      StoredState stored,
+      Optional<FaultTolerance> tolerance,
+      StatusCache cache) {
+    CauseDocument causes = new CauseDocument(live.plan(), round, stored);
     Summary summary = round.openFirst(causes::isOpen);
     ClusterStatus status = summary.status();
     About about = status.cluster().about();
     RuleState rules = live.rules();
 
-    
     Headline headline = Headline.of(summary);
     return JsonObject.of("schema", SCHEMA)
         .with("cluster", status.cluster().id())
@@ -60,7 +64,8 @@ public final class StatusDocument {
         .with("interval", live.interval())
         .with("took", live.took())
         .with("staleAfter", live.staleAfter())
-        .with("problem", live.problem()).withAll(cache.lists(summary, stored, () -> lists(summary, stored, causes)))
+        .with("problem", live.problem())
+        .withAll(cache.lists(summary, stored, () -> lists(summary, stored, causes)))
         .with("source", SetupDocument.source(live, summary))
         .with("rules", SetupDocument.rules(rules))
         .with("remarks", Stream.concat(live.remarks().stream(), stored.remarks().stream()).toList())
@@ -70,12 +75,17 @@ public final class StatusDocument {
   }
 
   private static JsonObject lists(Summary summary, StoredState stored, CauseDocument causes) {
-ClusterStatus status = summary.status();
-ComponentRows rows = new ComponentRows(summary, stored);
-return JsonObject.of("causes", summary.causes().stream().map(causes::cause).toList()) .with("lost", summary.lost().stream().map(causes::lost).toList()) .with("rootCauses", status.rootCauses().stream().map(causes::rootCause).toList()) .with("order", summary.order()) .with("components", status.components().stream().map(rows::row).toList()) .with("nodes", rows.nodes());
-}
+    ClusterStatus status = summary.status();
+    ComponentRows rows = new ComponentRows(summary, stored);
+    return JsonObject.of("causes", summary.causes().stream().map(causes::cause).toList())
+        .with("lost", summary.lost().stream().map(causes::lost).toList())
+        .with("rootCauses", status.rootCauses().stream().map(causes::rootCause).toList())
+        .with("order", summary.order())
+        .with("components", status.components().stream().map(rows::row).toList())
+        .with("nodes", rows.nodes());
+  }
 
-/** Returns the short form of the document: its causes, and what is needed to trust them. */
+  /** Returns the short form of the document: its causes, and what is needed to trust them. */
   public static JsonObject causes(LiveCluster live, Summary round, StoredState stored) {
     CauseDocument causes = new CauseDocument(live.plan(), round, stored);
     Summary summary = round.openFirst(causes::isOpen);

@@ -19,8 +19,8 @@ import dev.panopticon.samples.statuspage.document.IncidentDocument;
 import dev.panopticon.samples.statuspage.document.IncidentReport;
 import dev.panopticon.samples.statuspage.document.LastKnownDocument;
 import dev.panopticon.samples.statuspage.document.MapDocument;
-import dev.panopticon.samples.statuspage.document.StatusDocument;
 import dev.panopticon.samples.statuspage.document.StatusCache;
+import dev.panopticon.samples.statuspage.document.StatusDocument;
 import dev.panopticon.samples.statuspage.document.StoredState;
 import dev.panopticon.samples.statuspage.document.ToleranceDocument;
 import dev.panopticon.samples.statuspage.document.WhatIfDocument;
@@ -46,7 +46,7 @@ public final class StatusApi {
   private final Archive archive;
   private final CheckTuning tuning;
   private final int clusters;
-private final StatusCache documents = new StatusCache();
+  private final StatusCache documents = new StatusCache();
   private final Supplier<AlertState> alerts;
   private final Supplier<List<String>> problems;
   private final ToleranceCache tolerance = new ToleranceCache(ForkJoinPool.commonPool());

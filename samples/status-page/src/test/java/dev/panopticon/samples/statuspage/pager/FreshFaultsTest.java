@@ -49,6 +49,7 @@ class FreshFaultsTest {
           stack: main
           checks:
             answers: { query: 'answers{job="store"}', healthy: value == 1, exporter: connection, combine: &any { healthy: all, warning: any } }
+            disk: { query: disk, healthy: value == 1, for: 1m }
             leader: { query: leader, healthy: value == 1, combine: worst }
             rejected: { query: rejected, healthy: value == 1, else: warning, silent: unknown, combine: *any }
         trends:
@@ -102,6 +103,7 @@ class FreshFaultsTest {
       it never fills again             | answers=00 300 rejected=-- 90 answers=11 300                  | store critical, store unknown
       another instance falls silent    | answers=01 90 acknowledge 300 rejected=1- 300                 | store warning, store warning
       another instance has a fault     | answers=01 90 acknowledge 300 rejected=-0 300                 | store warning, store warning
+      a good sample after a restart    | disk=00 900 reboot disk=11 30 disk=00 300                     | store critical
       silence without an outage        | rejected=-- 90                                                | store unknown
       """)
   void script_givesThesePages(String name, String script, String expected) {
@@ -160,6 +162,9 @@ class FreshFaultsTest {
         values.put(word.split("=", 2)[0], word.split("=", 2)[1]);
       } else if (word.equals("acknowledge")) {
         assertThat(page.acknowledge("store", now.plusSeconds(3_600))).contains("store");
+      } else if (word.equals("reboot")) {
+        page.setRunning(false);
+        page.setRunning(true);
       } else if (word.equals("restart")) {
         restartWithoutAlerts();
       } else {

@@ -1,5 +1,6 @@
 package dev.panopticon.samples.statuspage.pager;
 
+import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
@@ -92,8 +93,9 @@ final class Story {
   private void step(Outage outage, int second) {
     Snapshot snapshot = site.snapshots.get(second / Outage.SCRAPE_SECONDS);
     now = snapshot.at();
-    // A quick run has one round a minute in the middle of a long outage.
+    // A quick run has one round a minute in the middle of a long and steady outage.
     if (TestSize.isQuick()
+        && !outage.kind().isFlaky()
         && second % 60 != 0
         && second > outage.start() + 1_200
         && second < outage.end() - 600) {
@@ -107,10 +109,15 @@ final class Story {
       if (isGap || mishap != Mishap.NONE) {
         replica.seesSince = second + Outage.SCRAPE_SECONDS;
       }
-      if (replica.page.isRunning()) {
-        replica.page.poll(site.rules, read(snapshot, isGap ? Mishap.BLIND : mishap));
+      if (!replica.page.isRunning()) {
+        continue;
       }
-      if (second == plan.acknowledgedAt() && outage.lastsAt(second) && judge.isReported(outage)) {
+      ClusterStatus shown =
+          replica.page.poll(site.rules, read(snapshot, isGap ? Mishap.BLIND : mishap));
+      // An acknowledgement covers only what its page shows.
+      if (second == plan.acknowledgedAt()
+          && judge.isReported(outage)
+          && shown.ratingOf(outage.kind().component).word().equals(outage.kind().severity)) {
         replica.page.acknowledge(outage.kind().component, now.plus(Duration.ofHours(8)));
       }
     }
