@@ -418,8 +418,9 @@ enum BlameRule {
     DOWN(/* isOnlyForGuesses= */ true) {
       @Override
       boolean rejects(Trouble cause, Trouble fault, Troubles all) {
-        return fault.isSymptom() && all.isDownAlone(fault);
-      }
+        return rejectsAll(fault, all); }
+
+@Override boolean rejectsAll(Trouble fault, Troubles all) { return fault.isSymptom() && all.isDownAlone(fault); }
     };
 
     private final boolean isOnlyForGuesses;
@@ -429,6 +430,9 @@ enum BlameRule {
     }
 
     abstract boolean rejects(Trouble cause, Trouble fault, Troubles all);
+
+/** Returns true if it would reject any candidate, so that none needs to be searched for. */
+boolean rejectsAll(Trouble fault, Troubles all) { return false; }
   }
 
   /** Whether a rule guesses, so that its causes are reported as probable. */
@@ -467,13 +471,12 @@ enum BlameRule {
     if (!isFor(fault)) {
       return List.of();
     }
-    List<Trouble> causes = new ArrayList<>(candidates(fault, all).toList());
-    for (Veto veto : Veto.values()) {
-      if (!waived.contains(veto) && (certainty == Certainty.GUESS || !veto.isOnlyForGuesses)) {
-        causes.removeIf(cause -> veto.rejects(cause, fault, all));
-      }
-    }
-    return causes;
+    Set<Veto> vetoes = EnumSet.allOf(Veto.class);
+vetoes.removeIf(veto -> waived.contains(veto) || (veto.isOnlyForGuesses && certainty != Certainty.GUESS));
+if (vetoes.stream().anyMatch(veto -> veto.rejectsAll(fault, all))) { return List.of(); }
+List<Trouble> causes = new ArrayList<>(candidates(fault, all).toList());
+vetoes.forEach(veto -> causes.removeIf(cause -> veto.rejects(cause, fault, all)));
+return causes;
   }
 
   final boolean isGuess(Trouble cause, Trouble fault) {

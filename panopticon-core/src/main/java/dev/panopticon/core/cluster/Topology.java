@@ -235,8 +235,10 @@ final class Topology {
     return mayUse(caller, callee)
         || (caller.position().guessesCalls()
             && listed(caller, callee).isEmpty()
-            && !reachOf(index(caller)).dependents.get(index(callee)));
-  }
+            && !isListedAsNeeding(callee, caller)); }
+
+/** Returns whether listed dependencies lead from one component to another, without a guessed call. */
+boolean isListedAsNeeding(Component user, Component used) { return reachOf(index(used)).dependents.get(index(user)); }
 
   /**
    * Returns the impact of a direct dependency: {@code maybe} for a guess, and {@code none} if there

@@ -399,8 +399,7 @@ final class Troubles {
 
   /** Returns whether the component of one trouble is known to need that of another. */
   boolean isKnownToNeed(Trouble user, Trouble used) {
-    return search
-        .from(topology.index(user.component()), Rating.WARNING, Topology.Edges.CERTAIN, troubled)
+    return topology.isListedAsNeeding(user.component(), used.component()) && search.from(topology.index(user.component()), Rating.WARNING, Topology.Edges.CERTAIN, troubled)
         .containsKey(topology.index(used.component()));
   }
 
