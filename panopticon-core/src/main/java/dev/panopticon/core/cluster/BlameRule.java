@@ -418,9 +418,13 @@ enum BlameRule {
     DOWN(/* isOnlyForGuesses= */ true) {
       @Override
       boolean rejects(Trouble cause, Trouble fault, Troubles all) {
-        return rejectsAll(fault, all); }
+        return rejectsAll(fault, all);
+      }
 
-@Override boolean rejectsAll(Trouble fault, Troubles all) { return fault.isSymptom() && all.isDownAlone(fault); }
+      @Override
+      boolean rejectsAll(Trouble fault, Troubles all) {
+        return fault.isSymptom() && all.isDownAlone(fault);
+      }
     };
 
     private final boolean isOnlyForGuesses;
@@ -431,8 +435,10 @@ enum BlameRule {
 
     abstract boolean rejects(Trouble cause, Trouble fault, Troubles all);
 
-/** Returns true if it would reject any candidate, so that none needs to be searched for. */
-boolean rejectsAll(Trouble fault, Troubles all) { return false; }
+    /** Returns true if it would reject any candidate, so that none needs to be searched for. */
+    boolean rejectsAll(Trouble fault, Troubles all) {
+      return false;
+    }
   }
 
   /** Whether a rule guesses, so that its causes are reported as probable. */
@@ -472,11 +478,14 @@ boolean rejectsAll(Trouble fault, Troubles all) { return false; }
       return List.of();
     }
     Set<Veto> vetoes = EnumSet.allOf(Veto.class);
-vetoes.removeIf(veto -> waived.contains(veto) || (veto.isOnlyForGuesses && certainty != Certainty.GUESS));
-if (vetoes.stream().anyMatch(veto -> veto.rejectsAll(fault, all))) { return List.of(); }
-List<Trouble> causes = new ArrayList<>(candidates(fault, all).toList());
-vetoes.forEach(veto -> causes.removeIf(cause -> veto.rejects(cause, fault, all)));
-return causes;
+    vetoes.removeIf(
+        veto -> waived.contains(veto) || (veto.isOnlyForGuesses && certainty != Certainty.GUESS));
+    if (vetoes.stream().anyMatch(veto -> veto.rejectsAll(fault, all))) {
+      return List.of();
+    }
+    List<Trouble> causes = new ArrayList<>(candidates(fault, all).toList());
+    vetoes.forEach(veto -> causes.removeIf(cause -> veto.rejects(cause, fault, all)));
+    return causes;
   }
 
   final boolean isGuess(Trouble cause, Trouble fault) {

@@ -86,8 +86,12 @@ public final class ComponentStatus {
         .min(Comparator.naturalOrder());
   }
 
-  /** Returns the one host for which its outgoing calls have begun to fail, if that is known. */
-  Optional<String> failingHost() {
+  /**
+   * Returns the one host for which its outgoing calls have begun to fail, if that is known.
+   *
+   * @hidden
+   */
+  public Optional<String> failingHost() {
     return evaluator.failingHost(component.id());
   }
 

@@ -235,10 +235,15 @@ final class Topology {
     return mayUse(caller, callee)
         || (caller.position().guessesCalls()
             && listed(caller, callee).isEmpty()
-            && !isListedAsNeeding(callee, caller)); }
+            && !isListedAsNeeding(callee, caller));
+  }
 
-/** Returns whether listed dependencies lead from one component to another, without a guessed call. */
-boolean isListedAsNeeding(Component user, Component used) { return reachOf(index(used)).dependents.get(index(user)); }
+  /**
+   * Returns whether listed dependencies lead from one component to another, without a guessed call.
+   */
+  boolean isListedAsNeeding(Component user, Component used) {
+    return reachOf(index(used)).dependents.get(index(user));
+  }
 
   /**
    * Returns the impact of a direct dependency: {@code maybe} for a guess, and {@code none} if there

@@ -399,8 +399,11 @@ final class Troubles {
 
   /** Returns whether the component of one trouble is known to need that of another. */
   boolean isKnownToNeed(Trouble user, Trouble used) {
-    return topology.isListedAsNeeding(user.component(), used.component()) && search.from(topology.index(user.component()), Rating.WARNING, Topology.Edges.CERTAIN, troubled)
-        .containsKey(topology.index(used.component()));
+    return topology.isListedAsNeeding(user.component(), used.component())
+        && search
+            .from(
+                topology.index(user.component()), Rating.WARNING, Topology.Edges.CERTAIN, troubled)
+            .containsKey(topology.index(used.component()));
   }
 
   private List<CheckStatus> checks(String component) {

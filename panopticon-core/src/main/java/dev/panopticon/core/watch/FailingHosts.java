@@ -82,7 +82,7 @@ final class FailingHosts {
     return at(start.minus(OutgoingCalls.RANGE.multipliedBy(3)), queries, past)
         .map(before -> failing.stream().filter(host -> !before.contains(host)).toList())
         .filter(hosts -> hosts.size() == 1)
-        .map(hosts -> Text.abbreviate(hosts.get(0), MAX_NAME));
+        .map(hosts -> Text.visible(Text.abbreviate(hosts.get(0), MAX_NAME)));
   }
 
   private static Optional<Set<String>> at(

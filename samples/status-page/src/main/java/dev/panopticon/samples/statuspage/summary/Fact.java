@@ -1,6 +1,7 @@
 package dev.panopticon.samples.statuspage.summary;
 
 import dev.panopticon.core.cluster.Cause;
+import dev.panopticon.core.cluster.ComponentStatus;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -42,10 +43,15 @@ public record Fact(String label, String text) {
         .filter(one -> one.component().id().equals(cause.id()))
         .filter(one -> one.worst().filter(check -> check.check().isSymptom()).isPresent())
         .filter(one -> !summary.sentences().users().isEmpty())
-        .map(
-            one ->
-                "Probably %s itself. No other fault explains it."
-                    .formatted(ComponentText.title(one)))
+        .map(Fact::suspect)
         .orElseGet(() -> summary.detail(cause).replace(cause.change(), "").strip());
+  }
+
+  private static String suspect(ComponentStatus service) {
+    String title = ComponentText.title(service);
+    return service
+        .failingHost()
+        .map(host -> "The calls of %s to %s fail.".formatted(title, host))
+        .orElseGet(() -> "Probably %s itself. No other fault explains it.".formatted(title));
   }
 }
