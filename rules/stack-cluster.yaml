@@ -253,5 +253,22 @@ components:
     extends: [mimir.yaml, mimir-trends.yaml]
     with: { mimir_job: mimir-ingester, mimir_instances: 3 }
     bind: { object-store: minio }
+  directory:
+    extends: exporter-connection.yaml
+    with: { connection_job: ldap, connection_metric: ldap_up }
+  importer:
+    extends: pushed-job.yaml
+    with: { pushed_job: importer, pushed_metric: importer_uptime_seconds }
+  backup:
+    extends: [pushgateway-job.yaml, batch-job.yaml]
+    with: { push_job: backup, batch_job: backup, batch_metric: backup_last_success_seconds }
+  gateway:
+    extends: [proxy-backends.yaml, second-protocol.yaml]
+    jobs: gateway
+    voters: 2
+    with: { backends_job: gateway, backends_metric: gateway_backend_up, second_job: gateway, second_requests: gateway_calls_total }
+  agents:
+    extends: [kubernetes-daemon-set.yaml, kubernetes-namesakes.yaml]
+    with: { daemon_sets: [agent], daemon_set_job: agent }
 override:
   redis-sentinel: { at-most: warning }    # Redis works without them, and redis rates whether it does

@@ -18,7 +18,7 @@ public final class Choose {
 
   /** Returns a part for each job. */
   public static Draft parts(Site site) {
-    Counters counters = new Counters(site.applications());
+    Counters counters = new Counters(site);
     return Proxies.mark(
         UnknownJobs.add(known(site)).map(counters::withCounter).map(counters::withSecondProtocol));
   }

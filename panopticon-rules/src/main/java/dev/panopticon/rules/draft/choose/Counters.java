@@ -8,26 +8,23 @@ import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.pack.Shapes;
 import dev.panopticon.rules.draft.part.Part;
 import dev.panopticon.rules.draft.part.Value;
-import dev.panopticon.rules.draft.site.Applications;
 import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Metric;
 import dev.panopticon.rules.draft.site.ServiceCounter;
 import dev.panopticon.rules.draft.site.ServiceCounter.Fit;
+import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.internal.loader.Kind;
-import dev.panopticon.rules.internal.probe.Selectors;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Decides which counter of a service is rated, and how strictly. */
-record Counters(Applications applications) {
+record Counters(Site site) {
   /** Returns whether a pack that knows a job's counter would take its probes for requests. */
   boolean countsProbes(Pack known, Job job) {
     Optional<ServiceCounter> best =
-        applications.counter(job).filter(one -> !selectors(known, one).isEmpty());
+        site.applications().counter(job).filter(one -> !selectors(known, one).isEmpty());
     if (best.isEmpty()) {
       return false;
     }
@@ -44,15 +41,42 @@ record Counters(Applications applications) {
         .anyMatch(one -> probes.stream().anyMatch(one::matches));
   }
 
+  /**
+   * Returns whether a job has routes or durations that the pack of its well-known counter would not
+   * read.
+   */
+  boolean hasMore(Pack known, Job job) {
+    ServiceCounter best =
+        site.applications()
+            .counter(job)
+            .filter(one -> one.fit() == Fit.REQUESTS && one.protocol().equals(ServiceCounter.HTTP))
+            .orElse(null);
+    List<ServiceCounter> ofPack =
+        site.applications().counters(job).stream()
+            .filter(one -> !selectors(known, one).isEmpty())
+            .toList();
+    // Without any, the source translates the names of the pack, for example from milliseconds.
+    if (best == null || ofPack.isEmpty()) {
+      return false;
+    }
+    boolean readsRoutes = ofPack.stream().anyMatch(one -> !one.route().isEmpty());
+    boolean readsDurations =
+        site.applications().metrics(job).stream()
+            .map(metric -> metric.name().replaceFirst("_(sum|count)$", "{"))
+            .anyMatch(start -> known.durations().stream().anyMatch(one -> one.startsWith(start)));
+    return (!best.route().isEmpty() && !readsRoutes)
+        || (!best.durations().isEmpty() && !readsDurations);
+  }
+
   /** Returns whether a job's known counter has had only probes, while another one has had work. */
   boolean worksElsewhere(Pack known, Job job) {
     List<ServiceCounter> ofPack =
-        applications.counters(job).stream()
+        site.applications().counters(job).stream()
             .filter(one -> !selectors(known, one).isEmpty())
             .toList();
     return !ofPack.isEmpty()
         && ofPack.stream().allMatch(one -> one.fit() == Fit.UNUSED)
-        && applications
+        && site.applications()
             .counter(job)
             .filter(one -> one.fit() == Fit.REQUESTS || one.fit() == Fit.WORK)
             .isPresent();
@@ -68,7 +92,7 @@ record Counters(Applications applications) {
   /** Returns a component of {@code service.yaml} with the counter of its job. */
   Part withCounter(Part part) {
     Job job = part.job();
-    ServiceCounter best = applications.counter(job).orElse(null);
+    ServiceCounter best = site.applications().counter(job).orElse(null);
     if (best == null || !part.has(Shapes.PACK)) {
       return part;
     }
@@ -102,17 +126,17 @@ record Counters(Applications applications) {
         .withoutCheck(part.idOf(Shapes.PACK, "traffic"), "its work may pause");
   }
 
-  /** Adds a check for the protocol that the packs of a service do not rate, if it serves two. */
+  /** Adds a pack for the protocol that the packs of a service do not rate, if it serves two. */
   Part withSecondProtocol(Part part) {
     Job job = part.job();
     String rated =
-        applications
+        site.applications()
             .counter(job)
             .filter(one -> part.has(Shapes.PACK))
             .map(ServiceCounter::protocol)
             .orElse(ServiceCounter.HTTP);
     ServiceCounter other =
-        applications.counters(job).stream()
+        site.applications().counters(job).stream()
             .filter(one -> one.fit() == Fit.REQUESTS && !one.protocol().equals(rated))
             .findFirst()
             .orElse(null);
@@ -121,16 +145,11 @@ record Counters(Applications applications) {
             .noneMatch(one -> one.checks().contains("requests") && one.kind() == Kind.SERVICE)) {
       return part;
     }
-    boolean isCounter = !Selectors.in(other.failed()).isEmpty();
-    Map<String, Value> check = new LinkedHashMap<>();
-    check.put("requests", Value.text(job.limit(other.requests())));
-    check.put("failed", Value.text(isCounter ? job.limit(other.failed()) : other.failed()));
-    check.put("by", Value.text("whole-cluster"));
-    check.put("targets", Value.text(job.limit("count(up)")));
-    check.put("window", Value.text(Pack.WINDOW));
-    check.put("healthy", Value.text("service_errors_healthy"));
-    check.put("warning", Value.text("service_errors_warning"));
-    check.put("critical-from", Value.of(10).because("failures"));
-    return part.withCheck(other.protocol() + "-requests", check);
+    return part.withPack(
+        site,
+        "second-protocol",
+        one ->
+            one.withParameter("second_requests", Value.text(other.requests()))
+                .withParameter("second_failed", Value.text(other.failed())));
   }
 }

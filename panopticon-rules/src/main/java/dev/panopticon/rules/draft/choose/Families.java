@@ -159,6 +159,7 @@ final class Families {
     Job job = part.job();
     return members.pack().hints().replaces().stream().anyMatch(part::has)
         && part.settings().checks().isEmpty()
+        && part.packs().stream().noneMatch(Pack::suitsAnyJob)
         && site.facts(job).lastSuccesses().isEmpty()
         && !part.has(Shapes.PACK)
         && !job.pushes()
@@ -172,9 +173,21 @@ final class Families {
    */
   private static List<Part> writers(Draft draft, Members members) {
     return draft.parts().stream()
-        .filter(one -> one.kind() == Kind.UNKNOWN && members.jobs().contains(one.job().label()))
+        .filter(
+            one ->
+                (one.kind() == Kind.UNKNOWN || countsMembers(one, members))
+                    && members.jobs().contains(one.job().label()))
         .filter(one -> one.job().hasOnlyOwnMetrics())
         .toList();
+  }
+
+  /**
+   * The counter of a service graph has the requests of all services, and not those of its writer.
+   */
+  private static boolean countsMembers(Part part, Members members) {
+    return part.counter()
+        .filter(one -> one.metric().labels().contains(members.pack().memberLabel()))
+        .isPresent();
   }
 
   /** A component with the id of a member adds to it. The job {@code shop/cart} is {@code cart}. */

@@ -113,11 +113,13 @@ final class PackChoice {
    * @param known the pack that knows a request counter of the job by name
    */
   private void addByShape(Pack pack, Job job, Optional<Pack> known, List<Pack> chosen) {
-    Counters counters = new Counters(site.applications());
+    Counters counters = new Counters(site);
     boolean isFound = site.applications().counter(job).isPresent();
     // A pack's own counter may appear with the first request, so it does not give way to a guess.
     boolean isBetter = chosen.isEmpty() ? isFound : site.hasRequests(job);
-    if (known.map(one -> counters.countsProbes(one, job)).orElse(isBetter)) {
+    if (known
+        .map(one -> counters.countsProbes(one, job) || counters.hasMore(one, job))
+        .orElse(isBetter)) {
       chosen.removeIf(one -> !one.hints().requests().isEmpty());
       chosen.add(0, pack);
     } else if (known

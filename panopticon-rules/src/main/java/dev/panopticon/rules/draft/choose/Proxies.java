@@ -9,10 +9,8 @@ import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Metric;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.internal.loader.Kind;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Finds the proxies that no pack knows, by labels that name their backends. */
 final class Proxies {
@@ -44,16 +42,12 @@ final class Proxies {
       List<String> by =
           site.applications().backendLabels().stream().filter(metric.labels()::contains).toList();
       if (site.applications().isBackendHealth(metric.name()) && !by.isEmpty() && !job.pushes()) {
-        Map<String, Value> check =
-            UnknownJobs.check("Backends", job.limit(metric.name()), Value.ALL_OR_ANY);
-        check.put("healthy", Value.text("value >= 1"));
-        check.put("fault", Value.text("cannot reach its backends"));
-        check.put("symptom", Value.of(true));
-        check.put("by", Value.text(by.get(0)));
-        check.put("fold", Value.text("max"));
-        check.put("voters", Value.text("any"));
-        check.put("for", Value.of(Duration.ofMinutes(1)));
-        return part.withCheck("backends", check);
+        return part.withPack(
+            site,
+            "proxy-backends",
+            one ->
+                one.withParameter("backends_metric", Value.name(metric.name()))
+                    .withCheckKey("backends", "by", Value.name(by.get(0))));
       }
     }
     return part;

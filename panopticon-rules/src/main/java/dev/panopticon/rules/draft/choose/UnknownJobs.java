@@ -1,6 +1,5 @@
 package dev.panopticon.rules.draft.choose;
 
-import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.draft.pack.Ids;
 import dev.panopticon.rules.draft.pack.Shapes;
 import dev.panopticon.rules.draft.part.Draft;
@@ -12,14 +11,15 @@ import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
 import dev.panopticon.rules.internal.loader.Kind;
+import dev.panopticon.rules.internal.promql.Queries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -27,8 +27,10 @@ import java.util.stream.Collectors;
  * application also gets the pack for services, so that a status says that it lacks a counter.
  */
 final class UnknownJobs {
-  private static final String CONNECTION = "answers";
   private static final Value HOLD = Value.of(Duration.ofMinutes(1));
+  private static final Value ALL_OR_ANY =
+      new Value.Fields(
+          new TreeMap<>(Map.of("healthy", Value.text("all"), "warning", Value.text("any"))));
 
   private UnknownJobs() {}
 
@@ -89,13 +91,15 @@ final class UnknownJobs {
                 Value.sentence(
                     "First: read the log of %s on the instance that is named."
                         .formatted(plain.id())));
-    Value combine = Value.ALL_OR_ANY.because("one instance is enough to serve");
     if (hasUp(job, site)) {
-      return part.withKey("jobs", Value.name(job.label())).withCheckKey("up", "combine", combine);
+      return part.withKey("jobs", Value.name(job.label()))
+          .withCheckKey("up", "combine", ALL_OR_ANY.because("one instance is enough to serve"));
     }
-    String by = site.inventory().machineLabel().map(label -> ", " + Names.label(label)).orElse("");
-    String query = "group by (job, instance%s) (%s)".formatted(by, job.limit(job.presence()));
-    return job.usesGateway() ? part : part.withCheck("up", check("Pushes", query, combine));
+    String metric = Queries.selectors(job.presence()).get(0).name().orElseThrow();
+    return job.usesGateway()
+        ? part
+        : part.withPack(
+            site, "pushed-job", one -> one.withParameter("pushed_metric", Value.name(metric)));
   }
 
   private static Part withConnection(Part part, Site site) {
@@ -103,14 +107,10 @@ final class UnknownJobs {
     if (metric.isEmpty()) {
       return part;
     }
-    Part changed =
-        part.withCheck(
-            CONNECTION,
-            check(
-                "Connection from the exporter",
-                part.job().limit(Names.selector(metric.get())),
-                Value.ALL_OR_ANY));
-    return part.isApplication() ? changed.withCheckKey(CONNECTION, "for", HOLD) : changed;
+    return part.withPack(
+        site,
+        "exporter-connection",
+        one -> one.withParameter("connection_metric", Value.name(metric.get())));
   }
 
   /** The source answers {@code up} from {@code target_info} for instances that push it. */
@@ -118,14 +118,5 @@ final class UnknownJobs {
     return !job.pushes()
         || (job.presence().equals(Job.TARGET_INFO)
             && site.targets(List.of(job)).stream().noneMatch(one -> one.instance().isEmpty()));
-  }
-
-  static Map<String, Value> check(String title, String query, Value combine) {
-    Map<String, Value> check = new LinkedHashMap<>();
-    check.put("title", Value.text(title));
-    check.put("query", Value.text(query));
-    check.put("healthy", Value.text("value == 1"));
-    check.put("combine", combine);
-    return check;
   }
 }

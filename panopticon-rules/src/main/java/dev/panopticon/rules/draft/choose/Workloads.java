@@ -2,7 +2,6 @@ package dev.panopticon.rules.draft.choose;
 
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Workload;
-import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.StoreLimits;
 import dev.panopticon.rules.draft.pack.Ids;
 import dev.panopticon.rules.draft.pack.Pack;
@@ -13,22 +12,19 @@ import dev.panopticon.rules.draft.part.Family;
 import dev.panopticon.rules.draft.part.Part;
 import dev.panopticon.rules.draft.part.Size;
 import dev.panopticon.rules.draft.part.Value;
-import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.KnownWorkloads;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
 import dev.panopticon.rules.internal.loader.Kind;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -39,15 +35,7 @@ import java.util.stream.Collectors;
  */
 final class Workloads {
 
-  private static final String AVAILABLE =
-      "kube_deployment_status_replicas_available{namespace!~\"${kubernetes_ignored}\"}";
-  private static final String WANTED = "kube_deployment_spec_replicas{deployment=~\"${%s}\"}";
-  private static final String UNSCRAPED =
-      "sum(min_over_time(kube_daemonset_status_number_ready{%s}[5m]))"
-          + " - on () group_right () count by (job) (up{%s})";
-
   private static final String LISTED = "a minimum; Kubernetes lists them";
-  private static final String SCRAPED = "scraped";
   private static final String VOTERS = "voters";
 
   /** The names are part of queries. */
@@ -130,51 +118,26 @@ final class Workloads {
                 .filter(name -> !rated.isEmpty())
                 .map(
                     name ->
-                        (site.isOneNamespace()
-                                ? one
-                                : one.withCheck("namesakes", namesakes(name, found)))
+                        (site.isOneNamespace() ? one : withNamesakes(one, found))
                             .withParameter(name, names))
                 .orElse(one));
     return draft.withParts(changed).withExclusions(excluded);
   }
 
-  /**
-   * Returns the check for later deployments that only share their name with one that has a
-   * component.
-   */
-  private static Map<String, Value> namesakes(String parameter, Set<Workload> rated) {
-    Map<String, Set<String>> byNamespace = new TreeMap<>();
-    rated.forEach(
-        one ->
-            byNamespace.computeIfAbsent(one.namespace(), key -> new TreeSet<>()).add(one.name()));
-    StringBuilder query = new StringBuilder(WANTED.formatted(parameter));
-    byNamespace.forEach(
-        (namespace, names) -> {
-          String known =
-              " unless kube_deployment_spec_replicas{%s,%s}"
-                  .formatted(
-                      new LabelMatcher("namespace", List.of(namespace)),
-                      new LabelMatcher("deployment", List.copyOf(names)));
-          // Those that do not fit are rated twice, which still gives one cause.
-          query.append(query.length() + known.length() < MAX_LIST_LENGTH / 2 ? known : "");
-        });
-    Map<String, Value> check = new LinkedHashMap<>();
-    check.put("title", Value.text("Deployments of these names in other namespaces"));
-    check.put("fault", Value.text("have a deployment without pods"));
-    check.put(
-        "queries",
-        new Value.Fields(
-            new TreeMap<>(
-                Map.of(
-                    "available", Value.text(AVAILABLE), "wanted", Value.text(query.toString())))));
-    check.put("by", Value.names(List.of("namespace", "deployment")));
-    check.put("join-on", Value.names(List.of("instance", "namespace", "deployment")));
-    check.put(VOTERS, Value.of(0));
-    check.put("absent", Value.of(0));
-    check.put("healthy", Value.text("available > 0 || wanted == 0"));
-    check.put("combine", Value.text("worst"));
-    check.put("for", Value.of(Duration.ofMinutes(5)));
-    return check;
+  /** Adds the pack for later deployments that only share their name with one that has a part. */
+  private Part withNamesakes(Part part, Set<Workload> rated) {
+    StringJoiner paths = new StringJoiner("|");
+    for (String path :
+        rated.stream().map(one -> one.namespace() + "/" + one.name()).sorted().toList()) {
+      // Those that do not fit are rated twice, which still gives one cause.
+      if (paths.length() + path.length() < MAX_LIST_LENGTH / 2) {
+        paths.add(path);
+      }
+    }
+    return part.withPack(
+        site,
+        "kubernetes-namesakes",
+        one -> one.withParameter("kubernetes_rated_in", Value.name(paths.toString())));
   }
 
   private List<Workload> deployments(String name) {
@@ -282,17 +245,12 @@ final class Workloads {
         Target.values(
             site.targets(part.jobs()),
             target -> target.labels().value("pod").replaceFirst("-[a-z0-9]+$", ""));
-    String query =
-        UNSCRAPED.formatted(
-            new LabelMatcher("daemonset", names), new LabelMatcher("job", Job.labels(part.jobs())));
+
     return withMinimum(part, Size.Rule.AT_LEAST, LISTED)
-        .withCheckKey(SCRAPED, "title", Value.text("Pods of the daemon set that are not scraped"))
-        .withCheckKey(SCRAPED, "query", Value.text(query))
-        .withCheckKey(SCRAPED, "by", Value.text("job"))
-        .withCheckKey(SCRAPED, VOTERS, Value.of(0))
-        .withCheckKey(SCRAPED, "healthy", Value.text("value <= 0"))
-        .withCheckKey(SCRAPED, "else", Value.text("warning"))
-        .withCheckKey(SCRAPED, "for", Value.of(Duration.ofMinutes(5)));
+        .withPack(
+            site,
+            "kubernetes-daemon-set",
+            one -> one.withParameter("daemon_sets", Value.list(names)));
   }
 
   /** Returns a part that expects at least one instance, and counts none. */

@@ -2,6 +2,7 @@ package dev.panopticon.rules.draft.compare;
 
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.text.PodNames;
+import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.part.Draft;
 import dev.panopticon.rules.draft.part.Edge;
 import dev.panopticon.rules.draft.part.Links;
@@ -240,6 +241,7 @@ public final class DraftComparison {
         part.kind() == Kind.SERVICE && !draft.lacksRequests(part) && !old.requests().hasSymptoms();
     return (file.isOlder() || hasUnratedRequests)
         && part.packs().stream()
+            .filter(pack -> !pack.suitsAnyJob())
             .anyMatch(pack -> asking.stream().noneMatch(one -> one.part().has(pack.name())));
   }
 
@@ -257,7 +259,8 @@ public final class DraftComparison {
             ? Math.max(part.size().number(), draft.site().targets(part.jobs()).size())
             : part.size().number();
     String name =
-        part.packs().isEmpty() || (part.size().scales() && part.kind() != Kind.MACHINES)
+        part.packs().stream().allMatch(Pack::suitsAnyJob)
+                || (part.size().scales() && part.kind() != Kind.MACHINES)
             ? "voters of " + old.id()
             : part.packs().get(0).about().voters();
     // Nothing but their number shows that a machine has vanished.

@@ -19,9 +19,9 @@ public final class Measure {
 
   /** Returns a draft with the numbers of instances, the windows, and the limits of batch jobs. */
   public static Draft numbers(ServerQueries server, Draft draft) throws RefusalException {
-    return GatewayChecks.add(
+    return GatewayLimits.add(
         server,
-        BatchChecks.add(server, ShortWindows.measure(server, Sizes.measure(server, draft))));
+        BatchLimits.add(server, ShortWindows.measure(server, Sizes.measure(server, draft))));
   }
 
   /**

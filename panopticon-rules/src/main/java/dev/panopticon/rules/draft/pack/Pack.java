@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param selectsJob whether the queries of its checks select a job
  * @param ratesFailures whether one of its checks counts failed requests
  * @param counters the selectors of its check {@code requests}, for series without a job
+ * @param durations the histograms of its check {@code latency}
  * @param memberLabel for a family, the label that names its members; otherwise empty
  * @param findsCalls whether it is a family that finds the calls between its members
  * @param backends for a proxy, the query for its backends; otherwise empty
@@ -33,6 +34,7 @@ public record Pack(
     boolean selectsJob,
     boolean ratesFailures,
     List<String> counters,
+    List<String> durations,
     String memberLabel,
     boolean findsCalls,
     String backends,
@@ -146,5 +148,10 @@ public record Pack(
         .map(Parameter::name)
         .filter(name -> name.endsWith(suffix))
         .findFirst();
+  }
+
+  /** Returns whether it rates a metric that any job may have, and so says nothing about the job. */
+  public boolean suitsAnyJob() {
+    return hints.addsTo().equals("jobs");
   }
 }

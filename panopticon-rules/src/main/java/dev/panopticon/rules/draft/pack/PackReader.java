@@ -68,6 +68,7 @@ final class PackReader {
                     file.get("checks").filter(PackReader::selectsJob).isPresent(),
                     !checksWith(file, keys -> keys.get("failed").isPresent()).isEmpty(),
                     counters(file),
+                    names(file.section("checks").section("latency"), "durations"),
                     file.section("each").text("label"),
                     file.get("calls").isPresent(),
                     file.section("backends").text("found-by"),

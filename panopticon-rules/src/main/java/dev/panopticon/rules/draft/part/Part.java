@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -146,6 +147,24 @@ public record Part(
   public Part withPack(Pack added) {
     Part both = withPacks(Stream.concat(packs.stream(), Stream.of(added)).toList());
     return packs.isEmpty() ? both.withKey("title", Value.name(id)) : both;
+  }
+
+  /**
+   * Returns a copy with a pack that suits any job, if that pack is on the class path.
+   *
+   * @param setUp gives the pack what it needs besides the job
+   */
+  public Part withPack(Site site, String name, UnaryOperator<Part> setUp) {
+    Pack pack = site.catalogue().named(name).orElse(null);
+    if (pack == null) {
+      return this;
+    }
+    Part added = withPack(pack);
+    return setUp.apply(
+        pack.parameterEndingIn("_job")
+            .filter(parameter -> !declares(parameter))
+            .map(parameter -> added.withParameter(parameter, Value.name(job().label())))
+            .orElse(added));
   }
 
   /** Returns a copy with one more number to measure. */

@@ -6,14 +6,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** The value of a parameter or key. The printer decides how each type is written. */
 public sealed interface Value {
-  /** The combination that is a warning as long as any instance is healthy. */
-  @SuppressWarnings("ClassInitializationDeadlock")
-  Value ALL_OR_ANY =
-      new Fields(new TreeMap<>(Map.of("healthy", text("all"), "warning", text("any"))));
 
   /** A name from the server, such as that of a job. */
   record Name(String text) implements Value {}

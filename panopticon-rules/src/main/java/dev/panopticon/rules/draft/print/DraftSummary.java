@@ -111,7 +111,9 @@ public final class DraftSummary {
         Stream.concat(draft.families().stream().map(Family::template), draft.parts().stream())
             .filter(any -> any.rates(job, site))
             .toList()) {
-      if (one.kind() != Kind.UNKNOWN && !one.packs().isEmpty() && !one.lacksCounter()) {
+      if (one.kind() != Kind.UNKNOWN
+          && !one.packs().stream().allMatch(Pack::suitsAnyJob)
+          && !one.lacksCounter()) {
         names.add(packOf(job, one).name() + details.apply(one));
       } else if (one.links().isBehindProxy()) {
         names.add("service with the counter of its proxy");

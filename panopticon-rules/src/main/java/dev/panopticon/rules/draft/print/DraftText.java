@@ -30,10 +30,7 @@ public final class DraftText {
       """;
 
   private static final String MAY_BE_DOWN =
-      """
-      # The targets that may be down, such as new ones. Checks whose `voters` is a minimum take them for removed.
-      may-be-down: |-
-      """;
+      "# These packs say which targets may be down, such as new ones. A check whose `voters` is a minimum takes them for removed.\n";
 
   private static final String IGNORED =
       "# Each status names the jobs that have no rules. Add them with `panopticon init --update`, or list them here.\n";
@@ -114,17 +111,23 @@ public final class DraftText {
   private void mayBeDown(Draft draft) {
     boolean mayGrow =
         draft.parts().stream().anyMatch(Part::isApplication) || !draft.families().isEmpty();
-    String query =
+    List<Pack> packs =
         Stream.concat(
-                draft.parts().stream().flatMap(part -> part.packs().stream()),
-                site.applications().pack().filter(pack -> mayGrow).stream())
-            .map(pack -> pack.hints().mayBeDown())
-            .filter(one -> !one.isEmpty())
-            .distinct()
-            .collect(Collectors.joining("\nor "));
-    if (!query.isEmpty()) {
+                site.applications().pack().filter(pack -> mayGrow).stream(),
+                draft.parts().stream().flatMap(part -> part.packs().stream()))
+            .filter(pack -> !pack.hints().mayBeDown().isEmpty())
+            .collect(
+                Collectors.toMap(
+                    pack -> pack.hints().mayBeDown(),
+                    pack -> pack,
+                    (first, same) -> first,
+                    LinkedHashMap::new))
+            .values()
+            .stream()
+            .toList();
+    if (!packs.isEmpty()) {
       text.append('\n').append(MAY_BE_DOWN);
-      query.lines().forEach(line -> line(1, line));
+      packs(0, "may-be-down", packs);
     }
   }
 
@@ -208,7 +211,7 @@ public final class DraftText {
 
   private void component(Part part, Set<String> shared) {
     line(1, part.id() + ":");
-    packs(part.packs().stream().map(pack -> "classpath:" + pack.about().file()).toList());
+    packs(2, "extends", part.packs());
 
     Map<String, Value> with = PartKeys.parameters(part, site);
     with.keySet().removeAll(shared);
@@ -259,13 +262,14 @@ public final class DraftText {
     return !pack.isAddition() && pack.about().roles().containsKey(role);
   }
 
-  private void packs(List<String> files) {
+  private void packs(int level, String key, List<Pack> packs) {
+    List<String> files = packs.stream().map(pack -> "classpath:" + pack.about().file()).toList();
     String list = files.size() == 1 ? files.get(0) : "[" + String.join(", ", files) + "]";
     if (list.length() > MAX_WIDTH) {
-      line(2, "extends:");
-      files.forEach(file -> line(3, "- " + file));
+      line(level, key + ":");
+      files.forEach(file -> line(level + 1, "- " + file));
     } else if (!files.isEmpty()) {
-      line(2, "extends: " + list);
+      line(level, key + ": " + list);
     }
   }
 

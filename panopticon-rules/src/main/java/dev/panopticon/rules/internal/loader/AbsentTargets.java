@@ -10,6 +10,9 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import dev.panopticon.rules.problem.Code;
+import dev.panopticon.rules.problem.Problems;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -23,10 +26,47 @@ final class AbsentTargets {
 
   private AbsentTargets() {}
 
-  /** Returns the query of {@code may-be-down}, limited by the {@code where} of the cluster. */
+  /**
+   * Returns the query of the key, in which the name of a pack stands for the query of that pack.
+   */
   static Optional<Query> read(MappingReader cluster, Context context) {
     WhereReader where = new WhereReader(cluster, context);
-    return cluster.scalar(KEY).flatMap(where::query);
+    List<Scalar> written = cluster.someScalars(KEY);
+    if (written.size() == 1 && !isPack(written.get(0))) {
+      return where.query(written.get(0));
+    }
+    List<String> queries =
+        written.stream()
+            .flatMap(name -> ofPack(name, context).flatMap(where::query).stream())
+            .map(Query::text)
+            .toList();
+    return queries.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Query.of(String.join("\nor ", queries)));
+  }
+
+  /** The ending of a file name is never valid PromQL. */
+  private static boolean isPack(Scalar text) {
+    return text.text().strip().matches("classpath:\\S+\\.yaml");
+  }
+
+  private static Optional<Scalar> ofPack(Scalar name, Context context) {
+    String file = name.text().strip();
+    String query =
+        isPack(name)
+            ? Extensions.ofPack(file, new Problems())
+                .map(pack -> pack.section("init").text(KEY))
+                .orElse("")
+            : "";
+    if (query.isEmpty()) {
+      context.report(
+          Code.VALUE,
+          name.place(),
+          "'%s' is no pack with '%s' under 'init'; name packs such as classpath:service.yaml, or write one query"
+              .formatted(file, KEY));
+      return Optional.empty();
+    }
+    return Optional.of(Scalar.of(query, name.place()));
   }
 
   /**

@@ -64,10 +64,11 @@ final class ClusterKeys {
     keys.add(
         Key.optional(
             "may-be-down",
-            Notation.PROMQL,
+            new Value.Either(List.of(Notation.PROMQL, new Value.Many(Notation.FILE, 1, false))),
             "A query for the series of `up` whose targets are down on purpose, such as pods that "
                 + "start. Checks whose `voters` is a minimum take them for removed, in each query "
-                + "that is a plain selector of `up`."));
+                + "that is a plain selector of `up`. In its place, name packs that have such a query, "
+                + "such as `classpath:service.yaml`."));
     keys.addAll(causes());
     keys.addAll(SharedKeys.voting());
     keys.addAll(SharedKeys.times());

@@ -221,7 +221,7 @@ final class ComponentKeys {
             Notation.TEXT,
             "The pack whose components get these checks as well. A file named `PACK-trends.yaml` "
                 + "does not need this key. With `deployments`, it is added to each component whose "
-                + "pods are one Kubernetes deployment."),
+                + "pods are one Kubernetes deployment. `jobs` marks the shipped packs that suit any job."),
         Key.optional(
             "joins",
             Notation.TEXT,
@@ -266,7 +266,10 @@ final class ComponentKeys {
             "left-out",
             Notation.PROMQL,
             "A query for the jobs that cannot be scraped by design. They are named, but not rated."),
-        Key.optional("may-be-down", Notation.PROMQL, "The query for that key of the cluster file."),
+        Key.optional(
+            "may-be-down",
+            Notation.PROMQL,
+            "The query that a cluster file gets if it names this pack under that key."),
         Key.optional(
             "clusters-by",
             names,

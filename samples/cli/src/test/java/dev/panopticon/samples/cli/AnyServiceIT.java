@@ -106,7 +106,10 @@ class AnyServiceIT {
   }
 
   static Stream<Scene> scenes() throws IOException {
-    return Stream.of(Files.readString(SCENES).split("(?m)^=== ", -1)).skip(1).map(Scene::parse);
+    return Stream.of(Files.readString(SCENES).split("(?m)^=== ", -1))
+        .skip(1)
+        .map(Scene::parse)
+        .filter(scene -> scene.name().matches(System.getProperty("scenes", ".*")));
   }
 
   @BeforeAll
