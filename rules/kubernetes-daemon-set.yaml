@@ -26,4 +26,5 @@ checks:
     voters: 0
     healthy: value <= 0
     else: warning
+    combine: worst
     for: 5m

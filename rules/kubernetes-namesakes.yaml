@@ -17,7 +17,7 @@ needs:
 jobs: ${kubernetes_state_job}
 voters: any
 checks:
-  up: { title: kube-state-metrics scrapes, else: unknown }
+  up: { title: kube-state-metrics scrapes, else: unknown, silent: unknown, combine: worst }
   namesakes:
     title: Deployments of these names in other namespaces
     fault: have a deployment without pods

@@ -69,7 +69,21 @@ parameters:
     found-by: node_boot_time_seconds
 machines: true
 voters: hosts
-init: { kind: machines }
+init:
+  kind: machines
+  lists:
+    # An exporter in a container sees its own read-only mounts. That shows if their free space changes, or if it also has the
+    # mounts of a container. A mount point that was writable on any machine stays rated.
+    read_only: >-
+      group by (mountpoint) (node_filesystem_readonly{fstype!~"tmpfs|ramfs|squashfs|iso9660|erofs|overlay|nsfs|fuse.*"} == 1
+      and on (instance, mountpoint) (max_over_time(node_filesystem_avail_bytes[1h]) > min_over_time(node_filesystem_avail_bytes[1h])
+      or node_filesystem_readonly
+      and on (instance) (node_filesystem_readonly{mountpoint=~"/etc/hostname|/rootfs|/host|/hostfs"} or node_filesystem_readonly{mountpoint="/run"} == 1)))
+      unless on (mountpoint) min_over_time(node_filesystem_readonly[1d]) == 0
+  # A machine cannot run without its root. If no exporter has ever read it, they look from within containers.
+  when: min(min_over_time(node_filesystem_device_error{mountpoint="/"}[1d])) == 1 and count(node_filesystem_device_error{mountpoint="/",device_error=""})
+  disable: answering
+  reason: the exporter cannot read the file systems of its host; set --path.rootfs and delete this line
 needs:
   exporter: node_exporter
   versions: 0.16 to 1.12

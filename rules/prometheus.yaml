@@ -32,6 +32,10 @@ roles:
 depends-on:
   host: warn
   alertmanager: soft      # it collects and evaluates without it
+init:
+  when: max(max_over_time(prometheus_notifications_alertmanagers_discovered[7d])) == 0
+  disable: alertmanagers
+  reason: it has had no Alertmanager; delete this line when it gets one
 needs:
   exporter: Prometheus itself
   versions: 2.0 to 3.14

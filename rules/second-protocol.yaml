@@ -16,7 +16,10 @@ init: { adds-to: jobs }
 needs:
   exporter: the service itself, through Prometheus
   versions: any
+jobs: ${second_job}
+voters: any
 checks:
+  up: { title: Scrapes }
   second-requests:
     title: Failed requests of the second protocol
     requests: ${second_requests}{job="${second_job}"}

@@ -254,20 +254,24 @@ components:
     with: { mimir_job: mimir-ingester, mimir_instances: 3 }
     bind: { object-store: minio }
   directory:
+    depends-on: { host: warn }
     extends: exporter-connection.yaml
+    jobs: ldap
     with: { connection_job: ldap, connection_metric: ldap_up }
   importer:
+    depends-on: { host: warn }
     extends: pushed-job.yaml
     with: { pushed_job: importer, pushed_metric: importer_uptime_seconds }
   backup:
+    depends-on: { host: warn }
     extends: [pushgateway-job.yaml, batch-job.yaml]
     with: { push_job: backup, batch_job: backup, batch_metric: backup_last_success_seconds }
   gateway:
+    depends-on: { host: warn }
     extends: [proxy-backends.yaml, second-protocol.yaml]
-    jobs: gateway
-    voters: 2
     with: { backends_job: gateway, backends_metric: gateway_backend_up, second_job: gateway, second_requests: gateway_calls_total }
   agents:
+    depends-on: { host: warn }
     extends: [kubernetes-daemon-set.yaml, kubernetes-namesakes.yaml]
     with: { daemon_sets: [agent], daemon_set_job: agent }
 override:

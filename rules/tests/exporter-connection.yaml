@@ -3,7 +3,7 @@ rules: ../exporter-connection.yaml
 samples: |
   ldap_up{job="ldap",instance="a:9330"} 1
   ldap_up{job="ldap",instance="b:9330"} 1
-  ldap_up{job="other",instance="c:9330"} 1
+  ldap_up{job="other",instance="c:9330"} 0
   ldap_waiters{job="ldap",instance="a:9330"} 0
 tests:
   outage, no server answers:
@@ -20,7 +20,7 @@ tests:
   outage, the exporters are gone:
     parameters: *own
     remove: ldap_up
-    expect: { cluster: unknown }
+    expect: { cluster: critical }
   everyday event, the servers restart:
     parameters: *own
     steps:
@@ -33,5 +33,4 @@ tests:
     expect: { cluster: healthy }
   everyday event, another job fails:
     parameters: *own
-    set: { 'ldap_up{job="other"}': 0 }
     expect: { cluster: healthy }

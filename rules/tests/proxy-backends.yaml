@@ -21,7 +21,7 @@ tests:
   outage, the metric is gone:
     parameters: *own
     remove: gate_backend_up
-    expect: { cluster: unknown }
+    expect: { cluster: critical }
   everyday event, the backends restart:
     parameters: *own
     steps:

@@ -17,12 +17,12 @@ tests:
       - { at: 61s, expect: { cluster: warning } }
   outage, one instance is left:
     parameters: *own
-    remove: '{instance!="a"}'
+    remove: 'present{instance!="a"}'
     expect: { cluster: warning }
   outage, none pushes:
     parameters: *own
     remove: present
-    expect: { cluster: unknown }
+    expect: { cluster: critical }
   everyday event, an instance was added:
     parameters: *own
     expect: { cluster: healthy }

@@ -16,7 +16,7 @@ tests:
   outage, the gateway has lost its groups:
     parameters: *own
     remove: age
-    expect: { cluster: unknown }
+    expect: { cluster: critical }
   everyday event, it has just pushed:
     parameters: *own
     expect: { cluster: healthy }

@@ -1,5 +1,7 @@
 panopticon-tests: 1
 rules: ../second-protocol.yaml
+samples: |
+  up{job="shop",instance="a:80"} 1
 traffic: { second-protocol: 60 a second }
 tests:
   outage, all calls fail:
@@ -29,3 +31,11 @@ tests:
     parameters: *own
     traffic: { second-protocol: none }
     expect: { cluster: healthy, second-protocol/second-requests/cluster: idle }
+  it is down:
+    parameters: *own
+    set: { up: 0 }
+    expect: { second-protocol/up: critical }
+  it is gone:
+    parameters: *own
+    remove: up
+    expect: { second-protocol/second-requests: unknown }

@@ -41,6 +41,7 @@ init:
   require-all: [b]
   when: count(up) > 1
   reason: they are independent
+  lists: { names: group by (name) (part_up == 0) }
 checks:
   named:
     query: part_up{name="${name}", host=~"${names}"}

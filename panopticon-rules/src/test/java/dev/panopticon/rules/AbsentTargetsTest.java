@@ -94,6 +94,7 @@ class AbsentTargetsTest {
       value = {
         "may-be-down: up{a=\"b}| missing closing quote",
         "may-be-down: [up, up]| may-be-down",
+        "may-be-down: classpath:none.yaml| is no pack with",
         "may-be-down: up{a=\"${nothing}\"}| nothing"
       })
   void mayBeDown_wrong_isRejected(String top, String message) {

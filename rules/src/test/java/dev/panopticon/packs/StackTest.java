@@ -46,9 +46,11 @@ class StackTest {
                 .collect(Collectors.joining("\n")))
         .isEqualTo(
             """
+            agents: host warn
             alertmanager: host warn
             apache: host warn, php-fpm soft
             argo-cd: kubernetes warn
+            backup: host warn
             billing: windows-host warn, galera hard
             blackbox: haproxy hard
             cassandra-criteo: host warn
@@ -62,15 +64,18 @@ class StackTest {
             consul: host warn
             containers: host warn
             coredns: host warn, kubernetes soft
+            directory: host warn
             elasticsearch: host warn
             envoy: host warn
             etcd: host warn
             flux: kubernetes warn
             galera: host warn
+            gateway: host warn
             gatus: apache hard
             glusterfs-space: glusterfs none
             glusterfs: host warn
             haproxy: host warn, shop soft
+            importer: host warn
             ingress-nginx: kubernetes warn
             istio: kubernetes warn
             kafka-connect: kafka hard

@@ -59,7 +59,8 @@ record Counters(Site site) {
     if (best == null || ofPack.isEmpty()) {
       return false;
     }
-    boolean readsRoutes = ofPack.stream().anyMatch(one -> !one.route().isEmpty());
+    // A pack reads only the first of its counters that has series.
+    boolean readsRoutes = ofPack.stream().noneMatch(one -> one.route().isEmpty());
     boolean readsDurations =
         site.applications().metrics(job).stream()
             .map(metric -> metric.name().replaceFirst("_(sum|count)$", "{"))

@@ -29,7 +29,7 @@ record MeasuredWorkloads(KnownWorkloads known) {
             .findFirst()
             .orElse(target.instance().contains("://") ? target.instance() : "");
     String host = Addresses.withoutPort(Target.addressOf(address));
-    if (Target.isExternal(host)) {
+    if (Words.DOTTED_HOST.matcher(host).matches() && !Words.SERVICE_HOST.matcher(host).matches()) {
       return Optional.empty();
     }
     String[] parts = host.split("\\.", -1);

@@ -19,6 +19,7 @@ import dev.panopticon.rules.internal.loader.Kind;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -70,7 +71,7 @@ record PackParameters(Site site, List<Part> all) {
   private Part system(Part part) {
     Pack base = part.packs().get(0);
     List<Target> targets = site.targets(part.jobs());
-    Part filled = withChangedChecks(withCounts(withJobs(part)));
+    Part filled = withChangedChecks(withCounts(withLists(withJobs(part))));
     Selection selection = Selections.of(site, namedJobs(part));
     boolean hasPeers = all.stream().filter(one -> one.packs().get(0).equals(base)).count() > 1;
     Job job = part.job();
@@ -105,6 +106,21 @@ record PackParameters(Site site, List<Part> all) {
             filled.withParameter(
                 parameter.name(),
                 parameter.type().equals("list") ? Value.list(jobs) : Value.name(jobs.get(0)));
+      }
+    }
+    return filled;
+  }
+
+  /** Adds what is normal on this site to the defaults of list parameters. */
+  private Part withLists(Part part) {
+    Part filled = part;
+    for (Map.Entry<String, List<String>> list : part.packs().get(0).listDefaults().entrySet()) {
+      Set<String> values = new LinkedHashSet<>(list.getValue());
+      if (values.addAll(site.facts(part.job()).lists().getOrDefault(list.getKey(), List.of()))) {
+        filled =
+            filled.withParameter(
+                list.getKey(),
+                Value.list(values).because("the default, and what has always been so here"));
       }
     }
     return filled;

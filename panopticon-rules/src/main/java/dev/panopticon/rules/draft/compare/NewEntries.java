@@ -36,7 +36,7 @@ record NewEntries(Draft draft, WrittenFile file, Counterparts counterparts) {
     Part placed =
         part.withId(counterparts.ids().getOrDefault(part.id(), part.id())).withLinks(links(part));
     List<String> stacks = stacksOfNeighbours(part);
-    if (stacks.size() > 1) {
+    if (stacks.size() > 1 && !part.links().stacks().isEmpty()) {
       placed =
           placed.withKey("stack", Value.names(stacks).because("keep those that it belongs to"));
     }
@@ -46,7 +46,8 @@ record NewEntries(Draft draft, WrittenFile file, Counterparts counterparts) {
   /** Returns the links of a part, with the ids and stacks of the file. */
   Links links(Part part) {
     List<String> written = stacksOfNeighbours(part);
-    List<String> stacks = written.isEmpty() ? part.links().stacks() : written;
+    List<String> stacks =
+        written.isEmpty() || part.links().stacks().isEmpty() ? part.links().stacks() : written;
     return new Links(stacks, proxies(part), edges(part), team(stacks));
   }
 

@@ -95,9 +95,10 @@ final class Edges {
     behind
         .getOrDefault(part.id(), Map.of())
         .forEach((proxy, labels) -> proxies.put(proxy, Copies.ofLists(new TreeMap<>(labels))));
+    // Without a stack, nothing is guessed to need it.
+    List<String> own = part.wasNeverUp(site) && proxies.isEmpty() ? List.of() : stacks.of(part);
     Part placed =
-        part.withLinks(
-            new Links(stacks.of(part), proxies, from(part.id()), Links.teamOf(stacks.of(part))));
+        part.withLinks(new Links(own, proxies, from(part.id()), Links.teamOf(stacks.of(part))));
     return hint(part).map(hint -> placed.withKey("init", hint)).orElse(placed);
   }
 
@@ -121,7 +122,8 @@ final class Edges {
     // job.
     return Optional.of(
         part.isStore(site)
-            ? Value.field("kind", Value.text("store"))
+            ? Value.field("kind", Value.text("unknown"))
+                .because("write `store` if services can work without it")
             : Value.field("kind", Value.text("platform"))
                 .because("write `store` if services may need it"));
   }
@@ -145,9 +147,11 @@ final class Edges {
     return edges.computeIfAbsent(id, key -> new LinkedHashMap<>());
   }
 
-  /** Adds a dependency. One that is known replaces a guess. */
+  /**
+   * Adds a dependency. One that is known replaces a guess. Nothing needs a job that was never up.
+   */
   private void add(Part from, Part to, Edge impact) {
-    if (!from.id().equals(to.id())) {
+    if (!from.id().equals(to.id()) && !to.wasNeverUp(site)) {
       from(from.id()).merge(to.id(), impact, (old, given) -> old.equals(Edge.GUESS) ? given : old);
     }
   }

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param findsCalls whether it is a family that finds the calls between its members
  * @param backends for a proxy, the query for its backends; otherwise empty
  * @param backendLabels the labels that select the series of one backend
+ * @param listDefaults the default of each list parameter
  */
 public record Pack(
     About about,
@@ -38,7 +39,8 @@ public record Pack(
     String memberLabel,
     boolean findsCalls,
     String backends,
-    List<String> backendLabels) {
+    List<String> backendLabels,
+    Map<String, List<String>> listDefaults) {
   /** The parameter of many packs for the recent time in which errors must still show. */
   public static final String WINDOW = "short_window";
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Reads the packs on the class path. */
@@ -72,7 +73,8 @@ final class PackReader {
                     file.section("each").text("label"),
                     file.get("calls").isPresent(),
                     file.section("backends").text("found-by"),
-                    names(file.section("backends"), "by")))
+                    names(file.section("backends"), "by"),
+                    listDefaults(file.section("parameters"))))
         .filter(pack -> !problems.hasErrors());
   }
 
@@ -85,6 +87,13 @@ final class PackReader {
       counters.replaceAll(text -> text.replace("${" + name + "}", String.join("|", value)));
     }
     return counters;
+  }
+
+  private static Map<String, List<String>> listDefaults(Mapping parameters) {
+    return parameters.keys().stream()
+        .filter(name -> parameters.section(name).get("default").orElse(null) instanceof Sequence)
+        .collect(
+            Collectors.toMap(name -> name, name -> names(parameters.section(name), "default")));
   }
 
   private static boolean selectsJob(Node node) {

@@ -132,5 +132,32 @@ public final class Words {
   /** The endings of a Service through which workloads are scraped. */
   public static final String SCRAPED_SERVICE_ENDING = "-(metrics|svc|service|headless)$";
 
+  /**
+   * A host with dots. The last word of a gRPC service, such as {@code shop.Cart}, has mixed case.
+   */
+  public static final Pattern DOTTED_HOST =
+      Pattern.compile("([\\w-]+\\.)+([a-z][a-z0-9-]*|[A-Z]+)\\.?");
+
+  /** The host of a Kubernetes Service or of one of its pods, with the name and the namespace. */
+  public static final Pattern SERVICE_HOST =
+      Pattern.compile(
+          "(?:[^.]+\\.(?=[^.]+\\.[^.]+\\.svc\\b))?(?<name>[^.]+)\\.(?<namespace>[^.]+)(?<domain>\\.svc(\\..*)?)?");
+
+  /** A host directly within a zone that only a site itself can have, with its name. */
+  public static final Pattern PRIVATE_HOST =
+      Pattern.compile(
+          "(?<name>[^.]+)\\.(internal|local|localdomain|localhost|lan|home\\.arpa|(service|node)(\\.[^.]+)?\\.consul)\\.?");
+
+  /**
+   * How proxies name a Kubernetes Service. The group {@code path} is its namespace and name:
+   * Traefik has NAMESPACE-SERVICE-PORT, and HAProxy and Contour have other separators.
+   */
+  public static final Pattern BACKEND_OF_SERVICE =
+      Pattern.compile(
+          "(?<path>[a-z0-9-]+(?<separator>[-_/])(svc_)?[a-z0-9-]+)\\k<separator>([a-z0-9]+(?<provider>@kubernetes\\w*)|([0-9]{2,5}|https?)(@\\w+|/\\w+)?)");
+
+  /** How Istio names a host to Envoy, in front of that host. */
+  public static final String ISTIO_PREFIX = "^outbound\\|[0-9]+\\|[^|]*\\|";
+
   private Words() {}
 }

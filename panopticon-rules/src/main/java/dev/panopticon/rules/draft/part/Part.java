@@ -5,6 +5,7 @@ import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.pack.Pack.Parameter;
 import dev.panopticon.rules.draft.pack.Shapes;
 import dev.panopticon.rules.draft.site.Job;
+import dev.panopticon.rules.draft.site.JobFacts;
 import dev.panopticon.rules.draft.site.ServiceCounter;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.internal.loader.Kind;
@@ -86,6 +87,11 @@ public record Part(
   public boolean isStore(Site site) {
     return kind == Kind.STORE
         || (kind == Kind.UNKNOWN && !isApplication() && site.facts(job()).connection().isPresent());
+  }
+
+  /** Returns whether none of its targets has answered a scrape within the last week. */
+  public boolean wasNeverUp(Site site) {
+    return !jobs.isEmpty() && jobs.stream().map(site::facts).allMatch(JobFacts::wasNeverUp);
   }
 
   /** Returns the first parameter of its packs that passes a test. */

@@ -1,12 +1,13 @@
 package dev.panopticon.rules.draft.part;
 
+import dev.panopticon.core.machine.Addresses;
 import dev.panopticon.core.machine.MachineNames;
 import dev.panopticon.rules.draft.pack.Ids;
 import dev.panopticon.rules.draft.pack.Pack;
+import dev.panopticon.rules.draft.pack.Words;
 import dev.panopticon.rules.draft.site.Backend;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -15,28 +16,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Finds the parts that a name or an address in a metric stands for. */
 public record Resolver(Site site) {
   private static final int KINDS_OF_MATCH = 4;
-
-  /** The address of a Kubernetes Service, with a group for its namespace. */
-  private static final Pattern IN_NAMESPACE =
-      Pattern.compile("[^.]+\\.([^.:]+)(\\.svc\\b[^:]*)?(:[0-9]+)?");
 
   /**
    * Returns the components that a name or address may stand for. The best kind of match decides:
    * the address of a target, the name of a job, the machine of a target, or a part of a name.
    */
   public List<Part> resolve(String name, Collection<Part> candidates) {
-    Matcher host = IN_NAMESPACE.matcher(Target.addressOf(name));
-    String namespace = host.matches() ? host.group(1) : null;
-    List<Part> there =
-        candidates.stream()
-            .filter(one -> hasTarget(one, target -> target.namespace().equals(namespace)))
-            .toList();
-    return resolve(List.of(name), there.isEmpty() ? candidates : there);
+    return resolve(List.of(name), candidates);
   }
 
   /** Returns the components with the best kind of match for any of several names. */
@@ -60,22 +50,76 @@ public record Resolver(Site site) {
   }
 
   /**
-   * Returns the components that a backend may stand for. Its name or labels may include a
-   * namespace.
+   * Returns the parts that a backend may stand for. If its proxy names a Kubernetes Service, only
+   * that whole name or the address of a server can match.
    */
   public List<Part> resolve(Backend backend, List<Part> candidates) {
     Map<String, String> labels = backend.labels();
-    Set<String> names = backend.names();
     String namespace =
         labels.getOrDefault("exported_namespace", labels.getOrDefault("namespace", ""));
-    Predicate<Target> isInside =
-        target -> namespace.isEmpty() || List.of("", namespace).contains(target.namespace());
-    Predicate<Target> isPrefix =
-        target -> names.stream().anyMatch(name -> name.startsWith(target.namespace() + "-"));
-    List<Part> found =
-        resolve(names, candidates.stream().filter(one -> hasTarget(one, isInside)).toList());
-    List<Part> prefixed = found.stream().filter(one -> hasTarget(one, isPrefix)).toList();
-    return prefixed.isEmpty() ? found : prefixed;
+    String service = labels.getOrDefault("exported_service", labels.getOrDefault("service", ""));
+    List<Part> inside =
+        candidates.stream().filter(one -> namespace.isEmpty() || mayBeIn(one, namespace)).toList();
+    Optional<String> path =
+        namespace.isEmpty() || service.isEmpty()
+            ? labels.values().stream().flatMap(name -> servicePath(name).stream()).findFirst()
+            : Optional.of(namespace + "-" + service);
+    if (path.isEmpty()) {
+      return resolve(backend.names(), inside);
+    }
+    List<Part> addressed =
+        resolve(backend.names().stream().filter(name -> name.contains(":")).toList(), inside);
+    return addressed.size() == 1 ? addressed : atPath(path.get(), inside);
+  }
+
+  /** Returns NAMESPACE-SERVICE, if the name of a backend has them and a port. */
+  private Optional<String> servicePath(String backend) {
+    Matcher name = Words.BACKEND_OF_SERVICE.matcher(backend);
+    if (!name.matches()) {
+      return Optional.empty();
+    }
+    String path = name.group("path").replaceAll("_svc_|[_/]", "-");
+    boolean isOfKubernetes =
+        name.group("provider") != null
+            || site.inventory().present().values().stream()
+                .flatMap(List::stream)
+                .anyMatch(one -> path.startsWith(one.namespace() + "-"));
+    return Optional.of(path).filter(any -> isOfKubernetes);
+  }
+
+  /** The namespace may have hyphens too. If the targets do not name it, the longest name wins. */
+  private List<Part> atPath(String path, List<Part> candidates) {
+    for (int at = path.indexOf('-'); at > 0; at = path.indexOf('-', at + 1)) {
+      String namespace = path.substring(0, at);
+      String name = path.substring(at + 1);
+      List<Part> found =
+          candidates.stream().filter(one -> isService(one, namespace, name)).toList();
+      if (!found.isEmpty()) {
+        return found;
+      }
+    }
+    return List.of();
+  }
+
+  private boolean mayBeIn(Part part, String namespace) {
+    return hasTarget(part, one -> one.namespace().isEmpty() || one.namespace().equals(namespace));
+  }
+
+  private boolean isService(Part part, String namespace, String name) {
+    return mayBeIn(part, namespace)
+        && (isCalled(part, name)
+            || isCalled(part, name.replaceFirst(Words.SERVICE_ENDING, ""))
+            || hasTarget(
+                part,
+                one -> one.labels().value("service").replaceFirst("-metrics$", "").equals(name)));
+  }
+
+  /** Returns whether a part, its job or its workload has exactly this name. */
+  private boolean isCalled(Part part, String name) {
+    return hasName(part, Ids.words(name)::equals)
+        || hasTarget(
+            part,
+            one -> one.isPod() && one.pod().startsWith(name) && one.workloadName().equals(name));
   }
 
   /**
@@ -92,30 +136,57 @@ public record Resolver(Site site) {
     String address = Target.addressOf(name);
     List<String> words = Ids.words(address.replaceFirst("[@.:].*", ""));
     return hasTarget(part, target -> target.instance().equals(address))
-        || hasName(part, name.contains(":") ? words::equals : words::containsAll);
+        || (isDottedHost(address)
+            ? hasHostName(part, Addresses.withoutPort(address))
+            : hasName(part, name.contains(":") ? words::equals : words::containsAll));
   }
 
   private List<Predicate<Part>> matches(String name) {
-    String address = Target.addressOf(name);
-    String machine = MachineNames.shortName(address);
-    List<String> words = Ids.words(machine.replaceFirst("@.*", ""));
-    List<Predicate<Part>> matches = new ArrayList<>();
-    matches.add(one -> hasTarget(one, target -> target.instance().equals(address)));
-    matches.add(
-        one ->
-            hasName(one, words::equals)
-                || hasTarget(
-                    one,
-                    target ->
-                        target.isPod()
-                            && target.pod().startsWith(machine)
-                            && target.workloadName().equals(machine)));
-    matches.add(one -> hasTarget(one, target -> target.machine().equals(machine)));
-    matches.add(one -> hasName(one, own -> words.containsAll(own) || own.containsAll(words)));
-    if (Target.isExternal(name)) {
-      matches = List.of(matches.get(0), one -> hasTarget(one, target -> target.isOn(address)));
+    String address = Target.addressOf(name.replaceFirst(Words.ISTIO_PREFIX, ""));
+    Predicate<Part> hasAddress = one -> hasTarget(one, target -> target.instance().equals(address));
+    if (isDottedHost(address)) {
+      return List.of(
+          hasAddress,
+          one -> hasHostName(one, Addresses.withoutPort(address)),
+          one ->
+              hasTarget(
+                  one,
+                  target ->
+                      target.isOn(address)
+                          || privateName(address).filter(target.machine()::equals).isPresent()));
     }
-    return matches;
+    String machine = MachineNames.shortName(address);
+    String plain = machine.replaceFirst("@.*", "");
+    List<String> words = Ids.words(plain);
+    return List.of(
+        hasAddress,
+        one -> isCalled(one, plain),
+        one -> hasTarget(one, target -> target.machine().equals(machine)),
+        one -> hasName(one, own -> words.containsAll(own) || own.containsAll(words)));
+  }
+
+  private static boolean isDottedHost(String address) {
+    return Words.DOTTED_HOST.matcher(Addresses.withoutPort(address)).matches();
+  }
+
+  private static Optional<String> privateName(String address) {
+    Matcher host = Words.PRIVATE_HOST.matcher(Addresses.withoutPort(address));
+    return host.matches() ? Optional.of(host.group("name")) : Optional.empty();
+  }
+
+  /**
+   * A word of a host with dots says little: {@code api.payments.example} need not be the job {@code
+   * api}. Its first label counts only if the rest is known to be this site.
+   */
+  private boolean hasHostName(Part part, String host) {
+    Matcher service = Words.SERVICE_HOST.matcher(host);
+    boolean isInCluster =
+        service.matches()
+            && (service.group("domain") != null
+                || hasTarget(part, one -> one.namespace().equals(service.group("namespace"))));
+    return isInCluster
+        ? isService(part, service.group("namespace"), service.group("name"))
+        : isCalled(part, privateName(host).orElse(host));
   }
 
   /** Returns whether a target of a part passes a test. */

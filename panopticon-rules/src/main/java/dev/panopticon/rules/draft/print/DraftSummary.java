@@ -53,6 +53,10 @@ public final class DraftSummary {
     }
     lines.addAll(draft.remarks().notes());
     lines.addAll(site.warnings());
+    addList(
+        lines,
+        "never up; repair these, or ignore one with the line `enabled: false` in its component",
+        draft.parts().stream().filter(one -> one.wasNeverUp(site)).map(Part::id).toList());
     Map<String, List<String>> byReason = new LinkedHashMap<>();
     draft
         .remarks()

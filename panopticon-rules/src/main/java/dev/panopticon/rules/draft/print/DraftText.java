@@ -53,6 +53,9 @@ public final class DraftText {
   private static final String FAMILY =
       "# A family: it has a member for each service in the data. A component with the id of a member adds to it.";
 
+  private static final String NEVER_UP =
+      "# enabled: false   # it was never up, and this line ignores it; once it works, make sure that it has a `stack`";
+
   private static final String EXAMPLE =
       """
       # A check of your own looks like this; only you know what is good enough:
@@ -211,6 +214,9 @@ public final class DraftText {
 
   private void component(Part part, Set<String> shared) {
     line(1, part.id() + ":");
+    if (part.wasNeverUp(site)) {
+      line(2, NEVER_UP);
+    }
     packs(2, "extends", part.packs());
 
     Map<String, Value> with = PartKeys.parameters(part, site);

@@ -78,7 +78,9 @@ public final class PartKeys {
       keys.put("by", Value.names(selection.by()).because(selection.reason()));
     }
     voters(part.size()).ifPresent(voters -> keys.put("voters", voters));
-    keys.putIfAbsent("stack", Value.names(part.links().stacks()));
+    if (!part.links().stacks().isEmpty()) {
+      keys.putIfAbsent("stack", Value.names(part.links().stacks()));
+    }
     part.links()
         .team()
         .ifPresent(team -> keys.put("labels", Value.field(Links.TEAM, Value.name(team))));

@@ -16,6 +16,8 @@ import java.util.Set;
  * @param clientOf the packs of the stores whose clients have series like its own
  * @param backends its backends, by the name of the pack that knows it as a proxy
  * @param conditions the packs whose condition {@code when} it meets
+ * @param lists the values that its packs find for their list parameters
+ * @param wasNeverUp whether every scrape of the last week has failed
  */
 public record JobFacts(
     Optional<String> connection,
@@ -23,15 +25,19 @@ public record JobFacts(
     Set<String> calls,
     Set<String> clientOf,
     Map<String, List<Backend>> backends,
-    Set<String> conditions) {
+    Set<String> conditions,
+    Map<String, List<String>> lists,
+    boolean wasNeverUp) {
   static final JobFacts NONE =
-      new JobFacts(Optional.empty(), List.of(), Set.of(), Set.of(), Map.of(), Set.of());
+      new JobFacts(
+          Optional.empty(), List.of(), Set.of(), Set.of(), Map.of(), Set.of(), Map.of(), false);
 
   /** Copies the collections. */
   public JobFacts {
     lastSuccesses = List.copyOf(lastSuccesses);
     calls = Collections.unmodifiableSet(new LinkedHashSet<>(calls));
     clientOf = Collections.unmodifiableSet(new LinkedHashSet<>(clientOf));
+    lists = Copies.ofLists(lists);
     backends = Copies.ofLists(backends);
     conditions = Collections.unmodifiableSet(new LinkedHashSet<>(conditions));
   }

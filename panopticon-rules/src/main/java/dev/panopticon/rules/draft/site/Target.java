@@ -138,14 +138,6 @@ public record Target(Job job, Labels labels, String host, State state) {
         .values();
   }
 
-  /**
-   * Returns whether a name looks like one on the internet. Its first part says little: {@code
-   * api.example.com} need not be the job {@code api}.
-   */
-  public static boolean isExternal(String name) {
-    return Target.addressOf(name).matches("[^.]+(\\.[^.]+)*\\.(com|net|org|io|dev)(:[0-9]+)?");
-  }
-
   /** Returns whether a probe goes to an inner port that is the address of no other job's target. */
   public static boolean isUnscraped(Target probe, List<Target> all) {
     return Words.INNER_PORT.matcher(probe.instance()).matches()

@@ -13,14 +13,17 @@ public final class Split {
 
   private Split() {}
 
-  /** Splits jobs by the labels that name applications, and the clusters and roles of systems. */
+  /**
+   * Splits jobs by the labels that name applications, by the clusters and roles of systems, and by
+   * program.
+   */
   public static List<Target> byLabels(Scrapes scrapes) {
     List<Target> split =
         SharedJobs.splitEach(scrapes.targets(), new SharedJobs(scrapes::systems)::split);
     for (Pack pack : scrapes.catalogue().packs()) {
       split = JobParts.of(scrapes, pack, split);
     }
-    return split;
+    return SharedJobs.splitEach(split, new MixedJobs(scrapes)::split);
   }
 
   /**

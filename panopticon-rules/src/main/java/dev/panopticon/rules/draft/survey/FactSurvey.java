@@ -15,6 +15,7 @@ import dev.panopticon.rules.draft.site.Inventory;
 import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.JobFacts;
 import dev.panopticon.rules.draft.site.RefusalException;
+import dev.panopticon.rules.draft.site.Target.State;
 import dev.panopticon.rules.internal.loader.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,7 +62,9 @@ record FactSurvey(
               called.getOrDefault(job, Set.of()),
               clients.getOrDefault(job, Set.of()),
               calls.backends(job, withAdditions(packs)),
-              conditions(job, packs)));
+              conditions(job, packs),
+              lists(job, packs),
+              wasNeverUp(job)));
     }
     return facts;
   }
@@ -105,6 +108,29 @@ record FactSurvey(
   static boolean meetsCondition(ServerQueries server, Pack pack, Job job) throws RefusalException {
     String when = pack.hints().when();
     return when.isEmpty() || !server.ask(MatcherInserter.insert(job.matchers(), when)).isEmpty();
+  }
+
+  private Map<String, List<String>> lists(Job job, List<Pack> packs) throws RefusalException {
+    Map<String, List<String>> lists = new HashMap<>();
+    for (Pack pack : packs) {
+      for (Map.Entry<String, String> list : pack.hints().lists().entrySet()) {
+        List<Sample> found = server.ask(MatcherInserter.insert(job.matchers(), list.getValue()));
+        lists.put(
+            list.getKey(),
+            found.stream()
+                .flatMap(one -> one.labels().asMap().values().stream())
+                .sorted()
+                .toList());
+      }
+    }
+    return lists;
+  }
+
+  /** Without an answer, a job that is down is taken for an ordinary outage. */
+  private boolean wasNeverUp(Job job) {
+    String query = "max(max_over_time(up{%s}[7d])) == 0".formatted(job.matchers());
+    return inventory.targets(List.of(job)).stream().allMatch(one -> one.state() == State.DOWN)
+        && !server.tryToAsk(query).orElse(List.of()).isEmpty();
   }
 
   private List<Sample> lastSuccesses(List<Job> jobs) {

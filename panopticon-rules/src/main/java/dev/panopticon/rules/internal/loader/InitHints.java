@@ -9,7 +9,8 @@ import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Problems;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The values under the key {@code init} of a pack, which {@link Level#INIT} describes. A missing
@@ -35,10 +36,8 @@ public record InitHints(
     List<String> disable,
     List<String> requireAll,
     String when,
-    String reason) {
-
-  private static final List<Kind> KINDS =
-      Stream.of(Kind.values()).filter(one -> one != Kind.UNKNOWN).toList();
+    String reason,
+    Map<String, String> lists) {
 
   /** Reads the key of a component file, and reports its errors. */
   public static InitHints read(Mapping file, Problems problems) {
@@ -49,7 +48,7 @@ public record InitHints(
     Mapping map = component.section("init");
     MappingReader keys = new MappingReader(map, problems).allowing(Level.INIT);
     return new InitHints(
-        keys.oneOf("kind", KINDS).orElse(Kind.PLATFORM),
+        keys.oneOf("kind", List.of(Kind.values())).orElse(Kind.PLATFORM),
         keys.text("id"),
         keys.text("adds-to"),
         keys.text("joins"),
@@ -70,7 +69,14 @@ public record InitHints(
         names(keys, "disable"),
         names(keys, "require-all"),
         query(keys, "when"),
-        keys.text("reason"));
+        keys.text("reason"),
+        lists(keys.section("lists"), problems));
+  }
+
+  private static Map<String, String> lists(Mapping map, Problems problems) {
+    MappingReader lists = new MappingReader(map, problems);
+    return map.keys().stream()
+        .collect(Collectors.toUnmodifiableMap(name -> name, name -> query(lists, name)));
   }
 
   private static List<String> names(MappingReader keys, String key) {

@@ -210,7 +210,8 @@ final class ComponentKeys {
     return List.of(
         Key.optional(
             "kind",
-            new Value.OneOf(List.of("probe", "proxy", "service", "store", "platform", "machines")),
+            new Value.OneOf(
+                List.of("probe", "proxy", "service", "unknown", "store", "platform", "machines")),
             "`platform`",
             "The part that the system plays in serving requests. Dependencies are guessed from it. "
                 + "A component that has neither this key nor `needs` is a service if it has a symptom, "
@@ -290,7 +291,12 @@ final class ComponentKeys {
             "when",
             Notation.PROMQL,
             "Applies `disable` and `require-all` only if this query has a sample for the job."),
-        Key.optional("reason", Notation.TEXT, "The comment on the checks that are changed."));
+        Key.optional("reason", Notation.TEXT, "The comment on the checks that are changed."),
+        Key.optional(
+            "lists",
+            Named.of(Notation.PARAMETER_NAME, Notation.PROMQL),
+            "For a list parameter, a query for what is normal in the job. The label values of its "
+                + "samples are added to the default."));
   }
 
   static List<Key> ofRole() {

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compares the file and the summary of {@code init} for each {@link RecordedSite} with those beside
@@ -118,5 +119,33 @@ class InitFilesTest {
 
     assertThat(found.component("later").orElseThrow().labels().getOrDefault("team", ""))
         .isEqualTo(team);
+  }
+
+  /** The files are those that each release wrote for two of the recorded sites. */
+  @ParameterizedTest(name = "{0}")
+  @ValueSource(strings = {"d7a2411", "c7ba3f29", "c4e082e0", "bbbda62c", "b684e5e6"})
+  void addedTo_fileOfARelease_addsOnlyTheNewJob(String release) throws IOException, DraftException {
+    Path released = Path.of("src/test/resources/released/init");
+    Path same = released.resolve("kubernetes-own.%s.yaml".formatted(release));
+    assertThat(RecordedSite.read("kubernetes-own").draft().addedTo(same))
+        .isEqualTo(Files.readString(same));
+
+    // The site "known" has MySQL in place of Memcached.
+    String text =
+        Files.readString(released.resolve("stack-tiers.%s.yaml".formatted(release)))
+            .replace("tiers", "known");
+    Path file = Files.writeString(folder.resolve("cluster.yaml"), text);
+    int before = RuleFiles.load(file).components().size();
+    ClusterDraft later = RecordedSite.read("stack-known").draft();
+
+    String updated = later.addedTo(file);
+
+    assertThat(updated.lines()).containsSubsequence(text.lines().toList());
+    assertThat(RuleFiles.load(Files.writeString(file, updated)).components())
+        .hasSize(before + 1)
+        .anyMatch(one -> one.id().equals("mysql"));
+    assertThat(later.comparedWith(file))
+        .contains("no targets any more: {job=\"sessions\"}")
+        .noneMatch(line -> line.startsWith("new jobs"));
   }
 }

@@ -3,6 +3,10 @@ package dev.panopticon.samples.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Backfill;
 import dev.panopticon.testing.Programs;
@@ -10,6 +14,7 @@ import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +38,9 @@ class InitStacksIT {
 
   /** The host of a target that has been down for the last six minutes. */
   private static final String DOWN = "down";
+
+  /** The host of a target that has never answered. */
+  private static final String NEVER = "never";
 
   // A line in brackets starts a target. A value with + is a counter, and grows by that each second.
   private static final String FRONT =
@@ -109,6 +117,7 @@ class InitStacksIT {
                 samples("uneven", 60, ORDERS),
                 samples("hosts", 60, FRONT + MACHINES),
                 samples("apart", 60, MYSQL + MEMCACHED),
+                samples("never", 60, FRONT.replace("200", "500") + "[billing never:80]\n"),
                 samples("failing", 60, FRONT.replace("200", "500")),
                 samples("spring", 60, ORDERS.replace("200", "500")),
                 samples(
@@ -147,7 +156,8 @@ class InitStacksIT {
                 .formatted(cluster, target.get(0), instance);
         String series = parts[0].replace("{", labels).replace(",}", "}");
         for (int age = 0; age < HISTORY_SECONDS + FUTURE_SECONDS; age += interval) {
-          if (!instance.startsWith(DOWN) || age < HISTORY_SECONDS / 2) {
+          if (!instance.startsWith(NEVER)
+              && (!instance.startsWith(DOWN) || age < HISTORY_SECONDS / 2)) {
             double now = parts[1].startsWith("+") ? value * age : value;
             samples.add(series + " " + now + " " + (start + age));
           } else if (isTarget) {
@@ -290,5 +300,25 @@ class InitStacksIT {
     Files.writeString(file, head + String.join("\n", proposed));
     assertThat(edges(file)).containsExactly("web maybe sessions");
     assertThat(init(folder, "unused").out()).startsWith("cluster.yaml is up to date");
+  }
+
+  @Test
+  void init_jobThatWasNeverUp_isAFaultThatExplainsNothing_untilOneLineIgnoresIt(
+      @TempDir Path folder) throws IOException {
+    CommandRun init = init(folder, "never");
+    Path file = folder.resolve("cluster.yaml");
+
+    assertThat(init.out()).containsPattern("never up; .*`enabled: false`.*: billing");
+    try (PrometheusSource source =
+        PrometheusSource.at(prometheus.uri()).withDeadline(Duration.ofMinutes(1))) {
+      assertThat(RuleFiles.load(file).evaluate(source).rootCauses())
+          .extracting(RootCause::id)
+          .containsExactlyInAnyOrder("front", "billing");
+      Files.writeString(file, Files.readString(file).replace("# enabled: false", "enabled: false"));
+      ClusterStatus status = RuleFiles.load(file).evaluate(source);
+      assertThat(status.rootCauses()).extracting(RootCause::id).containsExactly("front");
+      assertThat(status.unmeasured().toString()).doesNotContain("billing");
+    }
+    assertThat(init(folder, "never").out()).contains("is up to date");
   }
 }
