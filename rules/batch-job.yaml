@@ -11,7 +11,6 @@ parameters:
   batch_max_age: { default: 26h, description: the longest time between two successes }
   batch_memory: { default: 52h, description: how long a series that has vanished still counts; about twice the longest time }
   batch_shared: { type: number, default: 0, min: 0, max: 1, description: "1 if any instance may run it, and 0 if each must" }
-suppress: { PAN-048: the age grows while its job is down }
 init: { adds-to: jobs }
 needs:
   exporter: the job itself, through Prometheus

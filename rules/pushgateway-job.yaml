@@ -7,7 +7,6 @@ runbook: "First: read the log of the last run of ${push_job}, and check that it 
 parameters:
   push_job: { type: text, description: the job label of its groups }
   push_max_age: { default: 26h, description: the longest time between two pushes }
-suppress: { PAN-048: the Pushgateway has a job of its own }
 init: { adds-to: jobs }
 needs:
   exporter: the Pushgateway, through Prometheus

@@ -118,7 +118,7 @@ class InitIT {
     assertThat(folder.resolve("cluster.yaml"))
         .content()
         .contains("memcached_job: \"Cache \\\"1\\\"\"\n")
-        .contains("query: shop_up{job=\"shop\"}\n");
+        .contains("connection_metric: shop_up\n");
     assertThat(run(folder).out()).startsWith("store: HEALTHY at ");
 
     down.add("/shop2");
