@@ -65,6 +65,7 @@ final class Edges {
     this.stacks = stacks;
     this.parts = parts;
     this.services = parts.stream().filter(Part::isApplication).toList();
+    parts.forEach(part -> from(part.id()).putAll(part.links().edges()));
     all(Kind.PROXY).forEach(this::addBackends);
     stacks.shareStores(one -> hasUsers(one, busy));
     services.forEach(this::addCalls);

@@ -1,8 +1,11 @@
 package dev.panopticon.rules.draft.measure;
 
+import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.draft.pack.Ids;
 import dev.panopticon.rules.draft.part.Draft;
+import dev.panopticon.rules.draft.part.Edge;
+import dev.panopticon.rules.draft.part.Links;
 import dev.panopticon.rules.draft.part.Part;
 import dev.panopticon.rules.draft.part.Selection;
 import dev.panopticon.rules.draft.part.Value;
@@ -91,7 +94,13 @@ final class BatchLimits {
             ids);
     ids.add(id);
     return Part.of(id, Kind.PLATFORM, List.of(), owner.jobs())
-        .withSelection(Selection.ALL.withWhere(owner.selection().where()));
+        .withSelection(Selection.ALL.withWhere(owner.selection().where()))
+        .withLinks(
+            new Links(
+                List.of(),
+                Map.of(),
+                Map.of(owner.id(), new Edge(Impact.soft(), "runs it")),
+                Optional.empty()));
   }
 
   private static Part withLimit(Part part, String metric, Optional<Duration> pause) {

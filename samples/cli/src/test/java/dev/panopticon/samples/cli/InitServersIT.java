@@ -108,7 +108,7 @@ class InitServersIT {
           older-otel-slow       | WARNING  | false | answers slowly
           only-job-stopped      | CRITICAL | false | m1 vanished
           own-series            | WARNING  | false | q2 vanished
-          gateway               | HEALTHY  | false | value < 7200; value < 1200
+          gateway               | HEALTHY  | false | push_max_age: 2h; push_max_age: 20m
           gateway-stopped       | CRITICAL | false | has stopped pushing
           gateway-scraped       | CRITICAL | true  | has stopped pushing
           """)
