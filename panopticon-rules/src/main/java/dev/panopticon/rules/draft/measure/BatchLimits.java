@@ -99,8 +99,9 @@ final class BatchLimits {
             new Links(
                 List.of(),
                 Map.of(),
-                Map.of(owner.id(), new Edge(Impact.soft(), "runs it")),
-                Optional.empty()));
+                Map.of(owner.id(), new Edge(Impact.maybe(), "runs it")),
+                Optional.empty()))
+        .withKey("suppress", Value.field("PAN-048", Value.text(owner.id() + " rates the scrapes")));
   }
 
   private static Part withLimit(Part part, String metric, Optional<Duration> pause) {

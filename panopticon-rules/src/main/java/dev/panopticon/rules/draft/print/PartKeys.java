@@ -23,8 +23,20 @@ import java.util.Optional;
 public final class PartKeys {
   private static final List<String> KEY_ORDER =
       List.of(
-          "title", "jobs", "where", "voters", "by", "at-most", "for", "runbook", "stack", "labels",
-          "behind", "init", "each");
+          "title",
+          "jobs",
+          "where",
+          "voters",
+          "by",
+          "at-most",
+          "for",
+          "runbook",
+          "stack",
+          "labels",
+          "behind",
+          "init",
+          "each",
+          "suppress");
   private static final int MAX_NAMED = 5;
 
   private PartKeys() {}
