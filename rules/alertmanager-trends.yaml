@@ -19,6 +19,7 @@ roles:
   alertmanager: { description: the instances themselves, optional: true }
 depends-on:
   alertmanager: none      # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: Alertmanager itself, through Prometheus
   versions: 0.16 to 0.34

@@ -19,6 +19,7 @@ roles:
   host: { description: the machines of the instances, optional: true }
 depends-on:
   host: warn
+init: { kind: platform }
 needs:
   exporter: Alertmanager itself
   versions: 0.16 to 0.34

@@ -20,6 +20,7 @@ roles:
   argo-cd: { description: Argo CD itself, optional: true, played-by: argo-cd }
 depends-on:
   argo-cd: none           # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: the application controllers of Argo CD, through Prometheus
   versions: 2.2 to 3.5

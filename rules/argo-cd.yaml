@@ -19,6 +19,7 @@ roles:
   kubernetes: { description: the cluster that it runs in, optional: true }
 depends-on:
   kubernetes: warn
+init: { kind: platform }
 needs:
   exporter: the application controllers of Argo CD
   versions: 2.2 to 3.5; before 2.9, applications that are synced by hand count as well

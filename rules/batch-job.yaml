@@ -11,7 +11,7 @@ parameters:
   batch_max_age: { default: 26h, description: the longest time between two successes }
   batch_memory: { default: 52h, description: how long a series that has vanished still counts; about twice the longest time }
   batch_shared: { type: number, default: 0, min: 0, max: 1, description: "1 if any instance may run it, and 0 if each must" }
-init: { adds-to: jobs }
+init: { kind: platform, adds-to: jobs }
 needs:
   exporter: the job itself, through Prometheus
   versions: any

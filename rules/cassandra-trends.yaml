@@ -27,6 +27,7 @@ roles:
   cassandra: { description: Cassandra itself, optional: true, played-by: cassandra }
 depends-on:
   cassandra: none         # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: cassandra-exporter (Instaclustr), through Prometheus
   versions: 0.9.7 to 0.9.14

@@ -19,6 +19,7 @@ roles:
   ceph: { description: Ceph itself, optional: true, played-by: ceph }
 depends-on:
   ceph: none              # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: the prometheus module of the Ceph manager, through Prometheus
   versions: Pacific (16.2.7) to Tentacle (20.2)

@@ -33,6 +33,7 @@ roles:
   host: { description: the machines of the monitors and OSDs, optional: true, played-by: linux-host }
 depends-on:
   host: warn
+init: { kind: platform }
 needs:
   exporter: the prometheus module of the Ceph manager
   versions: Pacific (16.2.7) to Tentacle (20.2)   # older modules do not expose which alarms are raised

@@ -19,6 +19,7 @@ roles:
   kubernetes: { description: the cluster that it runs in, optional: true }
 depends-on:
   kubernetes: warn        # certificates stay valid without it
+init: { kind: platform }
 needs:
   exporter: the controller of cert-manager
   versions: 1.10 to 1.21; issuers from 1.20 on

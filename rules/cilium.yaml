@@ -32,6 +32,7 @@ roles:
 depends-on:
   host: warn
   kubernetes: soft        # they keep working with what they know
+init: { kind: platform }
 needs:
   exporter: the agents of Cilium, with `prometheus.enabled=true` in the Helm chart; `reach` needs their health checking
   versions: 1.15 or newer

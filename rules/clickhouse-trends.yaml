@@ -19,6 +19,7 @@ roles:
   clickhouse: { description: the servers themselves, optional: true }
 depends-on:
   clickhouse: none        # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: ClickHouse itself, with events and, where it has them, errors, through Prometheus
   versions: 21.8 to 26.3

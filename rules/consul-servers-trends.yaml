@@ -26,6 +26,7 @@ roles:
   consul: { description: the servers themselves, optional: true, played-by: consul-servers }
 depends-on:
   consul: none            # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: telemetry of the Consul agent, through Prometheus
   versions: 1.13 to 1.17

@@ -24,6 +24,7 @@ roles:
   host: { description: the machines of the servers, optional: true, played-by: linux-host }
 depends-on:
   host: warn
+init: { kind: platform }
 needs:
   exporter: telemetry of the Consul agent with disable_hostname and prometheus_retention_time
   versions: 1.13 to 1.17

@@ -60,6 +60,7 @@ checks:
 for: 1m                   # ours: an election and the restart of a server take less, and all checks feel them
 # The state of each member needs version 0.6, and what only the leader knows comes from the servers'
 # own metrics: see consul-servers.yaml. Missing metrics would make this component unknown.
+init: { kind: platform }
 needs:
   exporter: consul_exporter
   versions: 0.3.0 or newer

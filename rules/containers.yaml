@@ -27,6 +27,7 @@ roles:
   host: { description: the machines that they run on, optional: true }
 depends-on:
   host: warn
+init: { kind: platform }
 needs:
   exporter: cAdvisor
   versions: 0.30 to 0.60; health checks from 0.55 on (with 0.54, switch `health` off)

@@ -25,6 +25,7 @@ roles:
   coredns: { description: CoreDNS itself, optional: true, played-by: coredns }
 depends-on:
   coredns: none           # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: CoreDNS itself, through Prometheus
   versions: 1.7 to 1.14

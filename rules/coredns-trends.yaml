@@ -29,6 +29,7 @@ roles:
   coredns: { description: the instances themselves, optional: true, played-by: coredns }
 depends-on:
   coredns: none           # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: CoreDNS itself, through Prometheus
   versions: 1.7 to 1.14; before 1.8.5, a query whose upstream server times out is not counted as SERVFAIL

@@ -32,6 +32,7 @@ depends-on:
   host: warn
   kubernetes: soft        # it keeps answering from the names that it knows
 init:
+  kind: platform
   scales: true
   used-by-pods: true
   when: absent(last_over_time(coredns_plugin_enabled{name="kubernetes"}[1d]))

@@ -23,6 +23,7 @@ roles:
   elasticsearch: { description: Elasticsearch itself, optional: true, played-by: elasticsearch }
 depends-on:
   elasticsearch: none     # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: elasticsearch_exporter, through Prometheus
   versions: 1.1 to 1.11

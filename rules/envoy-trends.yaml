@@ -35,6 +35,7 @@ roles:
   envoy: { description: Envoy itself, optional: true, played-by: envoy }
 depends-on:
   envoy: none             # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: Envoy itself, through Prometheus
   versions: 1.20 to 1.36

@@ -21,6 +21,7 @@ roles:
   etcd: { description: etcd itself, optional: true, played-by: etcd }
 depends-on:
   etcd: none              # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: etcd's own /metrics, through Prometheus
   versions: 3.5 to 3.7

@@ -33,6 +33,7 @@ roles:
   host: { description: the machines of the members, optional: true }
 depends-on:
   host: warn
+init: { kind: platform }
 needs:
   exporter: etcd's own /metrics
   versions: 3.4 to 3.7

@@ -7,7 +7,7 @@ runbook: "First: read the log of the system on the instance that is named, and t
 parameters:
   connection_job: { type: text, description: the job label of the exporters }
   connection_metric: { type: text, description: the metric that is 1 while the system answers }
-init: { adds-to: jobs }
+init: { kind: platform, adds-to: jobs }
 needs:
   exporter: any exporter
   versions: any

@@ -20,6 +20,7 @@ roles:
   flux: { description: Flux itself, optional: true, played-by: flux }
 depends-on:
   flux: none              # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: the Flux Operator or kube-state-metrics with the custom resource state of Flux, through Prometheus
   versions: Flux 2.1 or newer, kube-state-metrics 2.8 or newer

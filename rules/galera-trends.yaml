@@ -25,6 +25,7 @@ roles:
   galera: { description: the nodes themselves, optional: true }
 depends-on:
   galera: none            # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: mysqld_exporter with the collector global_status, through Prometheus
   versions: 0.13 to 0.20, with Galera 3 and 4

@@ -37,6 +37,7 @@ roles:
   glusterfs: { description: the file system itself, optional: true, played-by: glusterfs }
 depends-on:
   glusterfs: none         # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: gluster_exporter (ofesseler), with --quota for quotas
   versions: 0.2.7; inodes need a later build of its master branch

@@ -77,6 +77,7 @@ checks:
 for: 1m                   # ours: a brick restarts within that, and files that are being written count as unhealed
 # Space, inodes and quotas are in glusterfs-space.yaml: quotas need exporter 0.2.7 and a flag, and missing
 # metrics would make this component unknown.
+init: { kind: platform }
 needs:
   exporter: samples/gluster-exporter, or gluster_exporter (ofesseler)
   versions: gluster_exporter 0.2.6 or newer

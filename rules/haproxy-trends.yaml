@@ -28,6 +28,7 @@ roles:
   haproxy: { description: HAProxy itself, optional: true, played-by: haproxy }
 depends-on:
   haproxy: none           # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: HAProxy itself, through Prometheus
   versions: 2.4 to 3.4

@@ -63,6 +63,7 @@ checks:
 for: 1m                   # ours: an exporter restarts within seconds
 # File systems, clock, RAIDs and file handles are in linux-host.yaml: they need collectors that may be
 # switched off, and missing metrics would make this component unknown.
+init: { kind: platform }
 needs:
   exporter: node_exporter and cAdvisor
   versions: "node_exporter 0.16 or newer, or an older one whose memory metrics lack _bytes"

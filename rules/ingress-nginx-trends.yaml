@@ -35,6 +35,7 @@ roles:
   ingress: { description: ingress-nginx itself, optional: true, played-by: ingress-nginx }
 depends-on:
   ingress: none           # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: the ingress-nginx controller itself, through Prometheus; wildcard hosts need --metrics-per-host=false
   versions: 1.2 to 1.15; from 1.12 with --enable-metrics

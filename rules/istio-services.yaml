@@ -39,6 +39,7 @@ parameters:
     description: "the recent time in which a fault must still show; at least three scrape intervals"
 suppress: { PAN-089: the example clusters of this folder have no families }
 init:
+  kind: platform
   id: services
   members: istio_requests_total{reporter=~"source|waypoint",destination_workload!~"|unknown"}
   replaces: [istio-trends/errors, istio-trends/latency]

@@ -32,6 +32,7 @@ roles:
   istio: { description: istiod, optional: true, played-by: istio }
 depends-on:
   istio: none             # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: istiod and the sidecars, through Prometheus
   versions: 1.12 to 1.30

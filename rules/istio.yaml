@@ -40,7 +40,7 @@ roles:
   kubernetes: { description: runs istiod, optional: true, played-by: kubernetes }
 depends-on:
   kubernetes: warn
-init: { scales: true }
+init: { kind: platform, scales: true }
 needs:
   exporter: istiod itself
   versions: 1.12 to 1.30

@@ -31,6 +31,7 @@ roles:
 depends-on:
   host: warn
   kafka: hard
+init: { kind: platform }
 needs:
   exporter: jmx_exporter with Strimzi's rules
   versions: Kafka 2.5 to 4.3

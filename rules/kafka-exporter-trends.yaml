@@ -27,6 +27,7 @@ roles:
   kafka-exporter: { description: Kafka itself, optional: true, played-by: kafka-exporter }
 depends-on:
   kafka-exporter: none    # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: kafka_exporter, through Prometheus
   versions: 1.3 to 1.9

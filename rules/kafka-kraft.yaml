@@ -24,6 +24,7 @@ roles:
 depends-on:
   host: warn
 init:
+  kind: platform
   clusters-by: [namespace, strimzi_io_cluster]
   roles-by: [strimzi_io_broker_role, strimzi_io_controller_role, container]
 needs:

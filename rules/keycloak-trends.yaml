@@ -32,6 +32,7 @@ roles:
   keycloak: { description: Keycloak itself, optional: true, played-by: keycloak }
 depends-on:
   keycloak: none          # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: Keycloak itself with metrics-enabled, through Prometheus
   versions: 25 to 26

@@ -28,7 +28,7 @@ roles:
 depends-on:
   host: warn
   database: hard
-init: { scales: true }
+init: { kind: platform, scales: true }
 needs:
   exporter: Keycloak itself with metrics-enabled
   versions: 25 to 26

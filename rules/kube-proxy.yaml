@@ -27,6 +27,7 @@ roles:
 depends-on:
   host: warn
   kubernetes: soft        # they keep working with what they know
+init: { kind: platform }
 needs:
   exporter: "Kubernetes itself; kubeadm needs `metricsBindAddress: 0.0.0.0` in the configuration of the proxies"
   versions: 1.17 or newer; `sync` from 1.19 on

@@ -7,7 +7,7 @@ runbook: "First: compare `kubectl get pods -A -o wide` with the page /targets of
 parameters:
   daemon_sets: { type: list, description: the names of the daemon sets }
   daemon_set_job: { type: text, description: the job label of their pods }
-init: { adds-to: jobs }
+init: { kind: platform, adds-to: jobs }
 needs:
   exporter: kube-state-metrics (scraped with honor_labels), through Prometheus
   versions: kube-state-metrics 2.0 to 2.20

@@ -15,6 +15,7 @@ parameters:
     description: namespaces whose workloads are not rated, such as those of test environments
 suppress: { PAN-089: the example clusters of this folder have no families }
 init:
+  kind: platform
   id: deployments
   members: kube_deployment_spec_replicas > 0
   replaces: [kubernetes-workloads/deployments, kubernetes-workloads/missing-pods, kubernetes-workloads/rollouts]

@@ -10,7 +10,7 @@ parameters:
   kubernetes_rated_in: { type: text, default: "", description: a regular expression for those deployments as NAMESPACE/NAME }
   kubernetes_ignored: { type: list, default: [kube-node-lease], description: namespaces whose workloads are not rated }
   kubernetes_state_job: { type: text, default: kube-state-metrics, description: the job label of kube-state-metrics }
-init: { adds-to: jobs }
+init: { kind: platform, adds-to: jobs }
 needs:
   exporter: kube-state-metrics (scraped with honor_labels), through Prometheus
   versions: kube-state-metrics 2.0 to 2.20

@@ -33,6 +33,7 @@ roles:
   kubernetes: { description: Kubernetes itself, optional: true, played-by: kubernetes }
 depends-on:
   kubernetes: none        # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: Kubernetes itself, and kube-state-metrics, through Prometheus
   versions: Kubernetes 1.17, kube-state-metrics 2.0 or newer

@@ -11,7 +11,7 @@ runbook: >-
 parameters:
   deployment: { type: text, description: the name of the deployment }
   deployment_job: { type: text, description: the job label of its pods }
-init: { adds-to: deployments }
+init: { kind: platform, adds-to: deployments }
 needs:
   exporter: kube-state-metrics (scraped with honor_labels), through Prometheus
   versions: kube-state-metrics 2.0 to 2.20

@@ -9,7 +9,7 @@ runbook: &first >-
 parameters:
   workloads: { type: list, description: "the names of its stateful sets, or of its deployments" }
   workload_namespace: { type: text, description: their namespace }
-init: { adds-to: workloads }
+init: { kind: platform, adds-to: workloads }
 needs:
   exporter: kube-state-metrics (scraped with honor_labels)
   versions: kube-state-metrics 2.0 to 2.20

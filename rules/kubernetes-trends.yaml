@@ -26,6 +26,7 @@ roles:
   kubernetes: { description: the API servers themselves, optional: true, played-by: kubernetes }
 depends-on:
   kubernetes: none        # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: Kubernetes itself, with an own or a managed control plane, through Prometheus
   versions: 1.17 to 1.35

@@ -46,7 +46,7 @@ roles:
   workloads: { description: the workloads themselves, optional: true, played-by: kubernetes-workloads }
 depends-on:
   workloads: none         # rated by their own pack
-init: { disable: daemon-sets, reason: daemon-set-pods rates them and allows for rollouts }
+init: { kind: platform, disable: daemon-sets, reason: daemon-set-pods rates them and allows for rollouts }
 needs:
   exporter: kube-state-metrics (scraped with honor_labels) and the kubelets, through Prometheus
   versions: kube-state-metrics 2.5 to 2.20 (time zones of cron jobs from 2.15 on, scheduling gates from 2.19), Kubernetes 1.21 or newer

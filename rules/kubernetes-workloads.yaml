@@ -45,6 +45,7 @@ roles:
 depends-on:
   kubernetes: warn        # running pods continue without a control plane
 init:
+  kind: platform
   # Pods that start or stop, pods that Kubernetes moves away from a dead node, and the agents of a drained node. That node must
   # have been ready while it was cordoned, and has half an hour to come back. An autoscaler may stop a node before a scrape
   # shows its taint.

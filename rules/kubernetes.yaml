@@ -53,6 +53,7 @@ depends-on:
   host: warn
   etcd: hard
 init:
+  kind: platform
   left-out: >-            # kubeadm lets these listen on 127.0.0.1 only
     max by (job) (max_over_time(up{job=~"kube-(proxy|etcd|scheduler|controller-manager)"}[1d])) == 0
 needs:

@@ -41,6 +41,7 @@ parameters:
     description: "the recent time in which a fault must still show; at least three scrape intervals"
 suppress: { PAN-089: the example clusters of this folder have no families }
 init:
+  kind: platform
   id: services
   members: response_total{direction="outbound",dst_deployment!=""}
 needs:

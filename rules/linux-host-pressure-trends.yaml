@@ -32,6 +32,7 @@ roles:
   host: { description: the machines themselves, optional: true }
 depends-on:
   host: none              # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: node_exporter, through Prometheus
   versions: 0.16 to 1.12

@@ -44,6 +44,7 @@ roles:
   loki: { description: Loki itself, optional: true, played-by: loki }
 depends-on:
   loki: none              # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: Loki's own /metrics, through Prometheus
   versions: 2.9 to 3.7

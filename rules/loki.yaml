@@ -31,6 +31,7 @@ roles:
 depends-on:
   host: warn
   storage: hard
+init: { kind: platform }
 needs:
   exporter: Loki's own /metrics
   versions: 2.9 to 3.7

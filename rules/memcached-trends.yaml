@@ -17,6 +17,7 @@ roles:
   memcached: { description: the servers themselves, optional: true }
 depends-on:
   memcached: none         # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: memcached_exporter, through Prometheus
   versions: 0.14.1 to 0.16, with Memcached 1.6.13 or newer

@@ -30,6 +30,7 @@ roles:
   mimir: { description: the instances themselves, optional: true }
 depends-on:
   mimir: none             # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: Mimir itself, through Prometheus
   versions: 2.0 to 3.0

@@ -33,6 +33,7 @@ roles:
 depends-on:
   host: warn
   object-store: warn      # recent samples are on the ingesters
+init: { kind: platform }
 needs:
   exporter: Mimir itself
   versions: 2.0 to 3.0

@@ -26,6 +26,7 @@ roles:
   minio: { description: MinIO itself, optional: true, played-by: minio }
 depends-on:
   minio: none             # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: MinIO itself, through Prometheus
   versions: 2024-05-10 to 2025-10

@@ -24,7 +24,7 @@ roles:
   mongodb: { description: the replica set itself, optional: true }
 depends-on:
   mongodb: none           # rated by its own pack
-init: { adds-to: mongodb }
+init: { kind: platform, adds-to: mongodb }
 needs:
   exporter: mongodb_exporter (Percona) with --compatible-mode
   versions: 0.40 to 0.53

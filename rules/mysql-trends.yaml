@@ -30,6 +30,7 @@ roles:
   mysql: { description: the servers themselves, optional: true, played-by: mysql }
 depends-on:
   mysql: none             # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: mysqld_exporter, through Prometheus
   versions: 0.14 to 0.20

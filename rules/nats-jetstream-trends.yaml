@@ -27,6 +27,7 @@ roles:
   nats-jetstream: { description: JetStream itself, optional: true, played-by: nats-jetstream }
 depends-on:
   nats-jetstream: none    # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: prometheus-nats-exporter with -jsz=all, through Prometheus
   versions: 0.13 to 0.20

@@ -20,6 +20,7 @@ roles:
   nats: { description: NATS itself, optional: true, played-by: nats }
 depends-on:
   nats: none              # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: prometheus-nats-exporter with -varz, through Prometheus
   versions: 0.13 to 0.20

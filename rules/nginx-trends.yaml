@@ -16,6 +16,7 @@ roles:
   nginx: { description: nginx itself, optional: true, played-by: nginx }
 depends-on:
   nginx: none             # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: nginx-prometheus-exporter, through Prometheus
   versions: 0.9 to 1.5

@@ -24,6 +24,7 @@ roles:
   nomad: { description: the servers themselves, optional: true, played-by: nomad }
 depends-on:
   nomad: none             # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: telemetry of the Nomad agent with prometheus_metrics and disable_hostname
   versions: 1.0 to 2.0

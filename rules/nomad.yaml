@@ -24,6 +24,7 @@ roles:
 depends-on:
   host: warn
   discovery: soft         # work can be placed without it
+init: { kind: platform }
 needs:
   exporter: telemetry of the Nomad agent with prometheus_metrics and disable_hostname
   versions: 1.0 to 2.0

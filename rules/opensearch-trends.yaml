@@ -18,6 +18,7 @@ roles:
   opensearch: { description: OpenSearch itself, optional: true, played-by: opensearch }
 depends-on:
   opensearch: none        # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: the prometheus-exporter plugin of OpenSearch, through Prometheus
   versions: 1.0 to 3.8

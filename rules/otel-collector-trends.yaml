@@ -26,6 +26,7 @@ roles:
   otel-collector: { description: the instances themselves, optional: true }
 depends-on:
   otel-collector: none    # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: the collector itself, through Prometheus
   versions: 0.90 to 0.159

@@ -30,7 +30,7 @@ roles:
   host: { description: the machines of the instances, optional: true }
 depends-on:
   host: warn
-init: { scales: true }
+init: { kind: platform, scales: true }
 needs:
   exporter: the collector itself
   versions: 0.90 to 0.159

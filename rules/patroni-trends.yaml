@@ -21,6 +21,7 @@ roles:
   patroni: { description: the members themselves, optional: true }
 depends-on:
   patroni: none           # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: Patroni, through Prometheus
   versions: 2.1.5 to 4.1

@@ -22,6 +22,7 @@ roles:
   pgbouncer: { description: PgBouncer itself, optional: true }
 depends-on:
   pgbouncer: none         # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: pgbouncer_exporter (prometheus-community), through Prometheus
   versions: 0.12, with PgBouncer 1.8 or newer

@@ -25,6 +25,7 @@ roles:
   postgres-exporter: { description: the servers themselves, optional: true, played-by: postgres-exporter }
 depends-on:
   postgres-exporter: none # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: postgres_exporter, through Prometheus
   versions: 0.11 to 0.20

@@ -21,6 +21,7 @@ roles:
   prometheus: { description: the servers themselves, optional: true }
 depends-on:
   prometheus: none        # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: Prometheus itself
   versions: 2.0 to 3.14

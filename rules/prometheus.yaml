@@ -33,6 +33,7 @@ depends-on:
   host: warn
   alertmanager: soft      # it collects and evaluates without it
 init:
+  kind: platform
   when: max(max_over_time(prometheus_notifications_alertmanagers_discovered[7d])) == 0
   disable: alertmanagers
   reason: it has had no Alertmanager; delete this line when it gets one

@@ -8,7 +8,7 @@ runbook: "First: read the log of the backend that is named, and call it from the
 parameters:
   backends_job: { type: text, description: the job label of the proxy }
   backends_metric: { type: text, description: the metric that is at least 1 while a backend works }
-init: { adds-to: jobs }
+init: { kind: platform, adds-to: jobs }
 needs:
   exporter: the proxy itself
   versions: any

@@ -8,7 +8,7 @@ parameters:
   pushed_job: { type: text, description: the job label of the instances }
   pushed_metric: { type: text, description: a metric that each instance has for as long as it runs }
   pushed_instances: { type: number, default: 1, min: 1, description: the least number of instances }
-init: { adds-to: jobs }
+init: { kind: platform, adds-to: jobs }
 needs:
   exporter: the job itself, through Prometheus
   versions: any

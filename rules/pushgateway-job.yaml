@@ -7,7 +7,7 @@ runbook: "First: read the log of the last run of ${push_job}, and check that it 
 parameters:
   push_job: { type: text, description: the job label of its groups }
   push_max_age: { default: 26h, description: the longest time between two pushes }
-init: { adds-to: jobs }
+init: { kind: platform, adds-to: jobs }
 needs:
   exporter: the Pushgateway, through Prometheus
   versions: any that has push_time_seconds

@@ -25,6 +25,7 @@ roles:
   rabbitmq-exporter: { description: RabbitMQ itself, optional: true, played-by: rabbitmq-exporter }
 depends-on:
   rabbitmq-exporter: none # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: rabbitmq_exporter (kbudde), through Prometheus
   versions: 1.0.0, with RabbitMQ 3 only

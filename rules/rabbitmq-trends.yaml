@@ -25,6 +25,7 @@ roles:
   rabbitmq: { description: RabbitMQ itself, optional: true, played-by: rabbitmq }
 depends-on:
   rabbitmq: none          # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: rabbitmq_prometheus, through Prometheus
   versions: 3.8 to 4.3

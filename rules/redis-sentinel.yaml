@@ -28,6 +28,7 @@ roles:
   host: { description: the machines of the sentinels, optional: true, played-by: linux-host }
 depends-on:
   host: warn
+init: { kind: platform }
 needs:
   exporter: redis_exporter with --redis.addr=redis://localhost:26379, next to each sentinel
   versions: 1.44 to 1.88

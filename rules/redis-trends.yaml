@@ -33,6 +33,7 @@ roles:
   redis: { description: Redis itself, optional: true }
 depends-on:
   redis: none             # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: redis_exporter, through Prometheus
   versions: 1.0 to 1.88; refused writes need 1.34, with Redis 6.2 or newer

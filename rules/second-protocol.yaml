@@ -12,7 +12,7 @@ parameters:
   second_errors_warning: { type: number, default: 0.05, min: 0, max: 1, description: share above which it is critical }
   short_window: { default: 1m, description: at least three scrape intervals }
   requests_hold: { default: 15s, description: how long requests must fail; about one scrape interval }
-init: { adds-to: jobs }
+init: { kind: platform, adds-to: jobs }
 needs:
   exporter: the service itself, through Prometheus
   versions: any

@@ -42,6 +42,7 @@ parameters:
     description: "the recent time in which a fault must still show; at least three times the interval of the samples"
 suppress: { PAN-089: the example clusters of this folder have no families }
 init:
+  kind: platform
   id: services
   members: traces_service_graph_request_total{server!~"|unknown"}
 needs:

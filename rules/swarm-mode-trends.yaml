@@ -17,6 +17,7 @@ roles:
   swarm: { description: swarm mode itself, optional: true, played-by: swarm-mode }
 depends-on:
   swarm: none             # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: Docker's engine, through Prometheus
   versions: 18.09 to 29

@@ -24,6 +24,7 @@ roles:
   host: { description: the machines of the nodes, optional: true, played-by: linux-host }
 depends-on:
   host: warn
+init: { kind: platform }
 needs:
   exporter: Docker's engine with metrics-addr
   versions: 18.09 to 29

@@ -26,6 +26,7 @@ roles:
   host: { description: the machines themselves, optional: true }
 depends-on:
   host: warn
+init: { kind: platform }
 needs:
   exporter: node_exporter with --collector.systemd
   versions: 0.16 to 1.12

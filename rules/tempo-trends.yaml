@@ -39,6 +39,7 @@ roles:
   tempo: { description: Tempo itself, optional: true, played-by: tempo }
 depends-on:
   tempo: none             # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: Tempo's own /metrics, through Prometheus
   versions: 2.7 to 3.0

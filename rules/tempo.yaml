@@ -34,6 +34,7 @@ depends-on:
   host: warn
   storage: hard
   kafka: hard
+init: { kind: platform }
 needs:
   exporter: Tempo's own /metrics
   versions: 2.7 to 3.0

@@ -29,6 +29,7 @@ roles:
   thanos: { description: the instances themselves, optional: true }
 depends-on:
   thanos: none            # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: Thanos itself, through Prometheus
   versions: 0.13 to 0.42

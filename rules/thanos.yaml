@@ -28,6 +28,7 @@ roles:
 depends-on:
   host: warn
   object-store: warn      # recent samples are elsewhere
+init: { kind: platform }
 needs:
   exporter: Thanos itself
   versions: 0.13 to 0.42

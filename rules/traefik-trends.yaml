@@ -35,6 +35,7 @@ roles:
   traefik: { description: Traefik itself, optional: true, played-by: traefik }
 depends-on:
   traefik: none           # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: Traefik itself, through Prometheus
   versions: 2.5 to 3.7

@@ -32,6 +32,7 @@ roles:
   vault: { description: Vault itself, optional: true, played-by: vault }
 depends-on:
   vault: none             # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: Vault itself, through Prometheus
   versions: 1.13 to 2.0, and OpenBao 2; failed requests need Vault 1.20

@@ -32,6 +32,7 @@ roles:
 depends-on:
   host: warn
   storage: hard
+init: { kind: platform }
 needs:
   exporter: Vault itself with prometheus_retention_time and disable_hostname (standbys also with unauthenticated_metrics_access)
   versions: 1.13 to 2.0, and OpenBao 2

@@ -44,6 +44,7 @@ checks:
     expect: established <= nodes - 1
     combine: worst
 for: 1m                   # ours: a router restarts and reconnects within that
+init: { kind: platform }
 needs:
   exporter: the Weave Net router
   versions: 1.8.0 or newer

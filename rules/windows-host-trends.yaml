@@ -26,6 +26,7 @@ roles:
   host: { description: the machines themselves, optional: true, played-by: windows-host }
 depends-on:
   host: none              # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: windows_exporter, through Prometheus
   versions: 0.20 to 0.31

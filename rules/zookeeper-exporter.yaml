@@ -37,7 +37,7 @@ roles:
   host: { description: the machines of the servers, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { id: zookeeper }
+init: { kind: platform, id: zookeeper }
 needs:
   exporter: zookeeper-exporter (dabealu), with mntr in 4lw.commands.whitelist
   versions: 0.1.5 to 0.1.13

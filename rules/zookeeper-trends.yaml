@@ -30,6 +30,7 @@ roles:
   zookeeper: { description: ZooKeeper itself, optional: true, played-by: zookeeper }
 depends-on:
   zookeeper: none         # rated by its own pack
+init: { kind: platform }
 needs:
   exporter: ZooKeeper's own metrics provider, through Prometheus
   versions: 3.6 to 3.9

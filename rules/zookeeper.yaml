@@ -39,6 +39,7 @@ roles:
   host: { description: the machines of the servers, optional: true, played-by: linux-host }
 depends-on:
   host: warn
+init: { kind: platform }
 needs:
   exporter: ZooKeeper's own PrometheusMetricsProvider
   versions: 3.6 to 3.9

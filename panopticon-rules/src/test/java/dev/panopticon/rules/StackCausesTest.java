@@ -55,7 +55,8 @@ class StackCausesTest {
       a restart in another stack | cart: stack: a; pay: stack: b | 50 pay restart, 60 pay errors, 60 cart errors | cart pay
       a restart of a listed caller | cart: stack: a, depends-on: { pay: maybe }; pay: stack: a | 50 cart restart, 60 pay errors, 60 cart errors | pay
       a restart that is ruled out | cart: stack: a, depends-on: { pay: none }; pay: stack: a, depends-on: { cart: none } | 50 pay restart, 60 pay errors, 60 cart errors | cart pay
-      a dead store before a restart | cart: stack: a; pay: stack: a; db: stack: a | 50 pay restart, 60 db down, 60 pay errors, 60 cart errors | db
+      a store that names its exporter | cart: stack: a; db: stack: a, needs: { exporter: its own } | 60 db errors, 60 cart errors | db
+          a dead store before a restart | cart: stack: a; pay: stack: a; db: stack: a | 50 pay restart, 60 db down, 60 pay errors, 60 cart errors | db
       effects outlast the rollback | cart: stack: a; pay: stack: a | 50 pay release, 60 pay errors, 60 cart errors, 200 pay release, 210 pay fine | pay
       but not for ever | cart: stack: a; pay: stack: a | 50 pay release, 60 pay errors, 60 cart errors, 210 pay fine, 330 cart errors | cart
       """)

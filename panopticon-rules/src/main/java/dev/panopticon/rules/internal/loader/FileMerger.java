@@ -39,7 +39,6 @@ final class FileMerger {
           Stacks.KEY,
           BackendChecks.BEHIND,
           "needs",
-          "init",
           "members",
           "combine",
           Family.EACH,
@@ -90,6 +89,7 @@ final class FileMerger {
       base.with().forEach(with::putIfAbsent);
       base.bind().forEach(bind::putIfAbsent);
     }
+    hints(bases);
     // The limit of one file must not soften the faults that another file finds.
     if (bases.stream().map(base -> base.map().text(AT_MOST)).distinct().count() == 1) {
       take(AT_MOST, bases.get(0).map());
@@ -97,6 +97,20 @@ final class FileMerger {
     Mapping merged = new Mapping(keys, component.map().place());
     return ComponentSource.of(component.id(), merged, component.place(), with, bind)
         .withBases(files);
+  }
+
+  /**
+   * A file that only says that it is a platform yields to one with other hints, such as that of a
+   * store.
+   */
+  private void hints(List<ComponentSource> bases) {
+    for (ComponentSource base : bases) {
+      Mapping hints = base.map().section("init");
+      if (hints.keys().size() != 1 || !hints.text("kind").equals("platform")) {
+        take("init", base.map());
+      }
+    }
+    bases.forEach(base -> take("init", base.map()));
   }
 
   /** The trends of a proxy add to its checks by backend. */

@@ -115,7 +115,7 @@ final class Stacks {
             .isPresent();
     return new Part(
         component,
-        hints.oneOf("kind", List.of(Kind.values())).orElseGet(() -> defaultKind(component, keys)),
+        hints.oneOf("kind", List.of(Kind.values())).orElseGet(() -> defaultKind(component)),
         hints.flag("used-by-pods", false),
         isInherited && !stacks.isEmpty() ? ofMember(component, stacks) : stacks,
         family.isPresent(),
@@ -138,9 +138,9 @@ final class Stacks {
     return isShared ? List.of(Position.ALL) : named.isEmpty() ? listed : List.copyOf(named);
   }
 
-  private static Kind defaultKind(Component component, Mapping keys) {
-    if (component.representsMachines() || keys.has("needs")) {
-      return Kind.PLATFORM; // a pack says so if it is anything else
+  private static Kind defaultKind(Component component) {
+    if (component.representsMachines()) {
+      return Kind.PLATFORM;
     }
     return component.checks().stream().anyMatch(Check::isSymptom) ? Kind.SERVICE : Kind.STORE;
   }

@@ -214,7 +214,7 @@ final class ComponentKeys {
                 List.of("probe", "proxy", "service", "unknown", "store", "platform", "machines")),
             "`platform`",
             "The part that the system plays in serving requests. Dependencies are guessed from it. "
-                + "A component that has neither this key nor `needs` is a service if it has a symptom, "
+                + "A component without this key is a service if it has a symptom, "
                 + "and otherwise a store."),
         Key.optional("id", Notation.TEXT, "the pack's `component`", "The id of the component."),
         Key.optional(
