@@ -6,6 +6,7 @@ import dev.panopticon.core.rating.Rung;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.text.Text;
 import dev.panopticon.core.traffic.FailedSeries;
 import java.math.BigDecimal;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,9 +29,6 @@ final class CheckExplanation {
   private static final MathContext SHOWN = new MathContext(6);
   private static final int MAX_NAMED = 5;
   private static final int MAX_IN_SENTENCE = 2;
-
-  /** The voter labels that take "on" in a fault sentence. All others take "for". */
-  private static final Set<String> NODES = Set.of("host", "instance", "node", "pod");
 
   /** The name of the snapshot's time in expressions. */
   private static final String NOW = "now";
@@ -87,7 +84,7 @@ final class CheckExplanation {
     if (check.voters().by().isEmpty() || faulty >= expected) {
       return "";
     }
-    return (NODES.contains(check.voters().by().get(0)) ? " on " : " for ")
+    return (Conventions.NODE_LABELS.contains(check.voters().by().get(0)) ? " on " : " for ")
         + (names.isEmpty() || faulty > MAX_IN_SENTENCE
             ? "%d of %d".formatted(faulty, expected)
             : String.join(" and ", names));

@@ -2,6 +2,7 @@ package dev.panopticon.core.check;
 
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.text.Text;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,7 +26,7 @@ final class LabelHint {
    * apart: all others may be down.
    */
   private static final List<String> OF_INSTANCES =
-      List.of("node", "pod", "host", "hostname", "member", "server");
+      List.of("node", Conventions.POD_LABEL, "host", "hostname", "member", "server");
 
   private static final int MAX_NAMED = 5;
 

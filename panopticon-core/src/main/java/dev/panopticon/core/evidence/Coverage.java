@@ -10,6 +10,7 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Selector;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.text.PodNames;
 import java.util.HashMap;
 import java.util.List;
@@ -36,32 +37,6 @@ public record Coverage(
   /** For rules that do not claim to cover a site. */
   public static final Coverage NONE =
       new Coverage(List.of(), Set.of(), List.of(), Optional.empty());
-
-  /** The labels that name the application of a target, the best one first. */
-  public static final List<String> APPLICATION =
-      List.of(
-          "app_kubernetes_io_name", "app", "k8s_app", "application", "service", "kubernetes_name");
-
-  /** The labels that name the Helm release of a target. */
-  public static final List<String> RELEASE = List.of("app_kubernetes_io_instance", "release");
-
-  /** The labels that name a part of an application. */
-  public static final List<String> COMPONENT = List.of("app_kubernetes_io_component", "component");
-
-  /** The labels that name the namespace of a target. */
-  public static final List<String> NAMESPACE = List.of("namespace", "kubernetes_namespace");
-
-  /** The other labels that usually name the stack of a target, the best one first. */
-  public static final List<String> TEAM =
-      List.of(
-          "stack",
-          "team",
-          "project",
-          "product",
-          "squad",
-          "tenant",
-          "owner",
-          "app_kubernetes_io_part_of");
 
   private static final String JOB = "job";
 
@@ -168,25 +143,28 @@ public record Coverage(
 
   /** Returns whether a label tells the applications in one namespace of a shared job apart. */
   public static boolean namesApplication(String label) {
-    return APPLICATION.contains(label) || RELEASE.contains(label) || COMPONENT.contains(label);
+    return Conventions.APPLICATION_LABELS.contains(label)
+        || Conventions.RELEASE_LABELS.contains(label)
+        || Conventions.COMPONENT_LABELS.contains(label);
   }
 
   /** Returns whether a target needs no rules. */
   public boolean ignores(Labels target) {
     String job = target.value(JOB);
-    return Stream.of(job, job + "/" + first(NAMESPACE, target), part(target))
+    return Stream.of(job, job + "/" + first(Conventions.NAMESPACE_LABELS, target), part(target))
         .anyMatch(ignored::contains);
   }
 
   private static String part(Labels target) {
-    return Stream.of(target.value(JOB), first(NAMESPACE, target), application(target))
+    return Stream.of(
+            target.value(JOB), first(Conventions.NAMESPACE_LABELS, target), application(target))
         .filter(word -> !word.isEmpty())
         .distinct()
         .collect(Collectors.joining("/"));
   }
 
   private static String application(Labels target) {
-    String named = first(APPLICATION, target);
+    String named = first(Conventions.APPLICATION_LABELS, target);
     return named.isEmpty() ? PodNames.stem(first(PodNames.LABELS, target)) : named;
   }
 
@@ -197,7 +175,7 @@ public record Coverage(
     String application = application(target);
     String part =
         application.isEmpty() || application.equals(job)
-            ? job + "-" + first(NAMESPACE, target)
+            ? job + "-" + first(Conventions.NAMESPACE_LABELS, target)
             : application;
     return (isWhole ? job : part).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
   }

@@ -29,11 +29,6 @@ public record Position(
     this(stacks, Kind.PLATFORM, 0, false, proxies);
   }
 
-  /** Creates a position without a kind. */
-  public Position(List<String> stacks, int distance, boolean guessesCalls, List<Proxy> proxies) {
-    this(stacks, Kind.PLATFORM, distance, guessesCalls, proxies);
-  }
-
   /**
    * A proxy in front of a service.
    *

@@ -6,6 +6,7 @@ import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.text.Text;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,9 +20,10 @@ import java.util.regex.Pattern;
 
 /** Finds the step at which the probes of the blackbox exporter fail. It changes no rating. */
 public final class ProbeSteps {
-  private static final Pattern SUCCESS = Pattern.compile("probe_success(\\{[^{}]*})?");
-  private static final String PROTOCOL = "probe_ip_protocol%s";
-  private static final String STATUS = "probe_http_status_code%s";
+  private static final Pattern SUCCESS =
+      Pattern.compile(Conventions.PROBE_SUCCESS + "(\\{[^{}]*})?");
+  private static final String PROTOCOL = Conventions.PROBE_PROTOCOL + "%s";
+  private static final String STATUS = Conventions.PROBE_STATUS + "%s";
 
   private ProbeSteps() {}
 

@@ -2,6 +2,7 @@ package dev.panopticon.core.evidence;
 
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.text.PodNames;
 import java.util.HashMap;
 import java.util.List;
@@ -62,7 +63,7 @@ public record Workload(String namespace, String kind, String name) {
   }
 
   private static Optional<Workload> first(Labels series, UnaryOperator<String> nameByKind) {
-    String namespace = Coverage.first(Coverage.NAMESPACE, series);
+    String namespace = Coverage.first(Conventions.NAMESPACE_LABELS, series);
     return KINDS.stream()
         .map(kind -> new Workload(namespace, kind, nameByKind.apply(kind)))
         .filter(one -> !one.name().isEmpty())
@@ -84,7 +85,7 @@ public record Workload(String namespace, String kind, String name) {
    * namespace.
    */
   public static boolean limitsCallers(String label) {
-    return !selectsPods(label) && !Coverage.NAMESPACE.contains(label);
+    return !selectsPods(label) && !Conventions.NAMESPACE_LABELS.contains(label);
   }
 
   /** Returns whether it is of this kind. */

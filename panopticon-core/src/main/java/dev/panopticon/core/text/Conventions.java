@@ -18,6 +18,34 @@ public final class Conventions {
   /** The label for the address of a pod. */
   public static final String POD_ADDRESS_LABEL = "pod_ip";
 
+  /** The labels that name the application of a target, the best one first. */
+  public static final List<String> APPLICATION_LABELS =
+      List.of(
+          "app_kubernetes_io_name", "app", "k8s_app", "application", "service", "kubernetes_name");
+
+  /** The labels that name the Helm release of a target. */
+  public static final List<String> RELEASE_LABELS =
+      List.of("app_kubernetes_io_instance", "release");
+
+  /** The labels that name a part of an application. */
+  public static final List<String> COMPONENT_LABELS =
+      List.of("app_kubernetes_io_component", "component");
+
+  /** The labels that name the namespace of a target. */
+  public static final List<String> NAMESPACE_LABELS = List.of("namespace", "kubernetes_namespace");
+
+  /** The other labels that usually name the stack of a target, the best one first. */
+  public static final List<String> TEAM_LABELS =
+      List.of(
+          "stack",
+          "team",
+          "project",
+          "product",
+          "squad",
+          "tenant",
+          "owner",
+          "app_kubernetes_io_part_of");
+
   /** The labels whose values are nodes, rather than routes or queues, for example. */
   public static final Set<String> NODE_LABELS = Set.of("host", "instance", "node", POD_LABEL);
 
@@ -27,6 +55,12 @@ public final class Conventions {
 
   /** The metric that is 1 if a probe of the blackbox exporter has passed. */
   public static final String PROBE_SUCCESS = "probe_success";
+
+  /** The metric of a probe that is 0 if the name could not be resolved. */
+  public static final String PROBE_PROTOCOL = "probe_ip_protocol";
+
+  /** The metric for the HTTP status that a probe got. */
+  public static final String PROBE_STATUS = "probe_http_status_code";
 
   /** The counters of outgoing HTTP calls in Micrometer and OpenTelemetry. */
   public static final List<ClientCounter> CLIENT_COUNTERS =

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft.choose;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -13,7 +14,6 @@ import dev.panopticon.rules.draft.site.Metric;
 import dev.panopticon.rules.draft.site.ServiceCounter;
 import dev.panopticon.rules.draft.site.ServiceCounter.Fit;
 import dev.panopticon.rules.draft.site.Site;
-import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft.choose;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.draft.pack.Ids;
 import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.pack.Shapes;
@@ -11,7 +12,6 @@ import dev.panopticon.rules.draft.part.Value;
 import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Members;
 import dev.panopticon.rules.draft.site.Site;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,8 @@
 package dev.panopticon.rules.draft.choose;
 
-import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.text.PodNames;
 import dev.panopticon.rules.draft.pack.Shapes;
 import dev.panopticon.rules.draft.part.Part;
@@ -10,7 +11,6 @@ import dev.panopticon.rules.draft.part.Value;
 import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ final class LogCommands {
         && !site.isOneNamespace()
         && part.size().rule() == Size.Rule.AS_DEPLOYED
         && PodNames.isStem(part.workloads().get(0).name())
-        && !Collections.disjoint(part.selection().where().keySet(), Coverage.NAMESPACE);
+        && !Collections.disjoint(part.selection().where().keySet(), Conventions.NAMESPACE_LABELS);
   }
 
   /** The pods of a daemon set fail one by one, so the log of an arbitrary one would not help. */

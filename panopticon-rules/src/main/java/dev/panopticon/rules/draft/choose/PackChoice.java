@@ -1,12 +1,12 @@
 package dev.panopticon.rules.draft.choose;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.draft.pack.Ids;
 import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.pack.Pack.Parameter;
 import dev.panopticon.rules.draft.part.Part;
 import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Site;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft.choose;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.draft.pack.Ids;
@@ -15,7 +16,6 @@ import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
 import dev.panopticon.rules.internal.loader.InitHints;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

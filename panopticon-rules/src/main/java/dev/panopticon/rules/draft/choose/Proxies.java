@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft.choose;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.draft.pack.Shapes;
 import dev.panopticon.rules.draft.part.Draft;
 import dev.panopticon.rules.draft.part.Part;
@@ -8,7 +9,6 @@ import dev.panopticon.rules.draft.part.Value;
 import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Metric;
 import dev.panopticon.rules.draft.site.Site;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.ArrayList;
 import java.util.List;
 

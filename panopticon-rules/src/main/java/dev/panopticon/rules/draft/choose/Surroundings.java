@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft.choose;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.draft.pack.Ids;
 import dev.panopticon.rules.draft.part.Draft;
 import dev.panopticon.rules.draft.part.Part;
@@ -7,7 +8,6 @@ import dev.panopticon.rules.draft.part.Selection;
 import dev.panopticon.rules.draft.site.Inventory;
 import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Site;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft.choose;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.draft.pack.Ids;
 import dev.panopticon.rules.draft.pack.Shapes;
 import dev.panopticon.rules.draft.part.Draft;
@@ -10,7 +11,6 @@ import dev.panopticon.rules.draft.part.Value;
 import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
-import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,9 @@
 package dev.panopticon.rules.draft.choose;
 
-import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.promql.StoreLimits;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.rules.draft.pack.Ids;
 import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.pack.Pack.Parameter;
@@ -15,7 +16,6 @@ import dev.panopticon.rules.draft.part.Value;
 import dev.panopticon.rules.draft.site.KnownWorkloads;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -162,7 +162,10 @@ final class Workloads {
         && (part.selection().where().isEmpty()
             || (!labels.isEmpty()
                 && labels.stream()
-                    .allMatch(one -> Coverage.NAMESPACE.contains(one) || Workload.lacksLabel(one))))
+                    .allMatch(
+                        one ->
+                            Conventions.NAMESPACE_LABELS.contains(one)
+                                || Workload.lacksLabel(one))))
         && site.targets(part.jobs()).stream().noneMatch(one -> one.namespace().isEmpty());
   }
 

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft.compare;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
@@ -10,7 +11,6 @@ import dev.panopticon.rules.draft.part.Part;
 import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Target;
 import dev.panopticon.rules.draft.split.SharedJobs;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,6 +1,7 @@
 package dev.panopticon.rules.draft.compare;
 
 import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.text.PodNames;
 import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.part.Draft;
@@ -15,7 +16,6 @@ import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Metric;
 import dev.panopticon.rules.draft.site.ServiceCounter;
 import dev.panopticon.rules.draft.site.Target;
-import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import java.util.ArrayList;
 import java.util.Collections;

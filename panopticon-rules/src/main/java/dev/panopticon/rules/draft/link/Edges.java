@@ -1,6 +1,7 @@
 package dev.panopticon.rules.draft.link;
 
 import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.rules.draft.pack.Pack;
@@ -15,7 +16,6 @@ import dev.panopticon.rules.draft.site.Backend;
 import dev.panopticon.rules.draft.site.Copies;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

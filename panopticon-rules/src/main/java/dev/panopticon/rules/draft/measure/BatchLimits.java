@@ -1,6 +1,7 @@
 package dev.panopticon.rules.draft.measure;
 
 import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.draft.pack.Ids;
 import dev.panopticon.rules.draft.part.Draft;
@@ -13,7 +14,6 @@ import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.survey.MetricSearch;
 import dev.panopticon.rules.draft.survey.ServerQueries;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

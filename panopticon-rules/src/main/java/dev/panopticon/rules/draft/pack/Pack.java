@@ -1,7 +1,7 @@
 package dev.panopticon.rules.draft.pack;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.internal.loader.InitHints;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

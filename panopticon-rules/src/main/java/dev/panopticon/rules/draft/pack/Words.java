@@ -1,6 +1,6 @@
 package dev.panopticon.rules.draft.pack;
 
-import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.text.Conventions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -112,7 +112,7 @@ public final class Words {
   public static final List<String> STACK_LABELS =
       Stream.concat(
               Stream.of("stack", "namespace", "kubernetes_namespace", "k8s_namespace_name"),
-              Coverage.TEAM.stream())
+              Conventions.TEAM_LABELS.stream())
           .distinct()
           .toList();
 

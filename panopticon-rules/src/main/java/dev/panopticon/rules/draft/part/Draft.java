@@ -1,10 +1,10 @@
 package dev.panopticon.rules.draft.part;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.draft.pack.Ids;
 import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.pack.Shapes;
 import dev.panopticon.rules.draft.site.Site;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft.part;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.pack.Pack.Parameter;
@@ -8,7 +9,6 @@ import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.JobFacts;
 import dev.panopticon.rules.draft.site.ServiceCounter;
 import dev.panopticon.rules.draft.site.Site;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft.print;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.part.Draft;
@@ -10,7 +11,6 @@ import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.ServiceCounter;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft.print;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.sample.VisibleText;
 import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.pack.Shapes;
@@ -10,7 +11,6 @@ import dev.panopticon.rules.draft.part.Part;
 import dev.panopticon.rules.draft.part.Size;
 import dev.panopticon.rules.draft.part.Value;
 import dev.panopticon.rules.draft.site.Site;
-import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.loader.UnratedJobs;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.LinkedHashMap;

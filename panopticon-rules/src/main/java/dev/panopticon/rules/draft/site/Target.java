@@ -4,6 +4,7 @@ import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.machine.MachineNames;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.text.PodNames;
 import dev.panopticon.rules.draft.pack.Words;
 import java.util.Collection;
@@ -67,7 +68,7 @@ public record Target(Job job, Labels labels, String host, State state) {
 
   /** Returns its namespace; empty if it has none. */
   public String namespace() {
-    return Coverage.first(Coverage.NAMESPACE, labels);
+    return Coverage.first(Conventions.NAMESPACE_LABELS, labels);
   }
 
   /**

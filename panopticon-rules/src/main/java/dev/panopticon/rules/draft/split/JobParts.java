@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft.split;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.pack.Pack.Parameter;
@@ -7,7 +8,6 @@ import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Scrapes;
 import dev.panopticon.rules.draft.site.Target;
 import dev.panopticon.rules.internal.loader.InitHints;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

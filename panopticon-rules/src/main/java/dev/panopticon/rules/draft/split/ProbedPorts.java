@@ -1,11 +1,11 @@
 package dev.panopticon.rules.draft.split;
 
-import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.pack.Pack.Parameter;
 import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Target;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -43,7 +43,9 @@ final class ProbedPorts {
     // In one check, the outage of one team would explain the failed probes of another.
     List<Target> byTeam =
         SharedJobs.splitEach(
-            all, job -> job.stream().anyMatch(isProbe) ? SharedJobs.by(Coverage.TEAM, job) : job);
+            all,
+            job ->
+                job.stream().anyMatch(isProbe) ? SharedJobs.by(Conventions.TEAM_LABELS, job) : job);
     for (List<Target> ofJob : Target.byJob(byTeam)) {
       boolean areProbes = ofJob.stream().anyMatch(isProbe);
       List<Target> ports =

@@ -1,12 +1,8 @@
 package dev.panopticon.rules.draft.split;
 
-import static dev.panopticon.core.evidence.Coverage.APPLICATION;
-import static dev.panopticon.core.evidence.Coverage.COMPONENT;
-import static dev.panopticon.core.evidence.Coverage.NAMESPACE;
-import static dev.panopticon.core.evidence.Coverage.RELEASE;
-
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.rules.draft.pack.Words;
 import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Target;
@@ -42,24 +38,29 @@ public final class SharedJobs {
   /** Returns whether a label may select a part of a job. */
   public static boolean selectsParts(String label) {
     return label.equals(Job.EXPORTED)
-        || NAMESPACE.contains(label)
-        || Coverage.TEAM.contains(label)
+        || Conventions.NAMESPACE_LABELS.contains(label)
+        || Conventions.TEAM_LABELS.contains(label)
         || Workload.selectsPods(label)
         || Coverage.namesApplication(label);
   }
 
   /** Returns the targets of one job, each in the part of the job to which it belongs. */
   List<Target> split(List<Target> targets) {
-    Collection<List<Target>> parts = parts(targets, APPLICATION);
+    Collection<List<Target>> parts = parts(targets, Conventions.APPLICATION_LABELS);
     if (!isShared(targets.get(0).job().label())) {
       return areSeveral(parts) && !areOneSystem(parts) ? flatten(parts) : targets;
     }
     List<Target> all = flatten(parts);
-    for (List<String> labels : List.of(RELEASE, NAMESPACE, COMPONENT)) {
+    for (List<String> labels :
+        List.of(
+            Conventions.RELEASE_LABELS,
+            Conventions.NAMESPACE_LABELS,
+            Conventions.COMPONENT_LABELS)) {
       List<Target> finer = new ArrayList<>();
       for (List<Target> part : Target.byJob(all)) {
         Collection<List<Target>> own = parts(part, labels);
-        boolean isSplit = areSeveral(own) && !(labels.equals(COMPONENT) && areOneSystem(own));
+        boolean isSplit =
+            areSeveral(own) && !(labels.equals(Conventions.COMPONENT_LABELS) && areOneSystem(own));
         finer.addAll(isSplit ? flatten(own) : part);
       }
       all = finer;
@@ -69,7 +70,9 @@ public final class SharedJobs {
 
   /** Splits the pods of a job by namespace: a ServiceMonitor gives all namespaces the same job. */
   static List<Target> byNamespace(List<Target> targets) {
-    return targets.stream().allMatch(Target::isPod) ? by(NAMESPACE, targets) : targets;
+    return targets.stream().allMatch(Target::isPod)
+        ? by(Conventions.NAMESPACE_LABELS, targets)
+        : targets;
   }
 
   /** Adds the namespace to the names that parts of different jobs have in different namespaces. */

@@ -1,7 +1,9 @@
 package dev.panopticon.rules.draft.split;
 
 import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.text.PodNames;
 import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.pack.Words;
@@ -9,7 +11,6 @@ import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.KnownWorkloads;
 import dev.panopticon.rules.draft.site.Scrapes;
 import dev.panopticon.rules.draft.site.Target;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -144,7 +145,8 @@ record WorkloadParts(
       return false;
     }
     boolean isOneApplication =
-        Target.common(both, target -> Coverage.first(Coverage.APPLICATION, target.labels()))
+        Target.common(
+                both, target -> Coverage.first(Conventions.APPLICATION_LABELS, target.labels()))
             .isPresent();
     boolean arePlatforms =
         Collections.disjoint(found, stores) && !systems(one).isEmpty() && !systems(other).isEmpty();

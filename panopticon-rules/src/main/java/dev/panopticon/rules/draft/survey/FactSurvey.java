@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft.survey;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
@@ -16,7 +17,6 @@ import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.JobFacts;
 import dev.panopticon.rules.draft.site.RefusalException;
 import dev.panopticon.rules.draft.site.Target.State;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

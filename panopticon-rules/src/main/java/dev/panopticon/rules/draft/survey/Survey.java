@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft.survey;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.text.Names;
@@ -19,7 +20,6 @@ import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
 import dev.panopticon.rules.draft.survey.PackSelectors.Found;
 import dev.panopticon.rules.internal.loader.InitHints;
-import dev.panopticon.rules.internal.loader.Kind;
 import dev.panopticon.rules.internal.probe.Selectors;
 import java.util.Collections;
 import java.util.HashMap;

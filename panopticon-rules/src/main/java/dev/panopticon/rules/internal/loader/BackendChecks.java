@@ -151,7 +151,7 @@ record BackendChecks(
     proxies.add(
         new Position.Proxy(
             behind.name(), added, interrupted.isEmpty() ? List.of() : unreached, interrupted));
-    Position position = new Position(List.of(), -1, false, proxies);
+    Position position = new Position(List.of(), proxies);
     components.put(
         own.id(),
         service.with(Components.copy(own, checks, own.dependencies()).position(position).build()));

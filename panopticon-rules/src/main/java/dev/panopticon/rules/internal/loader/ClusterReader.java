@@ -11,6 +11,7 @@ import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.text.Durations;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
@@ -171,7 +172,7 @@ final class ClusterReader {
   private static Optional<Query> unreadyPods(
       List<LoadedComponent> components, List<LabelMatcher> where) {
     List<LabelMatcher> ofSite =
-        where.stream().filter(one -> !Coverage.NAMESPACE.contains(one.label())).toList();
+        where.stream().filter(one -> !Conventions.NAMESPACE_LABELS.contains(one.label())).toList();
     return components.stream()
         .filter(
             one ->

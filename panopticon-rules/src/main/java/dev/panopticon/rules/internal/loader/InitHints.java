@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.rules.internal.mapping.MappingReader;

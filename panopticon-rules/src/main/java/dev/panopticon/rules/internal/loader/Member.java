@@ -109,7 +109,7 @@ record Member(Optional<LoadedComponent> loaded, String problem, Map<String, Writ
                     about.links()))
             .displayGroup(read.displayGroup().isEmpty() ? family.id() : read.displayGroup())
             .labels(labels)
-            .position(new Position(stacks, -1, false, read.position().proxies()))
+            .position(new Position(stacks, read.position().proxies()))
             .build());
   }
 

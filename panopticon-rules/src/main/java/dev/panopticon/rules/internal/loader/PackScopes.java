@@ -1,10 +1,10 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -77,7 +77,7 @@ final class PackScopes {
   }
 
   private static boolean isNamespace(LabelMatcher matcher) {
-    return Coverage.NAMESPACE.contains(matcher.label());
+    return Conventions.NAMESPACE_LABELS.contains(matcher.label());
   }
 
   private static boolean uses(Scalar query, String parameter) {

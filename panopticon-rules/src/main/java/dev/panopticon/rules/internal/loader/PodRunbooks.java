@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.text.PodNames;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.yaml.Node;
@@ -33,7 +33,8 @@ record PodRunbooks(String namespace, String workload, boolean isDeployment) {
       return new PodRunbooks(namespace, names.size() == 1 ? names.get(0).toString() : "", false);
     }
     Mapping where = component.section(WhereReader.KEY);
-    String selected = Coverage.NAMESPACE.stream().map(where::text).collect(Collectors.joining());
+    String selected =
+        Conventions.NAMESPACE_LABELS.stream().map(where::text).collect(Collectors.joining());
     if (parameters.get("deployment") instanceof String name
         && name.matches(NAME)
         && parameters.containsKey("deployment_job")) {

@@ -4,9 +4,9 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Impact;
-import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -130,7 +130,7 @@ final class Stacks {
     Set<String> named = new TreeSet<>(member.stacks());
     listed.stream().filter(member.labels()::containsValue).forEach(named::add);
     if (named.isEmpty() && listed.size() > 1) {
-      Coverage.TEAM.stream()
+      Conventions.TEAM_LABELS.stream()
           .flatMap(label -> Stream.ofNullable(member.labels().get(label)))
           .forEach(named::add);
     }

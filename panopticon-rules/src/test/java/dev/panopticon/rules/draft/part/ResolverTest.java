@@ -2,6 +2,7 @@ package dev.panopticon.rules.draft.part;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.rules.draft.pack.Catalogue;
 import dev.panopticon.rules.draft.site.Applications;
@@ -12,7 +13,6 @@ import dev.panopticon.rules.draft.site.KnownWorkloads;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
 import dev.panopticon.rules.draft.site.Target.State;
-import dev.panopticon.rules.internal.loader.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
