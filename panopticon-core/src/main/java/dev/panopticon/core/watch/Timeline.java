@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -122,7 +123,7 @@ public final class Timeline {
    * @throws IllegalArgumentException if there is no snapshot, or {@code atMost} is not positive
    */
   public static Timeline of(Cluster rules, Stream<Snapshot> snapshots, Duration atMost) {
-    TimelineBuilder builder = new TimelineBuilder(rules, atMost, round -> {});
+    TimelineBuilder builder = new TimelineBuilder(rules, atMost, round -> round);
     snapshots.sequential().forEachOrdered(snapshot -> builder.add(rules, snapshot));
     return builder.timeline();
   }
@@ -156,7 +157,28 @@ public final class Timeline {
       Function<Collection<Query>, Stream<Snapshot>> past,
       Duration atMost,
       Consumer<Round> listener) {
-    TimelineBuilder builder = new TimelineBuilder(rules, atMost, listener);
+    return revising(
+        rules,
+        past,
+        atMost,
+        round -> {
+          listener.accept(round);
+          return round;
+        });
+  }
+
+  /**
+   * Builds a timeline whose causes come from the rounds that a function returns, such as those with
+   * their changes looked up.
+   *
+   * @hidden
+   */
+  public static Timeline revising(
+      Cluster rules,
+      Function<Collection<Query>, Stream<Snapshot>> past,
+      Duration atMost,
+      UnaryOperator<Round> reviser) {
+    TimelineBuilder builder = new TimelineBuilder(rules, atMost, reviser);
     NavigableMap<Instant, Cluster> since = new TreeMap<>(Map.of(Instant.MIN, rules));
     Set<Query> queries = new LinkedHashSet<>(rules.queries());
     rules.discovery().stream()

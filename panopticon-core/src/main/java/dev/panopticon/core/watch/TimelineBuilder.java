@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Builds a timeline from one snapshot after the other. Its memory grows only with the transitions.
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 final class TimelineBuilder {
   private final Cluster rules;
   private final Duration atMost;
-  private final Consumer<Round> listener;
+  private final UnaryOperator<Round> reviser;
   private final List<History.Entry> transitions = new ArrayList<>();
   private final Map<Subject, CourseBuilder> builders = new LinkedHashMap<>();
   private final ClusterIncidents ofCluster = new ClusterIncidents();
@@ -33,14 +33,14 @@ final class TimelineBuilder {
   private long snapshots;
   private long ignored;
 
-  TimelineBuilder(Cluster rules, Duration atMost, Consumer<Round> listener) {
+  TimelineBuilder(Cluster rules, Duration atMost, UnaryOperator<Round> reviser) {
     if (atMost.isZero() || atMost.isNegative()) {
       throw new IllegalArgumentException(
           "a snapshot must cover some time, was " + Durations.print(atMost));
     }
     this.rules = rules;
     this.atMost = atMost;
-    this.listener = listener;
+    this.reviser = reviser;
   }
 
   void add(Cluster cluster, Snapshot snapshot) {
@@ -54,8 +54,7 @@ final class TimelineBuilder {
     first = first.or(() -> Optional.of(at));
     state = round.get().state();
     snapshots++;
-    listener.accept(round.get());
-    ofCluster.add(round.get().status(), at, unseen);
+    ofCluster.add(reviser.apply(round.get()).status(), at, unseen);
     round
         .get()
         .transitions()

@@ -188,7 +188,7 @@ final class ReplayCommand implements Callable<Integer> {
     try (ProgressBar progress = ProgressBar.of(shell, first, last)) {
       progress.reach(first);
       StatusTracker changes = StatusTracker.create();
-      return Timeline.discovering(
+      return Timeline.revising(
           cluster,
           queries ->
               prometheus
@@ -196,7 +196,11 @@ final class ReplayCommand implements Callable<Integer> {
                   .snapshots(queries)
                   .peek(snapshot -> note(snapshot, progress)),
           step,
-          round -> listener.accept(changes.lookUpChanges(round, prometheus, () -> false)));
+          tracked -> {
+            Round round = changes.lookUpChanges(tracked, prometheus, () -> false);
+            listener.accept(round);
+            return round;
+          });
     }
   }
 
