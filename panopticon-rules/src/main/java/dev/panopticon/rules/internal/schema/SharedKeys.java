@@ -98,7 +98,7 @@ final class SharedKeys {
             "for",
             Notation.DURATION,
             "0",
-            "How long a worse rating must last before it takes effect."),
+            "How long a worse rating must last before it takes effect. A check that fails most of the time also takes effect."),
         Key.optional(
             "recover-for",
             Notation.DURATION,
