@@ -1,5 +1,6 @@
 package dev.panopticon.core.watch;
 
+import java.util.Collections;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.CheckStatus.Evidence;
@@ -29,7 +30,9 @@ import java.util.Optional;
  */
 record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
 
-  /** The first rating of a check has no history: it takes effect at once. */
+  private static final Duration MAX_JITTER = Duration.ofMillis(250);
+
+/** The first rating of a check has no history: it takes effect at once. */
   static HoldTimeFilter first(CheckStatus raw, Instant at) {
     CheckMemory memory =
         new CheckMemory(
@@ -190,7 +193,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     for (Map.Entry<Rating, Instant> entry : standing.entrySet()) {
       boolean isWorse = entry.getKey().isWorseThan(inEffect);
       Duration hold = isWorse ? times.worse() : times.better();
-      if (Duration.between(entry.getValue(), at).compareTo(hold) >= 0) {
+      if (hasLasted(Duration.between(entry.getValue(), at), hold)) {
         farthest =
             isWorse
                 ? Rating.worst(farthest, entry.getKey())
@@ -200,7 +203,13 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     return farthest;
   }
 
-  private static String why(
+  /** Rounds begin a few milliseconds early or late, which must not cost a whole further round. */
+private static boolean hasLasted(Duration time, Duration hold) {
+Duration jitter = Collections.min(List.of(hold.dividedBy(100), MAX_JITTER));
+return time.plus(jitter).compareTo(hold) >= 0;
+}
+
+private static String why(
       Rating now, CheckMemory memory, Optional<Known> standIn, CheckStatus raw, Instant at) {
     HoldTimes times = raw.check().holdTimes();
     Rating measured = memory.measured();
