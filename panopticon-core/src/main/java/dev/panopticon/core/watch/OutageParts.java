@@ -150,11 +150,11 @@ record OutageParts(TrackerState before, ClusterStatus status) {
             : outage.check().isUp()
                 && wasCritical
                 && part.check().idle().isPresent()
-                && part.rating() == silent.standing().rating();
+                ;
+boolean beganInIt = !isOver || (part.rating() == silent.standing().rating() && !silent.standing().since().isAfter(end));
     return isOfOutage
         && !weight(part).isWorseThan(failed.rating())
-        && !silent.standing().rating().isHealthy()
-        && !silent.standing().since().isAfter(end)
+        && beganInIt
         && status.at().isBefore(end.plus(REFILL_TIME));
   }
 
