@@ -1,6 +1,5 @@
 package dev.panopticon.core.watch;
 
-import java.util.Collections;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.CheckStatus.Evidence;
@@ -16,6 +15,7 @@ import dev.panopticon.core.watch.TrackerState.Known;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +32,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
 
   private static final Duration MAX_JITTER = Duration.ofMillis(250);
 
-/** The first rating of a check has no history: it takes effect at once. */
+  /** The first rating of a check has no history: it takes effect at once. */
   static HoldTimeFilter first(CheckStatus raw, Instant at) {
     CheckMemory memory =
         new CheckMemory(
@@ -204,12 +204,12 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
   }
 
   /** Rounds begin a few milliseconds early or late, which must not cost a whole further round. */
-private static boolean hasLasted(Duration time, Duration hold) {
-Duration jitter = Collections.min(List.of(hold.dividedBy(100), MAX_JITTER));
-return time.plus(jitter).compareTo(hold) >= 0;
-}
+  private static boolean hasLasted(Duration time, Duration hold) {
+    Duration jitter = Collections.min(List.of(hold.dividedBy(100), MAX_JITTER));
+    return time.plus(jitter).compareTo(hold) >= 0;
+  }
 
-private static String why(
+  private static String why(
       Rating now, CheckMemory memory, Optional<Known> standIn, CheckStatus raw, Instant at) {
     HoldTimes times = raw.check().holdTimes();
     Rating measured = memory.measured();

@@ -147,11 +147,11 @@ record OutageParts(TrackerState before, ClusterStatus status) {
     boolean isOfOutage =
         isOnlySilent(part)
             ? Signs.isLiveness(outage.check()) || wasCritical
-            : outage.check().isUp()
-                && wasCritical
-                && part.check().idle().isPresent()
-                ;
-boolean beganInIt = !isOver || (part.rating() == silent.standing().rating() && !silent.standing().since().isAfter(end));
+            : outage.check().isUp() && wasCritical && part.check().idle().isPresent();
+    boolean beganInIt =
+        !isOver
+            || (part.rating() == silent.standing().rating()
+                && !silent.standing().since().isAfter(end));
     return isOfOutage
         && !weight(part).isWorseThan(failed.rating())
         && beganInIt

@@ -134,8 +134,11 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
       List<Instant> streak = entry.getValue();
       if (streak.size() >= RETURNED_TWICE
           && at.isBefore(streak.get(1).plus(holdTime.multipliedBy(HOLD_TIMES_TO_RETURN)))) {
-        boolean isDue = !isPaused(streak) && lead(streak, at).compareTo(holdTime) >= 0;
-        if (isDue || !entry.getKey().isWorseThan(inEffect)) {
+        // A failed query has hidden the rating, but has not ended the streak.
+        boolean wasHidden = inEffect == Rating.UNKNOWN;
+        boolean isDue =
+            (wasHidden || !isPaused(streak)) && lead(streak, at).compareTo(holdTime) >= 0;
+        if (isDue || (!wasHidden && !entry.getKey().isWorseThan(inEffect))) {
           worst = Rating.worst(worst, entry.getKey());
         }
       }

@@ -95,7 +95,8 @@ final class ReferenceTracker {
         && times.better().isZero()
         && failures >= 3
         && age(ends.get(failures - 3), last(at)).toMillis() < 10 * hold
-        && (last(inEffect) == Rating.CRITICAL || (failed && lead >= hold));
+        && (last(inEffect) == Rating.CRITICAL
+            || ((failed || last(inEffect) == Rating.UNKNOWN) && lead >= hold));
   }
 
   private Rating hold(Instant now) {

@@ -322,16 +322,19 @@ class StatusTrackerTest {
     assertThat(round.status().rating()).isEqualTo(Rating.HEALTHY);
   }
 
-@Test
-void roundThatIsAMillisecondEarly_stillEndsTheHoldTime() {
-Cluster cluster = Given.single(Given.times(60, 0, 0, 0));
-StatusTracker early = StatusTracker.create();
-early.track(cluster, Given.single(0, "healthy"));
-Snapshot failing = Given.single(15, "critical");
-early.track(cluster, failing);
+  @Test
+  void roundThatIsAMillisecondEarly_stillEndsTheHoldTime() {
+    Cluster cluster = Given.single(Given.times(60, 0, 0, 0));
+    StatusTracker early = StatusTracker.create();
+    early.track(cluster, Given.single(0, "healthy"));
+    Snapshot failing = Given.single(15, "critical");
+    early.track(cluster, failing);
 
-Round round = early.track(cluster, new Snapshot(Given.at(75).minusMillis(1), failing.answers())).orElseThrow();
+    Round round =
+        early
+            .track(cluster, new Snapshot(Given.at(75).minusMillis(1), failing.answers()))
+            .orElseThrow();
 
-assertThat(round.status().rating()).isEqualTo(Rating.CRITICAL);
-}
+    assertThat(round.status().rating()).isEqualTo(Rating.CRITICAL);
+  }
 }

@@ -25,6 +25,7 @@ class StreaksTest {
   @CsvSource({
     "three failures in four,   .ccc.ccc.ccc.ccc.........., .........ccccccccccccccc..",
     "two in three,             .cc.cc.cc.cc.cc.c,          ...........cccccc",
+    "a pass after a timeout,   .ccc.ccc.ccc.cc?.ccc,       .........ccccccucccc",
     "every other round,        .c.c.c.c.c.c.c.c.c.c,       ....................",
     "two restarts,             .cccc.cccc..,               ............",
     "three that are far apart, .ccc....ccc....ccc.,        ...................",

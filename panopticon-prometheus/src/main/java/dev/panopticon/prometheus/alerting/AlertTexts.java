@@ -130,8 +130,12 @@ final class AlertTexts {
     // A dependency may have given the component this rating long before its own fault began.
     Instant rated = tracked.standing().since();
     // An outage that a gap has hidden is late already. Alertmanager does not delay an old alert.
-boolean wasHidden = severity == Rating.CRITICAL && tracked.before().filter(before -> before.rating() == Rating.UNKNOWN).isPresent();
-return start.or(() -> component.since().filter(since -> wasHidden || rated.isBefore(since))).orElse(rated);
+    boolean wasHidden =
+        severity == Rating.CRITICAL
+            && tracked.before().filter(before -> before.rating() == Rating.UNKNOWN).isPresent();
+    return start
+        .or(() -> component.since().filter(since -> wasHidden || rated.isBefore(since)))
+        .orElse(rated);
   }
 
   /** An alert for a lesser or an ended fault must not describe the component's current rating. */
