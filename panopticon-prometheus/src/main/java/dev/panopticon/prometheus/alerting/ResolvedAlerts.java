@@ -27,7 +27,8 @@ final class ResolvedAlerts {
     for (CheckStatus check : status.component(id).map(ComponentStatus::checks).orElse(List.of())) {
       if (alert.evidence().has(check) || reported.contains(check.check().id())) {
         checks.put(check.check().id(), new AlertEvidence.Finding(check.rating(), false));
-        reasons.add(check.toString());
+        reasons.add(
+            check.rating().isHealthy() ? check.check().id() + " passes again" : check.toString());
       }
     }
     String summary = summary(id, status);

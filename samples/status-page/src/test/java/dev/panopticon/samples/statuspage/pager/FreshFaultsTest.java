@@ -122,7 +122,7 @@ class FreshFaultsTest {
         .isEqualTo(last("store", "summary"))
         .startsWith("It is over: store");
     assertThat(last("store", "checks")).isEqualTo("answers is healthy");
-    assertThat(last("store", "explanation")).startsWith("answers is healthy: 2 of 2");
+    assertThat(last("store", "explanation")).isEqualTo("answers passes again");
   }
 
   @Test
