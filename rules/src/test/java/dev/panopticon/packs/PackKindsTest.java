@@ -3,6 +3,7 @@ package dev.panopticon.packs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.RuleFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,5 +48,27 @@ class PackKindsTest {
     Cluster cluster = RuleFiles.load(Files.writeString(folder.resolve("cluster.yaml"), rules));
 
     assertThat(cluster.component("web").orElseThrow().dependencies()).hasSize(guesses);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"etcd, PLATFORM", "ledger, UNKNOWN"})
+  void packOfASystem_withoutAKind_isNoDispensableStore(String id, Kind kind, @TempDir Path folder)
+      throws IOException {
+    Files.writeString(
+        folder.resolve("copy.yaml"),
+        Files.readString(Path.of("etcd.yaml"))
+            .replace("init: { kind: platform }", "")
+            .replace("component: etcd", "component: " + id));
+    String rules =
+        """
+    panopticon: 1
+    cluster: site
+    components:
+      other: { stack: a, extends: copy.yaml, with: { etcd_members: 3 } }
+    """;
+
+    Cluster cluster = RuleFiles.load(Files.writeString(folder.resolve("cluster.yaml"), rules));
+
+    assertThat(cluster.components().get(0).position().kind()).isEqualTo(kind);
   }
 }

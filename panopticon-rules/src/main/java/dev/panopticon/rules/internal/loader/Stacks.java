@@ -8,6 +8,9 @@ import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.text.Conventions;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
+import dev.panopticon.rules.internal.loader.source.ExtendedFile;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.problem.Code;
@@ -115,7 +118,9 @@ final class Stacks {
             .isPresent();
     return new Part(
         component,
-        hints.oneOf("kind", List.of(Kind.values())).orElseGet(() -> defaultKind(component)),
+        hints
+            .oneOf("kind", List.of(Kind.values()))
+            .orElseGet(() -> defaultKind(component, loaded.source())),
         hints.flag("used-by-pods", false),
         isInherited && !stacks.isEmpty() ? ofMember(component, stacks) : stacks,
         family.isPresent(),
@@ -138,11 +143,28 @@ final class Stacks {
     return isShared ? List.of(Position.ALL) : named.isEmpty() ? listed : List.copyOf(named);
   }
 
-  private static Kind defaultKind(Component component) {
-    if (component.representsMachines()) {
+  /**
+   * A pack that finds its job by a metric describes a whole system. If it states no kind, nothing
+   * shows that users can do without that system. The shipped packs stated none for a platform, and
+   * their older copies still do not.
+   */
+  private static Kind defaultKind(Component component, ComponentSource source) {
+    boolean isOfSystem =
+        source.map().section("parameters").stream()
+            .anyMatch(
+                parameter -> parameter.value() instanceof Mapping keys && keys.has("found-by"));
+    boolean isOlderCopy =
+        isOfSystem
+            && Stream.concat(
+                    Stream.of(source.map()), source.bases().stream().map(ExtendedFile::keys))
+                .anyMatch(keys -> ShippedPacks.hasId(keys.text("component")));
+    if (component.representsMachines() || isOlderCopy) {
       return Kind.PLATFORM;
     }
-    return component.checks().stream().anyMatch(Check::isSymptom) ? Kind.SERVICE : Kind.STORE;
+    if (component.checks().stream().anyMatch(Check::isSymptom)) {
+      return Kind.SERVICE;
+    }
+    return isOfSystem ? Kind.UNKNOWN : Kind.STORE;
   }
 
   private Component complete(Part part) {

@@ -215,7 +215,7 @@ final class ComponentKeys {
             "`platform`",
             "The part that the system plays in serving requests. Dependencies are guessed from it. "
                 + "A component without this key is a service if it has a symptom, "
-                + "and otherwise a store."),
+                + "and otherwise a store, or `unknown` if its pack has `found-by`."),
         Key.optional("id", Notation.TEXT, "the pack's `component`", "The id of the component."),
         Key.optional(
             "adds-to",

@@ -40,6 +40,11 @@ public final class ShippedPacks {
     return KNOWN.get(source, ShippedPacks::find);
   }
 
+  /** Returns whether a shipped pack has this id, which its copies keep. */
+  public static boolean hasId(String id) {
+    return NAMES.contains(id + ".yaml");
+  }
+
   private static Optional<String> find(Source source) {
     List<String> lines =
         significant(IntStream.rangeClosed(1, source.lineCount()).mapToObj(source::line));
