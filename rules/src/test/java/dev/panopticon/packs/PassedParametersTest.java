@@ -104,6 +104,24 @@ class PassedParametersTest {
     assertThat(limits(named("latency", checks)).healthy()).isEqualTo(3);
   }
 
+  @Test
+  void limit_thatIsAlsoSetUnderItsPassedName_isReported() throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("cluster.yaml"),
+            """
+    panopticon: 1
+    cluster: site
+    components:
+      shop:
+        extends: classpath:http-service.yaml
+        with: { http_job: shop, http_instances: 1, http_latency: 1, service_latency: 9 }
+    """);
+
+    assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH))
+        .anyMatch(problem -> problem.message().contains("'http_latency' is not used"));
+  }
+
   private List<Check> load(String top, String packs, String with, String rest) throws IOException {
     Path file =
         Files.writeString(

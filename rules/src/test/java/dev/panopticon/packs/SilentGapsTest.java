@@ -64,7 +64,7 @@ class SilentGapsTest {
                 "old: { jobs: old, enabled: false }"));
 
     assertThat(cluster.evaluate(source("a 1")))
-        .hasToString("site is healthy. Not measured: till is switched off for lack of metrics.");
+        .hasToString("site is healthy. Not measured: till is marked as `unmeasured`.");
   }
 
   @ParameterizedTest
@@ -107,7 +107,9 @@ class SilentGapsTest {
     "main, mian, true",
     "payments, payment, true",
     "billing, Billing, true",
+    "main, al, true",
     "main, search, false",
+    "main, mail, false",
     "team-a, team-b, false",
     "shop1, shop2, false"
   })

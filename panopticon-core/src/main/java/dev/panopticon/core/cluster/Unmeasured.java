@@ -59,8 +59,17 @@ final class Unmeasured {
     }
     List<String> off = new ArrayList<>();
     List<String> measurable = new ArrayList<>();
+    List<String> marked = new ArrayList<>();
     for (SwitchedOff one : status.cluster().coverage().switchedOff()) {
-      (one.hasMetrics(status.scenario().snapshot()) ? measurable : off).add(one.path());
+      if (one.needed().isEmpty()) {
+        marked.add(one.path());
+      } else {
+        (one.hasMetrics(status.scenario().snapshot()) ? measurable : off).add(one.path());
+      }
+    }
+    if (!marked.isEmpty()) {
+      clauses.add(
+          names(marked) + Text.plural(marked.size(), " is", " are") + " marked as `unmeasured`");
     }
     if (!measurable.isEmpty()) {
       clauses.add(

@@ -5,6 +5,7 @@ import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.QueryLocation;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Notes;
@@ -48,12 +49,18 @@ final class DuplicateQueryLint implements CheckLint {
             new Asked(all, rules.voters().by(), rules.holdTimes(), rules.combination()),
             new First(check.path(), place));
     if (first != null && !(isUp(all) && !first.isIn(check.component().id()))) {
-      check.report(
-          Code.SHARED_QUERY,
-          place,
-          "'%s' and '%s' have the same query, so one fault is reported twice; merge the checks, or distinguish them by a label"
-              .formatted(first.path(), check.path()),
-          Notes.related(first.place(), "the same query is here"));
+      // Two service packs of one component both have the check on restarts.
+      boolean isRepeated =
+          first.isIn(check.component().id())
+              && first.place().equals(place)
+              && ShippedPacks.contain(place);
+      (isRepeated ? check.findings().muted() : check.findings())
+          .add(
+              Code.SHARED_QUERY,
+              place,
+              "'%s' and '%s' have the same query, so one fault is reported twice; merge the checks, or distinguish them by a label"
+                  .formatted(first.path(), check.path()),
+              Notes.related(first.place(), "the same query is here"));
     }
   }
 

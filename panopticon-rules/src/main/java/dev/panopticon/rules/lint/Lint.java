@@ -5,6 +5,7 @@ import dev.panopticon.rules.internal.loader.ClusterLoader;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.suppress.Suppressions;
 import dev.panopticon.rules.problem.Code;
@@ -73,7 +74,11 @@ public final class Lint {
     } catch (Problems.Ended limitExceeded) {
       // The warnings up to the limit are enough.
     }
-    return problems.sorted().stream().filter(one -> HIDING_FAULTS.contains(one.code())).toList();
+    return problems.sorted().stream()
+        .filter(one -> HIDING_FAULTS.contains(one.code()))
+        // An override may leave a parameter of a pack unused, which hides nothing.
+        .filter(one -> one.code() != Code.UNUSED_PARAMETER || !ShippedPacks.contain(one.place()))
+        .toList();
   }
 
   /**

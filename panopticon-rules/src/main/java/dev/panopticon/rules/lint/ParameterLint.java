@@ -11,8 +11,10 @@ import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.lint.Lint.LintedCluster;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Notes;
+import dev.panopticon.rules.problem.Place;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,12 +44,13 @@ record ParameterLint(LintedCluster cluster) {
         // `voters`. What is dropped may have used parameters.
         used.addNames(declaredElsewhere(parameters, component));
       }
-      inspect(parameters, used, cluster.findings(component));
+      inspect(parameters, component.parameters().places(), used, cluster.findings(component));
       declared.addAll(parameters.keys());
     }
     shadowed(inCluster);
     inspect(
         cluster.loaded().root().section("parameters"),
+        Map.of(),
         inCluster.addNames(declared),
         cluster.findings());
   }
@@ -88,12 +91,18 @@ record ParameterLint(LintedCluster cluster) {
         .collect(Collectors.toSet());
   }
 
-  private void inspect(Mapping parameters, ParameterReferences used, Findings findings) {
+  private void inspect(
+      Mapping parameters, Map<String, Place> values, ParameterReferences used, Findings findings) {
     for (Entry entry : parameters) {
       String name = entry.name();
       if (!used.contains(name)) {
-        // An override may leave a parameter of a shipped pack unused.
-        (ShippedPacks.contain(entry.key().place()) ? findings.muted() : findings)
+        // An override may leave a parameter of a shipped pack unused, but not one that the user has
+        // set.
+        Place declared = entry.key().place();
+        boolean isHarmless =
+            ShippedPacks.contain(declared)
+                && ShippedPacks.contain(values.getOrDefault(name, declared));
+        (isHarmless ? findings.muted() : findings)
             .add(
                 Code.UNUSED_PARAMETER,
                 entry.key().place(),

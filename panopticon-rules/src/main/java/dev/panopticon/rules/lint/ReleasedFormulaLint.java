@@ -51,7 +51,8 @@ final class ReleasedFormulaLint implements CheckLint {
 
   /**
    * Returns the query of a complete check that has the id of an inherited one, but seems unrelated
-   * to it: it does not keep the title of a shipped check, or the pack does not know its metrics.
+   * to it. The signs are that it does not keep the title, and that the pack does not know its
+   * metrics. One is enough for a shipped pack, whose ids its author may never have seen.
    */
   private static Optional<Place> replacingQuery(LintedCheck check) {
     Source pack = check.loaded().id().place().source();
@@ -70,18 +71,23 @@ final class ReleasedFormulaLint implements CheckLint {
       return Optional.empty();
     }
     boolean lacksTitle =
-        check.map().get("title").filter(title -> title.place().source().equals(pack)).isEmpty()
-            && ShippedPacks.nameOf(pack).isPresent();
+        check.map().get("title").filter(title -> title.place().source().equals(pack)).isEmpty();
+    boolean isShipped = ShippedPacks.nameOf(pack).isPresent();
     return QueryLocation.of(check.loaded()).stream()
         .findFirst()
         .filter(query -> query.place().source().equals(check.place("healthy").source()))
         .filter(
             query ->
-                lacksTitle
-                    || Queries.selectors(query.query().text()).stream()
-                        .flatMap(selector -> selector.name().stream())
-                        .noneMatch(metric -> mentions(pack, metric)))
+                isShipped
+                    ? lacksTitle || isForeign(query, pack)
+                    : lacksTitle && isForeign(query, pack))
         .map(QueryLocation::place);
+  }
+
+  private static boolean isForeign(QueryLocation query, Source pack) {
+    return Queries.selectors(query.query().text()).stream()
+        .flatMap(selector -> selector.name().stream())
+        .noneMatch(metric -> mentions(pack, metric));
   }
 
   private static boolean mentions(Source pack, String metric) {

@@ -15,8 +15,10 @@ import java.util.stream.Stream;
 
 /** Finds a component that is alone in its stack because the name is mistyped. */
 record StackLint(LintedCluster cluster) {
+  private static final int MAX_SHORT_WORD = 5;
+
   void inspect() {
-    Map<String, Integer> sizes = new TreeMap<>();
+    Map<String, Integer> sizes = new TreeMap<>(Map.of("all", 0));
     cluster.components().stream()
         .flatMap(StackLint::stacks)
         .forEach(name -> sizes.merge(name.text(), 1, Integer::sum));
@@ -60,7 +62,16 @@ record StackLint(LintedCluster cluster) {
             all.stream()
                 .filter(other -> other.length() > 2 && !stem(other).equals(stem(stack)))
                 .toList())
-        .filter(other -> other.equalsIgnoreCase(stack) || Text.editDistance(stack, other, 1) <= 1);
+        .filter(other -> other.equalsIgnoreCase(stack) || isSlip(stack, other));
+  }
+
+  /** One other letter makes another short word, as in mail and main. */
+  private static boolean isSlip(String stack, String other) {
+    boolean isOtherWord =
+        stack.length() == other.length()
+            && stack.length() <= MAX_SHORT_WORD
+            && stack.chars().sum() != other.chars().sum();
+    return !isOtherWord && Text.editDistance(stack, other, 1) <= 1;
   }
 
   private static String stem(String name) {
