@@ -96,6 +96,8 @@ final class ClusterExplanation {
                     && (one.isRecovering() || one.troubled().stream().anyMatch(Signs::isOwn)));
     checked.ifPresentOrElse(
         this::checks, () -> cause.reasons().forEach(reason -> line("  " + reason)));
+    root.flatMap(ComponentStatus::failingHost)
+        .ifPresent(host -> line("  its calls to " + host + " fail"));
   }
 
   private static String since(ComponentStatus root) {

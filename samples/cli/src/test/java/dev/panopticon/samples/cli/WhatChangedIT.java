@@ -223,12 +223,14 @@ class WhatChangedIT {
             });
     write.sendTo(prometheus.uri());
 
-    String sentence = source.lookBack(cluster.evaluate(source)).causes().get(0).sentence();
+    ClusterStatus status = source.lookBack(cluster.evaluate(source));
+    String sentence = status.causes().get(0).sentence();
 
     if (host.isEmpty()) {
       assertThat(sentence).doesNotContain("its calls");
     } else {
       assertThat(sentence).endsWith("; its calls to " + host + " fail.");
+      assertThat(status.explain()).contains("its calls to " + host);
     }
   }
 
