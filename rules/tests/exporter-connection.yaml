@@ -1,6 +1,7 @@
 panopticon-tests: 1
 rules: ../exporter-connection.yaml
 samples: |
+  ldap_up{job="ldap",instance="d:9330"} 1
   ldap_up{job="ldap",instance="a:9330"} 1
   ldap_up{job="ldap",instance="b:9330"} 1
   ldap_up{job="other",instance="c:9330"} 0
@@ -34,3 +35,7 @@ tests:
   everyday event, another job fails:
     parameters: *own
     expect: { cluster: healthy }
+  only one of three is left:
+    parameters: *own
+    set: { 'ldap_up{instance=~"[ab].*"}': 0 }
+    expect: { cluster: warning }

@@ -43,3 +43,7 @@ tests:
     parameters: *own
     set: { up: 0 }
     expect: { cluster: unknown }
+  kube-state-metrics is gone:
+    parameters: *own
+    remove: up
+    expect: { kubernetes-namesakes/up: unknown }

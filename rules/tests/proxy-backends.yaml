@@ -1,6 +1,7 @@
 panopticon-tests: 1
 rules: ../proxy-backends.yaml
 samples: |
+  gate_backend_up{job="gate",instance="a:80",backend="blog"} 1
   gate_backend_up{job="gate",instance="a:80",backend="shop"} 1
   gate_backend_up{job="gate",instance="b:80",backend="shop"} 1
   gate_backend_up{job="gate",instance="a:80",backend="wiki"} 2
@@ -36,3 +37,12 @@ tests:
     parameters: *own
     set: { 'gate_backend_up{instance="b:80"}': 0 }
     expect: { cluster: healthy }
+  users are affected without a backend:
+    parameters: *own
+    set: { gate_backend_up: 0 }
+    expect: { cluster: critical }
+    service: { proxy-backends: failing }
+  only one of three is left:
+    parameters: *own
+    set: { 'gate_backend_up{backend=~"shop|wiki"}': 0 }
+    expect: { cluster: warning }

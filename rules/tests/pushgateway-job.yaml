@@ -4,6 +4,7 @@ answer:
   pushgateway-job/last-push: |
     age{instance="a"} 60
     age{instance="b"} 60
+    age{instance="c"} 60
 tests:
   outage, no group pushes:
     parameters: &own { push_job: backup }
@@ -28,3 +29,7 @@ tests:
     parameters: *own
     remove: '{instance="a"}'
     expect: { cluster: healthy }
+  only one of three is left:
+    parameters: *own
+    set: { 'age{instance=~"a|b"}': 200000 }
+    expect: { cluster: warning }

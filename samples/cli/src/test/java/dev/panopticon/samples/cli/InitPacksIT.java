@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
-import dev.panopticon.rules.draft.RulePack;
+import dev.panopticon.rules.draft.pack.Catalogue;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.RemoteWrite;
@@ -88,9 +88,9 @@ class InitPacksIT {
   }
 
   static Stream<String> basePacks() {
-    return RulePack.all().stream()
-        .filter(pack -> !pack.component().isEmpty())
-        .map(RulePack::file)
+    return Catalogue.read().packs().stream()
+        .filter(pack -> !pack.about().component().isEmpty() && !pack.suitsAnyJob())
+        .map(pack -> pack.about().file())
         .filter(file -> !file.endsWith("-trends.yaml") && !NOT_FOUND.contains(file))
         .filter(file -> TestSize.includes(file, 10));
   }

@@ -61,7 +61,7 @@ class ManagedServicesIT {
 
       assertThat(run.out())
           .as(run.err())
-          .contains(": WARNING at ", "cache fails on n3")
+          .contains(": WARNING at ", "cache does not answer its exporter on n3")
           .doesNotContain("remark");
       assertThat(run.out() + run.err() + Files.readString(folder.resolve("cluster.yaml")))
           .contains("redis_up")
