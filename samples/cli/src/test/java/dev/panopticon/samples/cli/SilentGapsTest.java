@@ -1,4 +1,4 @@
-package dev.panopticon.packs;
+package dev.panopticon.samples.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
