@@ -18,4 +18,21 @@ public final class ExcusedTargets {
     Matcher parts = FILTERED.matcher(query);
     return parts.matches() ? parts.group(1) : query;
   }
+
+  /**
+   * Like {@link #withoutFilter}, but also for an excuse that may leave out targets that are up, as
+   * a user can write it.
+   */
+  public static String withoutAnyExcuse(String query) {
+    String plain = withoutFilter(query);
+    if (plain.startsWith("up{")
+        && plain.contains("} unless (")
+        && PromqlParser.tryParse(plain).orElse(null) instanceof PromqlExpression.Binary unless
+        && unless.operator().equals("unless")
+        && unless.matching().isEmpty()
+        && unless.left() instanceof PromqlExpression.Selector targets) {
+      return plain.substring(0, targets.end());
+    }
+    return plain;
+  }
 }

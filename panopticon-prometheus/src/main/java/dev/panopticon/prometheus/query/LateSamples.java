@@ -256,7 +256,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
       for (Query query : cluster.queries()) {
         Set<String> jobs = cluster.of(query);
         deciding.merge(
-            ExcusedTargets.withoutFilter(query.text()),
+            ExcusedTargets.withoutAnyExcuse(query.text()),
             jobs.isEmpty() ? ofCluster : freshest(jobs).orElse(""),
             BinaryOperator.minBy(byFreshness()));
       }
@@ -355,7 +355,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
   private String deciding(Query query) {
     return deciding.isEmpty()
         ? ""
-        : deciding.getOrDefault(ExcusedTargets.withoutFilter(query.text()), "");
+        : deciding.getOrDefault(ExcusedTargets.withoutAnyExcuse(query.text()), "");
   }
 
   private Instant newest(String job) {

@@ -28,7 +28,7 @@ final class UnansweredExcuses {
     answers.forEach(
         (query, answer) -> {
           if (answer instanceof Answer.Failed && ScrapedJobs.mayBeUp(query)) {
-            String selector = ExcusedTargets.withoutFilter(query.text());
+            String selector = ExcusedTargets.withoutAnyExcuse(query.text());
             if (!selector.equals(query.text())) {
               plain.put(query, Query.of(selector));
             }
@@ -40,7 +40,7 @@ final class UnansweredExcuses {
           (query, selector) -> {
             if (all.get(selector) instanceof Answer.Samples targets
                 && answers.get(query) instanceof Answer.Failed failed) {
-              answers.put(query, instead(failed, targets));
+              answers.put(query, instead(query, failed, targets));
             }
           });
     }
@@ -48,10 +48,11 @@ final class UnansweredExcuses {
   }
 
   /** A mistake in the excuse stays visible for as long as it hides no fault. */
-  private static Answer instead(Answer.Failed failed, Answer.Samples targets) {
+  private static Answer instead(Query query, Answer.Failed failed, Answer.Samples targets) {
     if (!targets.samples().isEmpty()
         && targets.samples().stream().allMatch(sample -> sample.value() != 0)) {
-      return failed.isWrongQuery() ? failed : targets;
+      boolean mayExcuseAny = ExcusedTargets.withoutFilter(query.text()).equals(query.text());
+      return failed.isWrongQuery() || mayExcuseAny ? failed : targets;
     }
     List<String> warnings = new ArrayList<>(targets.warnings());
     warnings.add(WARNING + failed.cause());

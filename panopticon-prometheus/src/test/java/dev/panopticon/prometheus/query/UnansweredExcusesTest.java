@@ -45,13 +45,25 @@ class UnansweredExcusesTest {
     assertThat(ask(TIMEOUT, Answer.failed("refused"))).isEqualTo(TIMEOUT);
   }
 
+  @Test
+  void failedExcuseOfAUser_onlyGivesWayToATargetThatIsDown() {
+    Query own = Query.of(PLAIN.text() + " unless (up and on (instance) max_over_time(asleep[5m]))");
+
+    assertThat(ask(own, TIMEOUT, up(0))).isInstanceOf(Answer.Samples.class);
+    assertThat(ask(own, TIMEOUT, up(1))).isEqualTo(TIMEOUT);
+  }
+
   private static Answer up(int value) {
     return Answer.of(Sample.of(Labels.of("up", "job", "mail"), value));
   }
 
   private static Answer ask(Answer excused, Answer plain) {
-    Map<Query, Answer> server = Map.of(EXCUSED, excused, PLAIN, plain);
-    return UnansweredExcuses.ask(asked -> AnswerMaps.of(asked, server::get), Set.of(EXCUSED))
-        .get(EXCUSED);
+    return ask(EXCUSED, excused, plain);
+  }
+
+  private static Answer ask(Query query, Answer excused, Answer plain) {
+    Map<Query, Answer> server = Map.of(query, excused, PLAIN, plain);
+    return UnansweredExcuses.ask(asked -> AnswerMaps.of(asked, server::get), Set.of(query))
+        .get(query);
   }
 }
