@@ -59,7 +59,9 @@ class ExportsTest {
                 Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
             tuple("dev.panopticon.core.machine", Set.of("dev.panopticon.rules")),
             tuple("dev.panopticon.core.pairing", Set.of("dev.panopticon.rules")),
-            tuple("dev.panopticon.core.plan", Set.of("dev.panopticon.prometheus")),
+            tuple(
+                "dev.panopticon.core.plan",
+                Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
             tuple(
                 "dev.panopticon.core.traffic",
                 Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),

@@ -89,7 +89,7 @@ class JavadocExamplesTest {
     }
 
     default void lookingBack(Cluster cluster, PrometheusSource source) {
-      ClusterStatus status = source.lookBack(cluster.evaluate(source.fetch(cluster.queries())));
+      ClusterStatus status = source.lookBack(cluster.evaluate(source.fetch(cluster.plan())));
       serve(() -> status);
     }
 
