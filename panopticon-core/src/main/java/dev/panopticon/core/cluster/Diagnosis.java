@@ -177,9 +177,32 @@ final class Diagnosis {
   List<Fault> confirmed() {
     return upcoming.graph.troubles().stream()
         .filter(Diagnosis::isWaiting)
-        .filter(cause -> upcoming.graph.effectsOf(cause).anyMatch(Diagnosis::isSymptomInEffect))
+        .filter(
+            cause ->
+                upcoming
+                    .graph
+                    .effectsOf(cause)
+                    .anyMatch(
+                        effect -> isSymptomInEffect(effect) && !isFurtherGuess(cause, effect)))
         .flatMap(trouble -> Stream.ofNullable(trouble.history()))
         .toList();
+  }
+
+  /**
+   * A symptom that already has a measured cause in effect does not confirm a second, guessed one.
+   * Otherwise any failed scrape would page during an outage.
+   */
+  private boolean isFurtherGuess(Trouble cause, Trouble symptom) {
+    List<Trouble> roots = upcoming.rootsOf(symptom);
+    return roots.contains(cause)
+        && upcoming.isGuess(cause, symptom)
+        && roots.stream()
+            .anyMatch(
+                other ->
+                    other.check() != null
+                        && other.isCritical()
+                        && !isWaiting(other)
+                        && !other.component().equals(cause.component()));
   }
 
   /**
