@@ -4,6 +4,7 @@ import dev.panopticon.core.text.Text;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,9 +22,15 @@ final class GroupSummaries {
 
   static ActiveAlerts.Notice shared(ActiveAlerts.Notice notice) {
     Map<String, String> summaries = new HashMap<>();
+    // The summary of an alert that ended earlier than the rest of its group may no longer be true.
+    Map<String, Long> lastChanges = new HashMap<>();
+    notice
+        .resolved()
+        .forEach(one -> lastChanges.merge(one.alert().name().fault(), one.change(), Math::max));
     byGroup(
             notice.resolved().stream()
-                .sorted(Comparator.comparing(ActiveAlerts.Resolved::change).reversed())
+                .filter(
+                    one -> one.change() == lastChanges.getOrDefault(one.alert().name().fault(), 0L))
                 .map(ActiveAlerts.Resolved::alert))
         .forEach((group, alerts) -> summaries.put(group, leader(alerts).notes().summary()));
     byGroup(notice.firing().stream().sorted(Comparator.comparing(Alert::severity).reversed()))
@@ -35,8 +42,26 @@ final class GroupSummaries {
                 .map(
                     one ->
                         new ActiveAlerts.Resolved(
-                            with(summaries, one.alert()), one.at(), one.change()))
+                            isOverForItsTeam(one.alert(), notice.firing())
+                                ? one.alert()
+                                : with(summaries, one.alert()),
+                            one.at(),
+                            one.change()))
                 .toList());
+  }
+
+  /**
+   * Returns whether only other teams still have alerts in the group. Its team should not read their
+   * summary.
+   */
+  private static boolean isOverForItsTeam(Alert resolved, List<Alert> firing) {
+    List<Map<String, String>> teams =
+        firing.stream()
+            .map(Alert::name)
+            .filter(name -> name.fault().equals(resolved.name().fault()))
+            .map(Alert.Name::custom)
+            .toList();
+    return !teams.isEmpty() && !teams.contains(resolved.name().custom());
   }
 
   private static Map<String, List<Alert>> byGroup(Stream<Alert> alerts) {
@@ -51,16 +76,19 @@ final class GroupSummaries {
         .orElse(group.get(0));
   }
 
-  /** A cause names its symptoms itself, but not the other components of a lost node. */
+  /**
+   * Adds the components that the cause does not name, because their team may see no other alert.
+   */
   private static String ofFiring(List<Alert> group) {
     Alert leader = leader(group);
     String summary = leader.notes().summary();
+    List<String> words = List.of(summary.toLowerCase(Locale.ROOT).split("[^a-z0-9-]+", -1));
     List<String> others =
         group.stream()
-            .filter(
-                alert ->
-                    !alert.name().nodes().isEmpty() && !alert.notes().summary().equals(summary))
+            .filter(alert -> !alert.notes().summary().equals(summary))
             .map(alert -> alert.name().component())
+            .filter(id -> !id.equals(leader.name().component()) && !words.contains(id))
+            .distinct()
             .toList();
     return others.isEmpty() ? summary : summary + ALSO + Text.list(others, MAX_NAMED) + ".";
   }
