@@ -48,14 +48,15 @@ record NewEntries(Draft draft, WrittenFile file, Counterparts counterparts) {
     List<String> written = stacksOfNeighbours(part);
     List<String> stacks =
         written.isEmpty() || part.links().stacks().isEmpty() ? part.links().stacks() : written;
-    return new Links(stacks, proxies(part), edges(part), team(stacks));
+    return new Links(stacks, proxies(part), edges(part), team(part, stacks));
   }
 
   /**
    * Routes depend on labels, so a part gets the team that the file gives to its stack. A new stack
-   * names its own team, unless the file names none at all.
+   * names its own team, and so do targets whose team is not their stack, unless the file names none
+   * at all.
    */
-  private Optional<String> team(List<String> stacks) {
+  private Optional<String> team(Part part, List<String> stacks) {
     List<Links> all = file.parts().stream().map(one -> one.part().links()).toList();
     List<Optional<String>> ofStack =
         all.stream()
@@ -63,8 +64,11 @@ record NewEntries(Draft draft, WrittenFile file, Counterparts counterparts) {
             .map(Links::team)
             .distinct()
             .toList();
-    if (ofStack.isEmpty() && all.stream().anyMatch(one -> one.team().isPresent())) {
-      return Links.teamOf(stacks);
+    Optional<String> ofTargets =
+        part.links().team().filter(team -> !part.links().stacks().contains(team));
+    if ((ofStack.isEmpty() || ofTargets.isPresent())
+        && all.stream().anyMatch(one -> one.team().isPresent())) {
+      return ofTargets.or(() -> Links.teamOf(stacks));
     }
     return ofStack.size() == 1 ? ofStack.get(0) : Optional.empty();
   }

@@ -98,8 +98,7 @@ final class Edges {
         .forEach((proxy, labels) -> proxies.put(proxy, Copies.ofLists(new TreeMap<>(labels))));
     // Without a stack, nothing is guessed to need it.
     List<String> own = part.wasNeverUp(site) && proxies.isEmpty() ? List.of() : stacks.of(part);
-    Part placed =
-        part.withLinks(new Links(own, proxies, from(part.id()), Links.teamOf(stacks.of(part))));
+    Part placed = part.withLinks(new Links(own, proxies, from(part.id()), stacks.teamOf(part)));
     return hint(part).map(hint -> placed.withKey("init", hint)).orElse(placed);
   }
 

@@ -176,6 +176,12 @@ final class StackLabel {
         : List.copyOf(own);
   }
 
+  /** Returns the team that all targets of a component name, or else its only stack. */
+  Optional<String> teamOf(Part part) {
+    return Links.teamOf(List.copyOf(values(Links.TEAM, part.jobs())))
+        .or(() -> Links.teamOf(of(part)));
+  }
+
   /** Returns a family whose members are each in the stack that their label names. */
   Family place(Family family) {
     Part template = family.template();

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -119,6 +120,25 @@ class InitFilesTest {
 
     assertThat(found.component("later").orElseThrow().labels().getOrDefault("team", ""))
         .isEqualTo(team);
+  }
+
+  @Test
+  void teamOfTheTargets_labelsAComponent_whateverItsStack() throws IOException, DraftException {
+    RecordedSite site = RecordedSite.read("cause-ingress");
+    site.answers()
+        .replaceAll(
+            (query, samples) ->
+                samples.stream()
+                    .map(
+                        one ->
+                            one.labels().metric().equals("up")
+                                ? Sample.of(one.labels().with("team", "blue"), one.value())
+                                : one)
+                    .toList());
+
+    String text = site.draft().text();
+
+    assertThat(text).contains("stack: prod", "labels: { team: blue }").doesNotContain("team: prod");
   }
 
   /** The files are those that each release wrote for two of the recorded sites. */
