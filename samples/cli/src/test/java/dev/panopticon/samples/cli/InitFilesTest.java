@@ -131,7 +131,7 @@ class InitFilesTest {
                 samples.stream()
                     .map(
                         one ->
-                            one.labels().metric().equals("up")
+                            !one.labels().value("instance").isEmpty()
                                 ? Sample.of(one.labels().with("team", "blue"), one.value())
                                 : one)
                     .toList());
