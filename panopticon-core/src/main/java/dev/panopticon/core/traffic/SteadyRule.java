@@ -80,6 +80,12 @@ public record SteadyRule(Duration window, Limits limits, double criticalFrom)
     return numbers.get(USUAL) >= BUSY && value(numbers) >= numbers.get(USUAL) / 2;
   }
 
+  /**
+   * Reads the past only where it can change the rating. The exact usual rate is needed when traffic
+   * is below half of its upper bound. The last hours are needed below half of the usual rate, or if
+   * that rate is below {@link #BUSY}. Last week and the quietest hours are needed only below {@link
+   * #COLLAPSED} of the usual rate.
+   */
   @Override
   public Need need(String name, Numbers numbers) {
     if (numbers.get(UNLESS) > 0) {
