@@ -109,12 +109,12 @@ class ServeIT {
 
   @Test
   void ownPack_fromTheManual_isFoundByInitAndServed() throws Exception {
-    String manual = Files.readString(ROOT.resolve("docs/reference/init.md"));
+    String manual = Files.readString(ROOT.resolve("docs/rules/own-packs.md"));
     Path packs = Files.createDirectories(temp.resolve("packs/META-INF/panopticon"));
     Files.writeString(
-        packs.resolve("mailer.yaml"),
-        manual.split("## Your own packs", 2)[1].split("```(yaml)?", 3)[1]);
-    Files.writeString(packs.resolve("packs.txt"), "mailer.yaml\n");
+        packs.resolve("mailq.yaml"),
+        manual.split("```(yaml)?", 3)[1]);
+    Files.writeString(packs.resolve("packs.txt"), "mailq.yaml\n");
     HttpServer exporter = listen(new CopyOnWriteArrayList<>());
     exporter.createContext(
         "/metrics",
@@ -122,7 +122,7 @@ class ServeIT {
           try (exchange) {
             exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
             exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write("mailer_queue_length 4711\n".getBytes(UTF_8));
+            exchange.getResponseBody().write("mailq_waiting 4711\n".getBytes(UTF_8));
           }
         });
     try (ServerProcess prometheus = prometheus(exporter);
@@ -132,11 +132,11 @@ class ServeIT {
       assertThat(startWithPacks("init --prometheus " + prometheus.uri()).waitFor())
           .as(output())
           .isZero();
-      assertThat(folder.resolve("cluster.yaml")).content().contains("classpath:mailer.yaml");
+      assertThat(folder.resolve("cluster.yaml")).content().contains("classpath:mailq.yaml");
 
       startWithPacks("serve --port 0 --interval 1s --alertmanager " + alertmanager.uri());
       awaitNotification("firing", "ClusterTrouble");
-      assertThat(notifications).anyMatch(text -> text.contains("Queue"));
+      assertThat(notifications).anyMatch(text -> text.contains("does not deliver its mails"));
     }
   }
 
