@@ -272,7 +272,7 @@ components:
     with: { backends_job: gateway, backends_metric: gateway_backend_up, second_job: gateway, second_requests: gateway_calls_total }
   agents:
     depends-on: { host: warn }
-    extends: [kubernetes-daemon-set.yaml, kubernetes-namesakes.yaml]
+    extends: kubernetes-daemon-set.yaml
     with: { daemon_sets: [agent], daemon_set_job: agent }
 override:
   redis-sentinel: { at-most: warning }    # Redis works without them, and redis rates whether it does

@@ -52,6 +52,28 @@ enum BlameRule {
   },
 
   /**
+   * kube-state-metrics does not list the workloads. That explains each check that is unknown for
+   * lack of its series or scrapes.
+   */
+  UNLISTED_WORKLOADS(Certainty.KNOWN, "FAULT is rated by kube-state-metrics") {
+    @Override
+    boolean isFor(Trouble fault) {
+      return fault.lacksStateMetrics();
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.ofWorkloadList();
+    }
+
+    /** These are views of one fault. */
+    @Override
+    Set<Veto> waived() {
+      return EnumSet.allOf(Veto.class);
+    }
+  },
+
+  /**
    * A direct or indirect dependency with no {@code maybe} on the way has a fault. That explains a
    * symptom if it is at least as bad. It explains any other fault only if the rating that it passes
    * on is at least as bad: {@code hard} passes on every rating, and {@code soft} turns critical

@@ -1,9 +1,11 @@
 package dev.panopticon.core.cluster;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
@@ -21,8 +23,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Lowers critical checks to unknown if only an exporter has failed, and a dependent, a proxy or a
- * peer is a witness that the system works.
+ * Lowers critical checks to unknown if only an exporter has failed, and a dependent, a proxy,
+ * Kubernetes or a peer is a witness that the system works.
  */
 final class Blindness {
   private static final int MAX_NAMED = 3;
@@ -43,6 +45,14 @@ final class Blindness {
         reason(component, own, witnesses.get())
             .filter(any -> !hasLostExporter(own, nodes.get()))
             .ifPresent(reason -> changed.put(component.id(), lowered(own, reason)));
+      }
+      if (isReadyButUnscraped(own) && !hasFailingCaller(component, cluster, checks)) {
+        String reason =
+            "cannot see %s: it does not answer scrapes, but Kubernetes says that its pods are ready"
+                .formatted(name(component));
+        changed.put(
+            component.id(),
+            own.stream().map(one -> lacksScrapes(one) ? one.asBlind(reason) : one).toList());
       }
       for (Position.Proxy proxy : component.position().proxies()) {
         if (isOnlyUnscraped(own, proxy)) {
@@ -67,7 +77,8 @@ final class Blindness {
         && check.isAnswered()
         && (check.measured().isBlind()
             || (check.measured().rating() != Rating.UNKNOWN
-                && (component.checks().stream().anyMatch(Signs::isScrape)
+                && (component.checks().stream()
+                        .anyMatch(one -> Signs.isScrape(one) || Signs.isReadiness(one))
                     || !component.position().proxies().isEmpty())));
   }
 
@@ -82,6 +93,35 @@ final class Blindness {
         && checks.stream().allMatch(one -> one.rating() != Rating.CRITICAL || lacksScrapes(one))
         && Symptoms.isSeenWorking(
             checks.stream().filter(one -> proxy.checks().contains(one.check().id())).toList());
+  }
+
+  private static boolean isReadyButUnscraped(List<CheckStatus> checks) {
+    if (checks.stream().noneMatch(one -> one.rating() == Rating.CRITICAL && one.check().isUp())) {
+      return false;
+    }
+    List<CheckStatus> pods = checks.stream().filter(one -> Signs.isReadiness(one.check())).toList();
+    return !pods.isEmpty()
+        && pods.stream().allMatch(one -> one.rating().isHealthy() && Signs.votes(one).healthy() > 0)
+        && checks.stream().allMatch(one -> one.rating() != Rating.CRITICAL || lacksScrapes(one));
+  }
+
+  /** A pod without a readiness probe stays ready while it hangs. */
+  private static boolean hasFailingCaller(
+      Component component, Cluster cluster, Map<String, List<CheckStatus>> checks) {
+    Topology topology = cluster.topology();
+    boolean hasUsers =
+        component.position().kind() == Kind.STORE
+            || component.checks().stream().anyMatch(Check::isSymptom);
+    return hasUsers
+        && topology
+            .components(topology.usersOf(component))
+            .filter(user -> user.position().kind() != Kind.PROXY)
+            .flatMap(user -> checks.getOrDefault(user.id(), List.of()).stream())
+            .anyMatch(
+                one ->
+                    one.check().isSymptom()
+                        && one.rating() == Rating.CRITICAL
+                        && !lacksScrapes(one));
   }
 
   /** Returns whether failed scrapes alone would make a check fail as it does. */
@@ -145,7 +185,10 @@ final class Blindness {
    */
   private static Optional<String> peers(List<CheckStatus> checks) {
     List<Votes> reports =
-        checks.stream().filter(one -> one.check().isWitness()).map(Signs::votes).toList();
+        checks.stream()
+            .filter(one -> one.check().isWitness() && !Signs.isReadiness(one.check()))
+            .map(Signs::votes)
+            .toList();
     boolean areThere =
         checks.stream()
                 .filter(one -> Signs.isScrape(one.check()))

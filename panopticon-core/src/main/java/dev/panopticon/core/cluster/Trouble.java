@@ -6,6 +6,7 @@ import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.text.Conventions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -124,5 +125,21 @@ record Trouble(
     return remembered != null
         ? Optional.of(remembered.since())
         : Optional.ofNullable(history).map(Fault::since);
+  }
+
+  /**
+   * Returns whether this may be due to nothing but missing series or scrapes of kube-state-metrics.
+   */
+  boolean lacksStateMetrics() {
+    if (check == null || isCritical() || means(Meaning.WORKLOAD_LIST) || !showsOnlyAbsence()) {
+      return false;
+    }
+    boolean isItsScrape =
+        Signs.readsTargets(check.check()) && check.check().bands().otherwise() == Rating.UNKNOWN;
+    return (isItsScrape ? component.checks() : List.of(check.check()))
+        .stream()
+            .filter(one -> !one.isUp() && !one.isSymptom())
+            .flatMap(one -> one.queries().stream())
+            .anyMatch(query -> Conventions.readsWorkloads(query.text()));
   }
 }

@@ -1,6 +1,7 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
@@ -55,6 +56,7 @@ final class Troubles {
   /** The symptoms of services that were restarted or changed just before. */
   private final List<Trouble> afterChanges;
 
+  private final List<Trouble> ofWorkloadList;
   private final Map<String, Boolean> isSilentExporter = new HashMap<>();
   private final Map<Integer, Boolean> isDownAlone = new HashMap<>();
 
@@ -123,6 +125,7 @@ final class Troubles {
     }
 
     faults().forEach(fault -> repeated.put(fault.index(), workloads.repeatedBy(fault)));
+    ofWorkloadList = faults().stream().filter(one -> one.means(Meaning.WORKLOAD_LIST)).toList();
     afterChanges =
         faults().stream()
             .filter(
@@ -274,6 +277,11 @@ final class Troubles {
 
   private Stream<Trouble> of(Component component) {
     return byComponent.getOrDefault(topology.index(component), List.of()).stream();
+  }
+
+  /** Returns the fault of the discovery of workloads, if it has one. */
+  Stream<Trouble> ofWorkloadList() {
+    return ofWorkloadList.stream();
   }
 
   /** Returns the better reports on the workload that a fault is about. */

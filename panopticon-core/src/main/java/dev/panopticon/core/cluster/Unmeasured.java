@@ -4,6 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.SwitchedOff;
 import dev.panopticon.core.lazy.WeakCache;
@@ -48,7 +49,13 @@ final class Unmeasured {
     }
     List<String> clauses = new ArrayList<>();
     if (!uncounted.isEmpty()) {
-      clauses.add("the requests of " + names(uncounted) + " have no counter");
+      clauses.add(
+          "the requests of "
+              + names(uncounted)
+              + " have no counter"
+              + (followsWorkloads()
+                  ? " that the rules know (`panopticon init --update` looks for one)"
+                  : ""));
     }
     if (!guessed.isEmpty()) {
       clauses.add("the failures of " + names(guessed) + " have no counter so far");
@@ -91,6 +98,12 @@ final class Unmeasured {
               + " (run `panopticon init --update`)");
     }
     return clauses.isEmpty() ? "" : "Not measured: " + String.join("; ", clauses) + ".";
+  }
+
+  private boolean followsWorkloads() {
+    return status.cluster().components().stream()
+        .flatMap(one -> one.checks().stream())
+        .anyMatch(Signs::isReadiness);
   }
 
   /** Returns the services that a component may call, and whose failures nothing would show. */
@@ -145,6 +158,7 @@ final class Unmeasured {
   /** Groups, families and components that only have dependencies are rated through others. */
   private boolean needsChecks(Component component) {
     return component.group().isEmpty()
+        && component.checks().stream().noneMatch(one -> Meaning.of(one) == Meaning.REMOVAL)
         && (!component.checks().isEmpty()
             || component.dependencies().stream()
                 .allMatch(edge -> edge.impact().passes(Rating.CRITICAL).isHealthy()))
@@ -165,7 +179,13 @@ final class Unmeasured {
     List<CheckStatus> ofFailures =
         all.stream().filter(one -> rule(one.check()).orElseThrow() instanceof FailureRule).toList();
     List<CheckStatus> deciding = isAnyRequired(ofFailures) ? ofFailures : all;
-    return isAnyRequired(deciding) && deciding.stream().allMatch(this::isHealthyWithoutData);
+    List<Check> checks = component.component().checks();
+    boolean isScrapedWorkload =
+        component.component().isServiceOfStack()
+            && checks.stream().anyMatch(Signs::isReadiness)
+            && checks.stream().anyMatch(Check::isUp);
+    return (isAnyRequired(deciding) || isScrapedWorkload)
+        && deciding.stream().allMatch(this::isHealthyWithoutData);
   }
 
   /** A separate counter of failures without a series may be unused so far, or have another name. */

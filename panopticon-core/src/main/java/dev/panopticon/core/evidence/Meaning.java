@@ -17,12 +17,22 @@ public enum Meaning {
   NAMED_WORKLOADS,
   /** The pods of whatever workloads there are. */
   ALL_WORKLOADS,
+  /** Whether kube-state-metrics lists the workloads. */
+  WORKLOAD_LIST,
+  /** The time since a workload was deleted or scaled to zero. */
+  REMOVAL,
   /** How the requests of users fare. Without requests, such a check is idle. */
   REQUESTS,
   /** What users would get, measured without their requests. */
   PROBE,
   /** Any other state of a system, such as its instances, its leader or its disks. */
   STATE;
+
+  /** The name of the query of a {@link #WORKLOAD_LIST}. */
+  public static final String LISTED = "listed_workloads";
+
+  /** The name of the query of a {@link #REMOVAL}. */
+  public static final String SINCE_REMOVAL = "since_removal";
 
   private static final WeakCache<Check, Meaning> DERIVED = new WeakCache<>();
 
@@ -39,6 +49,12 @@ public enum Meaning {
   private static Meaning derive(Check check) {
     if (check.question().names().contains(SteadyRule.USUAL)) {
       return check.question().names().contains(SteadyRule.QUIETEST) ? TRAFFIC : THROUGHPUT;
+    }
+    if (check.question().names().contains(LISTED)) {
+      return WORKLOAD_LIST;
+    }
+    if (check.question().names().contains(SINCE_REMOVAL)) {
+      return REMOVAL;
     }
     List<String> ofWorkloads =
         check.question().inputs().get(0).alternatives().stream()

@@ -45,6 +45,17 @@ public final class Signs {
     return check.exporter().orElse(null) == ExporterSignal.SCRAPE;
   }
 
+  /** Returns whether a check is about {@code up}, even if all targets have one vote together. */
+  public static boolean readsTargets(Check check) {
+    return check.isUp()
+        || (check.queries().size() == 1 && check.queries().get(0).text().startsWith("up{"));
+  }
+
+  /** Returns whether a check lets Kubernetes vouch for the pods of its component. */
+  public static boolean isReadiness(Check check) {
+    return check.isWitness() && Meaning.of(check) == Meaning.NAMED_WORKLOADS;
+  }
+
   /** Returns whether a check is a symptom that does not count the requests of users. */
   public static boolean isProbe(Check check) {
     return Meaning.of(check) == Meaning.PROBE;

@@ -44,6 +44,17 @@ public record FailedSeries(List<Selection> selections) {
       return conditions.stream().map(Object::toString).collect(Collectors.joining(","));
     }
 
+    /**
+     * Returns the selector for the series of the counter that have the labels which tell failures.
+     */
+    public String withItsLabels() {
+      return MatcherInserter.insert(
+          needed().stream()
+              .map(one -> Names.label(one.label()) + "!=\"\"")
+              .collect(Collectors.joining(",")),
+          counter);
+    }
+
     private List<LabelCondition> needed() {
       return conditions.stream().filter(LabelCondition::isOnAllRequests).toList();
     }

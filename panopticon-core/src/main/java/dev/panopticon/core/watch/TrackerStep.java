@@ -9,6 +9,7 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.TrackerState.CheckMemory;
@@ -60,7 +61,7 @@ final class TrackerStep {
     for (NodeMaintenance one : nodes) {
       windows.add(Maintenance.ofNode(one.node(), one.from(), one.to(), one.comment()));
     }
-    return round(status, windows);
+    return round(Removals.blamed(status), windows);
   }
 
   Round evaluate(ClusterStatus status) {
@@ -248,7 +249,7 @@ final class TrackerStep {
               measured,
               at,
               new Aftermath(before, cluster, at).holds(component, measured, memory, checks));
-    } else if (isNewMember(component) && !confirmed.contains(subject)) {
+    } else if (isNew(component) && !confirmed.contains(subject)) {
       holding = HoldTimeFilter.fromHealthy(raw, at);
     } else {
       holding = HoldTimeFilter.first(raw, at);
@@ -265,6 +266,13 @@ final class TrackerStep {
       remarks.add(subject + (isFlapping ? " started to flap" : " no longer flaps"));
     }
     return holding.status();
+  }
+
+  /** A workload also gains checks when it wakes up or is first scraped. */
+  private boolean isNew(Component component) {
+    return isNewMember(component)
+        || (before.subjects().containsKey(Subject.component(component.id()))
+            && component.checks().stream().anyMatch(Signs::isReadiness));
   }
 
   /** Returns whether a component has joined a family whose members were all known before. */

@@ -129,7 +129,7 @@ final class WrongQuantityLint implements CheckLint {
 
   /** Returns whether a check of a family's template does not depend on the member. */
   private static boolean isSameForAllMembers(LintedCheck check) {
-    return check.owner().source().map().has("each")
+    return check.owner().source().map().map("each").isPresent()
         && !check.check().isUp()
         && QueryLocation.of(check.loaded()).stream()
             .noneMatch(

@@ -24,6 +24,7 @@ import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.rules.problem.Problems;
+import dev.panopticon.rules.problem.Suggestion;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -204,6 +205,7 @@ public final class LiveCheck {
     addFamilyQueries();
     missing.report();
     new UnmatchedBackends(snapshot, source).report(components, findings);
+    reportUnknownWorkloads();
     counters.report(source);
     failures.report(source);
 
@@ -218,6 +220,26 @@ public final class LiveCheck {
     }
     uncounted.report(source);
     quantiles.report(source);
+  }
+
+  private void reportUnknownWorkloads() {
+    for (String name : loaded.unknownWorkloads()) {
+      Place place =
+          Stream.concat(
+                  Stream.of("components", "override").map(loaded.root()::section),
+                  rules.sources().stream().map(one -> one.map().section("depends-on")))
+              .filter(keys -> keys.has(name))
+              .map(keys -> keys.keyPlace(name))
+              .findFirst()
+              .orElse(Place.whole(loaded.root().place().source()));
+      findings.add(
+          Code.NO_SAMPLES,
+          place,
+          "Kubernetes lists no workload '%s', so what the rules say about it has no effect%s"
+              .formatted(
+                  name,
+                  Suggestion.nearestOf(name, new TreeSet<>(loaded.workloads().orElse(Set.of())))));
+    }
   }
 
   private void addFamilyQueries() {

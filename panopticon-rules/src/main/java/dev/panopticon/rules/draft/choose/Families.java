@@ -13,24 +13,16 @@ import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Members;
 import dev.panopticon.rules.draft.site.Site;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Chooses the families of a draft. Only one source of services is used, so that none is rated
- * twice:
- *
- * <ol>
- *   <li>the family with calls, such as a service graph or mesh, that knows the most services
- *   <li>otherwise the families without calls, such as deployments, if one has many members
- *   <li>otherwise a family whose members are jobs, if there are many
- * </ol>
- *
- * <p>If there are only a few workloads or jobs, the other packs are used, because they know the
- * expected number of instances.
+ * Chooses the families of a draft. That is the family with calls, such as a service graph or mesh,
+ * that knows the most services. A site that has none, and whose workloads Kubernetes does not list,
+ * gets a family of jobs if there are many. A few jobs keep their own components, because those know
+ * the expected number of instances.
  */
 final class Families {
   private static final int MANY = 20;
@@ -44,17 +36,8 @@ final class Families {
     if (called.isPresent()) {
       return namedAfterMembers(add(draft, called.get(), writers(draft, called.get())));
     }
-    List<Members> workloads = all.stream().filter(one -> !one.areJobs()).toList();
     Draft chosen = draft;
-    if (!workloads.isEmpty() && workloads.get(0).names().size() >= MANY) {
-      for (Members members : workloads) {
-        // Two families cannot have a member of the same name.
-        if (chosen.families().stream()
-            .allMatch(other -> Collections.disjoint(other.members().names(), members.names()))) {
-          chosen = add(chosen, members, List.of());
-        }
-      }
-    } else {
+    if (!FollowedParts.arePossible(draft.site())) {
       for (Members members : all.stream().filter(Members::areJobs).toList()) {
         chosen = addJobs(chosen, members);
       }
@@ -64,9 +47,15 @@ final class Families {
 
   private static Draft add(Draft draft, Members members, List<Part> adopted) {
     Pack pack = members.pack();
-    Draft changed =
-        with(draft, new Family(template(draft, members, adopted), members, List.of()), adopted);
-    String why = "the family of %s.yaml rates this".formatted(pack.name());
+    return withoutReplacedChecks(
+        with(draft, new Family(template(draft, members, adopted), members, List.of()), adopted),
+        pack,
+        "the family of %s.yaml rates this".formatted(pack.name()));
+  }
+
+  /** Switches off the checks of other packs that a pack says it replaces. */
+  static Draft withoutReplacedChecks(Draft draft, Pack pack, String why) {
+    Draft changed = draft;
     for (String replaced : pack.hints().replaces()) {
       String[] path = replaced.split("/", 2);
       changed =

@@ -2,9 +2,9 @@ package dev.panopticon.rules.draft.choose;
 
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.machine.Addresses;
-import dev.panopticon.rules.draft.pack.Words;
 import dev.panopticon.rules.draft.site.KnownWorkloads;
 import dev.panopticon.rules.draft.site.Target;
+import dev.panopticon.rules.internal.words.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

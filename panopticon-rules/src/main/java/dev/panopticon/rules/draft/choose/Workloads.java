@@ -2,14 +2,11 @@ package dev.panopticon.rules.draft.choose;
 
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Workload;
-import dev.panopticon.core.promql.StoreLimits;
 import dev.panopticon.core.text.Conventions;
-import dev.panopticon.rules.draft.pack.Ids;
 import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.pack.Pack.Parameter;
 import dev.panopticon.rules.draft.part.Count;
 import dev.panopticon.rules.draft.part.Draft;
-import dev.panopticon.rules.draft.part.Family;
 import dev.panopticon.rules.draft.part.Part;
 import dev.panopticon.rules.draft.part.Size;
 import dev.panopticon.rules.draft.part.Value;
@@ -24,9 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Lets Kubernetes say how many instances there should be, if the server has kube-state-metrics.
@@ -37,9 +31,6 @@ final class Workloads {
 
   private static final String LISTED = "a minimum; Kubernetes lists them";
   private static final String VOTERS = "voters";
-
-  /** The names are part of queries. */
-  private static final int MAX_LIST_LENGTH = StoreLimits.MAX_QUERY_BYTES / 2;
 
   private final Site site;
 
@@ -58,7 +49,7 @@ final class Workloads {
   static Draft apply(Draft draft) {
     // The component that rates all deployments also reports it if kube-state-metrics is down.
     if (!draft.site().workloads().hasNodes()
-        || draft.parts().stream().allMatch(one -> ratedApart(one).isEmpty())) {
+        || draft.parts().stream().noneMatch(one -> one.has("kubernetes-workloads"))) {
       return draft;
     }
     return new Workloads(draft.site()).join(draft);
@@ -66,9 +57,9 @@ final class Workloads {
 
   private Draft join(Draft draft) {
     List<Part> parts = draft.parts();
-    Set<String> ids = parts.stream().map(Part::id).collect(Collectors.toSet());
+
     Set<Workload> found = new HashSet<>();
-    int length = 0;
+
     List<Part> changed = new ArrayList<>();
     for (Part part : parts) {
       List<Target> targets = site.targets(part.jobs());
@@ -80,9 +71,8 @@ final class Workloads {
       if (all.contains(workload)
           && part.size().scales()
           && canJoin(part, "deployments")
-          && length < MAX_LIST_LENGTH
           && found.add(workload)) {
-        length += name.length() + 1;
+
         own = withDeployment(part, workload);
         if (all.size() > 1) {
           own =
@@ -93,60 +83,13 @@ final class Workloads {
           && canJoin(own, "workloads")) {
         own = withReadyPods(own, targets);
       }
-      // A component with the id of a member adds to it, in all namespaces of that member.
-      boolean isOnly = known.named(name).equals(List.of(workload));
-      String id = Ids.of(isOnly ? name : name + "-" + namespace);
-      boolean hasPods =
-          own.size().scales() || (own.kind() == Kind.STORE && !KnownWorkloads.isExporter(workload));
-      boolean isRenamed =
-          isMember(draft, name) && (isOnly ? hasPods : own.id().equals(Ids.of(name)));
-      changed.add(isRenamed && ids.add(id) ? own.withId(id) : own);
+      changed.add(own);
     }
-    // Other packs skip a deployment by its name, so each one of that name must have a component.
-    Set<String> rated = new TreeSet<>(found.stream().map(Workload::name).toList());
-    rated.removeIf(name -> !found.containsAll(deployments(name)));
-    Set<String> excluded = new TreeSet<>();
-    rated.stream()
-        .filter(name -> isMember(draft, name))
-        .map(Ids::of)
-        .filter(ids::add)
-        .forEach(excluded::add);
-    Value names = Value.list(rated).because("their own components rate these deployments");
-    changed.replaceAll(
-        one ->
-            ratedApart(one)
-                .filter(name -> !rated.isEmpty())
-                .map(
-                    name ->
-                        (site.isOneNamespace() ? one : withNamesakes(one, found))
-                            .withParameter(name, names))
-                .orElse(one));
-    return draft.withParts(changed).withExclusions(excluded);
-  }
-
-  /** Adds the pack for later deployments that only share their name with one that has a part. */
-  private Part withNamesakes(Part part, Set<Workload> rated) {
-    StringJoiner paths = new StringJoiner("|");
-    for (String path :
-        rated.stream().map(one -> one.namespace() + "/" + one.name()).sorted().toList()) {
-      // Those that do not fit are rated twice, which still gives one cause.
-      if (paths.length() + path.length() < MAX_LIST_LENGTH / 2) {
-        paths.add(path);
-      }
-    }
-    return part.withPack(
-        site,
-        "kubernetes-namesakes",
-        one -> one.withParameter("kubernetes_rated_in", Value.name(paths.toString())));
+    return draft.withParts(changed);
   }
 
   private List<Workload> deployments(String name) {
     return known.named(name).stream().filter(one -> one.is(Workload.DEPLOYMENT)).toList();
-  }
-
-  /** Returns the parameter for the deployments that a component leaves to others. */
-  private static Optional<String> ratedApart(Part part) {
-    return part.parameter(one -> one.name().endsWith("_rated_apart")).map(Parameter::name);
   }
 
   /**
@@ -260,12 +203,5 @@ final class Workloads {
   private static Part withMinimum(Part part, Size.Rule rule, String why) {
     return part.withSize(part.size().withRule(rule).withNumber(1, why))
         .withCounts(part.counts().stream().filter(count -> count.use() != Count.Use.SIZE).toList());
-  }
-
-  /** Returns whether a family of workloads has a member of this name. */
-  private static boolean isMember(Draft draft, String name) {
-    return draft.families().stream()
-        .map(Family::members)
-        .anyMatch(one -> !one.pack().findsCalls() && one.names().contains(name));
   }
 }

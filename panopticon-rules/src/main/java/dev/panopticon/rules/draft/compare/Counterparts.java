@@ -36,6 +36,9 @@ final class Counterparts {
   /** The components of the draft that the file should have. */
   private final List<Part> wanted = new ArrayList<>();
 
+  /** Those of them that the file leaves to discovery. */
+  private final List<Part> followed = new ArrayList<>();
+
   /** The component of the file that stands for a component of the draft, by the draft's id. */
   private final Map<String, WrittenPart> counterparts = new HashMap<>();
 
@@ -54,6 +57,9 @@ final class Counterparts {
       if (counterpart.isPresent()) {
         counterparts.put(component.id(), counterpart.get());
         ids.put(component.id(), counterpart.get().id());
+      } else if (file.followsWorkloads() && draft.follows(component)) {
+        followed.add(component);
+        ids.put(component.id(), component.id());
       } else if (!isDisabled(component)) {
         String id = Ids.free(component.id(), taken);
         taken.add(id);
@@ -199,6 +205,10 @@ final class Counterparts {
         .flatMap(pack -> pack.parameters().stream())
         .filter(one -> one.isJob() && draft.site().inventory().jobs(one).isEmpty())
         .map(one -> Job.whole(one.byDefault(), Job.UP).matchers());
+  }
+
+  List<Part> followed() {
+    return followed;
   }
 
   List<Part> wanted() {

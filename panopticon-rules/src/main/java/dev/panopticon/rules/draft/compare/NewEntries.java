@@ -1,19 +1,28 @@
 package dev.panopticon.rules.draft.compare;
 
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
+import dev.panopticon.rules.draft.pack.Ids;
 import dev.panopticon.rules.draft.part.Draft;
 import dev.panopticon.rules.draft.part.Edge;
+import dev.panopticon.rules.draft.part.Following;
 import dev.panopticon.rules.draft.part.Links;
 import dev.panopticon.rules.draft.part.Part;
+import dev.panopticon.rules.draft.part.Templates;
 import dev.panopticon.rules.draft.part.Value;
 import dev.panopticon.rules.draft.print.DraftText;
 import dev.panopticon.rules.draft.print.PartKeys;
 import dev.panopticon.rules.draft.print.ValueText;
+import dev.panopticon.rules.draft.site.Job;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Prints the components of a draft with the ids and stacks of an existing cluster file. */
@@ -21,11 +30,57 @@ record NewEntries(Draft draft, WrittenFile file, Counterparts counterparts) {
 
   /** Returns the entries for the jobs that are new, each after an empty line. */
   List<String> added() {
-    return counterparts.wanted().stream()
-        .filter(
-            one -> counterparts.ids().containsKey(one.id()) && counterparts.of(one.id()) == null)
+    Set<String> followed =
+        counterparts.followed().stream().map(Part::id).collect(Collectors.toSet());
+    Stream<Part> parts =
+        counterparts.wanted().stream()
+            .filter(
+                one ->
+                    counterparts.ids().containsKey(one.id())
+                        && counterparts.of(one.id()) == null
+                        && !followed.contains(one.id()));
+    return Stream.concat(templates(), parts)
         .flatMap(one -> Stream.concat(Stream.of(""), text(one).stream()))
         .toList();
+  }
+
+  /** Returns the templates for the workloads whose counter or system the file does not read. */
+  private Stream<Part> templates() {
+    Following following = draft.following().orElse(null);
+    if (following == null) {
+      return Stream.of();
+    }
+    List<Job> unrated =
+        counterparts.followed().stream()
+            .filter(
+                one ->
+                    following.member(one, file.cluster()).isPresent()
+                        && !following.isRated(one, file.cluster(), draft.site()))
+            // A second counter would not be chosen over the one that a workload is rated by
+            // already.
+            .filter(
+                one ->
+                    one.kind() == Kind.STORE
+                        || following.member(one, file.cluster()).stream()
+                            .flatMap(member -> member.checks().stream())
+                            .noneMatch(
+                                check -> check.id().equals("requests") && readsAny(check, one)))
+            .map(Part::job)
+            .toList();
+    return Templates.of(draft).templates().stream()
+        .filter(
+            one ->
+                !Collections.disjoint(one.jobs(), unrated) && !file.cluster().isDisabled(one.id()))
+        .map(one -> one.withId(Ids.free(one.id(), file.ids())));
+  }
+
+  private boolean readsAny(Check check, Part part) {
+    return draft.site().applications().counters(part.job()).stream()
+        .filter(one -> one.count() > 0)
+        .anyMatch(
+            one ->
+                check.queries().stream()
+                    .anyMatch(query -> query.text().contains(one.metric().name())));
   }
 
   List<String> text(Part part) {
@@ -34,7 +89,8 @@ record NewEntries(Draft draft, WrittenFile file, Counterparts counterparts) {
         .entrySet()
         .removeIf(one -> !ValueText.of(one.getValue()).equals(file.parameters().get(one.getKey())));
     Part placed =
-        part.withId(counterparts.ids().getOrDefault(part.id(), part.id())).withLinks(links(part));
+        part.withId(counterparts.ids().getOrDefault(part.id(), part.id()))
+            .withLinks(part.has(Following.PACK) ? Links.NONE : links(part));
     List<String> stacks = stacksOfNeighbours(part);
     if (stacks.size() > 1 && !part.links().stacks().isEmpty()) {
       placed =

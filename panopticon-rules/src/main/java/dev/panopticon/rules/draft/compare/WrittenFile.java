@@ -26,6 +26,8 @@ import java.util.Set;
  * @param hasHostLabel whether it names the label of machines
  * @param isOlder whether it uses neither {@code extends} nor {@code downgrade-unneeded}. If it
  *     does, a missing pack or dependency is taken as the user's choice
+ * @param followsWorkloads whether it has templates for workloads, whose members are not among its
+ *     parts
  */
 record WrittenFile(
     Cluster cluster,
@@ -37,7 +39,8 @@ record WrittenFile(
     List<LabelMatcher> where,
     Coverage coverage,
     boolean hasHostLabel,
-    boolean isOlder) {
+    boolean isOlder,
+    boolean followsWorkloads) {
 
   WrittenFile {
     parts = List.copyOf(parts);
@@ -49,6 +52,9 @@ record WrittenFile(
   }
 
   boolean hasFamilies() {
-    return cluster.discovery().isPresent();
+    return cluster
+        .discovery()
+        .filter(all -> all.members().size() > (followsWorkloads ? 1 : 0))
+        .isPresent();
   }
 }

@@ -72,15 +72,20 @@ final class WrittenFileReader {
             && written.keys().stream().noneMatch(id -> written.section(id).has("extends"));
     return new WrittenFile(
         file.cluster(),
-        file.components().stream().map(this::part).toList(),
-        file.sources().stream().map(one -> one.id()).collect(Collectors.toSet()),
+        file.components().stream()
+            .filter(one -> !file.workloads().orElse(Set.of()).contains(one.component().id()))
+            .map(this::part)
+            .toList(),
+        Stream.concat(file.sources().stream().map(one -> one.id()), written.keys().stream())
+            .collect(Collectors.toSet()),
         members,
         mentions(),
         parameters.keys().stream().collect(Collectors.toMap(name -> name, parameters::text)),
         file.where(),
         new Coverage(List.of(), UnratedJobs.ignored(root), List.of(), Optional.empty()),
         root.has("host-label"),
-        isOlder);
+        isOlder,
+        file.workloads().isPresent());
   }
 
   private Map<String, List<String>> mentions() {

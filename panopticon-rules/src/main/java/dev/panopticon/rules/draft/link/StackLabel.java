@@ -2,8 +2,8 @@ package dev.panopticon.rules.draft.link;
 
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.text.Text;
-import dev.panopticon.rules.draft.pack.Words;
 import dev.panopticon.rules.draft.part.Draft;
 import dev.panopticon.rules.draft.part.Family;
 import dev.panopticon.rules.draft.part.Links;
@@ -12,6 +12,8 @@ import dev.panopticon.rules.draft.part.Value;
 import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Members;
 import dev.panopticon.rules.draft.site.Site;
+import dev.panopticon.rules.draft.site.Target;
+import dev.panopticon.rules.internal.words.Words;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -57,8 +59,13 @@ final class StackLabel {
             .filter(name -> !Words.PLACE_LABELS.matcher(name).matches() && groupsJobs(name));
     // A label with a single value is used too, so that the stack keeps its name when a second one
     // comes.
+    // Discovery takes the stack of a workload from its namespace.
+    List<Target> pods = site.targets(draft.following().isPresent() ? site.jobs() : List.of());
     this.label =
         Stream.of(
+                Conventions.NAMESPACE_LABELS.stream()
+                    .filter(
+                        name -> pods.stream().anyMatch(one -> !one.labels().value(name).isEmpty())),
                 Words.STACK_LABELS.stream()
                     .filter(name -> values(name, services).size() > 1 && isOnMost(name)),
                 Stream.of("namespace").filter(name -> called.size() > 1),
@@ -190,8 +197,7 @@ final class StackLabel {
     boolean isByNamespace = label.contains("namespace") && !namespaces.isEmpty();
     Set<String> all = new TreeSet<>(isByNamespace ? stacks : of(template));
     if (isByNamespace) {
-      // A stateful set in a namespace without services is probably a shared store.
-      all.addAll(template.has("kubernetes-stateful-sets") ? Set.of(Position.ALL) : namespaces);
+      all.addAll(namespaces);
     }
     String source = isByNamespace ? Members.namespaceLabel(members.pack()) : label;
     Value each =

@@ -7,6 +7,7 @@ import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.part.Draft;
 import dev.panopticon.rules.draft.part.Part;
+import dev.panopticon.rules.draft.part.Templates;
 import dev.panopticon.rules.draft.part.Value;
 import dev.panopticon.rules.draft.site.RefusalException;
 import dev.panopticon.rules.draft.survey.ServerQueries;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Adjusts a draft to what the queries of its own checks return. */
 public final class Fitting {
@@ -31,19 +33,56 @@ public final class Fitting {
       throws RefusalException {
     Map<String, Map<String, Value>> unseen =
         new UnseenMetrics(snapshot, draft.site().inventory().leftOut()).find(server, loaded);
+    Set<String> ofParts =
+        draft.parts().stream()
+            .flatMap(one -> draft.componentOf(one, loaded).stream())
+            .map(Component::id)
+            .collect(Collectors.toSet());
+    unseen.keySet().retainAll(ofParts);
     List<String> disabled = new ArrayList<>();
     unseen.forEach((id, own) -> own.keySet().forEach(check -> disabled.add(id + "/" + check)));
     List<String> blind = blindChecks(server, draft, loaded, snapshot);
     blind.removeAll(disabled);
-    LatencyLimits limits = LatencyLimits.measure(server, draft.parts(), loaded);
+    LatencyLimits limits = LatencyLimits.measure(server, draft, loaded);
     Draft fitted =
         draft
-            .map(one -> without(limits.apply(one), unseen.getOrDefault(one.id(), Map.of())))
+            .following()
+            .map(all -> new FoundParts(draft, all, loaded).complete())
+            .orElse(draft)
+            .map(
+                one -> {
+                  Map<String, Value> reasons =
+                      draft
+                          .componentOf(one, loaded)
+                          .map(Component::id)
+                          .map(unseen::get)
+                          .orElse(Map.of());
+                  return draft.follows(one)
+                      ? switchedOff(limits.apply(one), reasons)
+                      : without(limits.apply(one), reasons);
+                })
             .withRemarks(draft.remarks().withDisabled(disabled).withBlind(blind));
     for (String what : unfinished(limits, loaded, snapshot)) {
       fitted = fitted.omitting(what, ServerQueries.UNANSWERED);
     }
     return fitted;
+  }
+
+  /**
+   * The parts of one template keep the same packs, and a reason names only the metric, so that they
+   * can share it.
+   */
+  private static Part switchedOff(Part part, Map<String, Value> reasons) {
+    Part changed = part;
+    for (String check : Part.checkIds(Templates.packs(part)).values()) {
+      if (reasons.get(check) instanceof Value.Remarked why) {
+        changed =
+            changed.withCheck(
+                check,
+                Map.of("enabled", why.value().because(why.remark().replaceFirst("\\{.*", ""))));
+      }
+    }
+    return changed;
   }
 
   private static List<String> unfinished(LatencyLimits limits, Cluster loaded, Snapshot snapshot) {

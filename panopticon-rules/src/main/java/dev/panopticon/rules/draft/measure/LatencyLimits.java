@@ -5,6 +5,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.traffic.Window;
 import dev.panopticon.rules.draft.pack.Pack.Parameter;
+import dev.panopticon.rules.draft.part.Draft;
 import dev.panopticon.rules.draft.part.Part;
 import dev.panopticon.rules.draft.part.Value;
 import dev.panopticon.rules.draft.site.RefusalException;
@@ -45,10 +46,11 @@ final class LatencyLimits {
   private LatencyLimits() {}
 
   /** Measures with the queries of the loaded checks, and stops at the first one that fails. */
-  static LatencyLimits measure(ServerQueries server, List<Part> parts, Cluster loaded) {
+  static LatencyLimits measure(ServerQueries server, Draft draft, Cluster loaded) {
+    List<Part> parts = draft.parts();
     Map<String, Check> checks = new LinkedHashMap<>();
     for (Part part : parts) {
-      loaded.component(part.id()).stream()
+      draft.componentOf(part, loaded).stream()
           .flatMap(one -> one.checks().stream())
           .filter(check -> check.id().equals("latency") && limit(part).isPresent())
           .filter(check -> check.question().names().contains(Window.MEDIUM.name(Window.SECONDS)))

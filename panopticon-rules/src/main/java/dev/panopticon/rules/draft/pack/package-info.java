@@ -1,6 +1,6 @@
 /**
- * What is known before a server is asked: the packs, the shapes of counters, and word lists. Start
- * with {@link dev.panopticon.rules.draft.pack.Catalogue}.
+ * What is known before a server is asked: the packs and the shapes of counters. Start with {@link
+ * dev.panopticon.rules.draft.pack.Catalogue}.
  */
 @NullMarked
 package dev.panopticon.rules.draft.pack;

@@ -1,16 +1,15 @@
 package dev.panopticon.rules.draft.part;
 
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.draft.pack.Ids;
 import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.pack.Shapes;
 import dev.panopticon.rules.draft.site.Site;
-import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -21,17 +20,20 @@ import java.util.stream.Stream;
  * @param site what it was made from
  * @param parts its components
  * @param families its families
- * @param exclusions the ids of the members that have a part for each of their namespaces instead
+ * @param following the parts that are left to discovery; empty unless Kubernetes lists workloads
  * @param remarks what else the user is told
  */
 public record Draft(
-    Site site, List<Part> parts, List<Family> families, Set<String> exclusions, Remarks remarks) {
+    Site site,
+    List<Part> parts,
+    List<Family> families,
+    Optional<Following> following,
+    Remarks remarks) {
 
   /** Copies the collections. */
   public Draft {
     parts = List.copyOf(parts);
     families = List.copyOf(families);
-    exclusions = Collections.unmodifiableSet(new LinkedHashSet<>(exclusions));
   }
 
   /** Returns a draft that has only parts. */
@@ -40,7 +42,7 @@ public record Draft(
         site,
         parts,
         List.of(),
-        Set.of(),
+        Optional.empty(),
         new Remarks(site.omissions(), List.of(), List.of(), List.of()));
   }
 
@@ -112,28 +114,40 @@ public record Draft(
         .anyMatch(one -> one.kind() == Kind.SERVICE || one.links().isBehindProxy());
   }
 
+  /** Returns whether a part is left to discovery. */
+  public boolean follows(Part part) {
+    return following.filter(all -> all.has(part)).isPresent();
+  }
+
   /** Returns a copy with another site. */
   public Draft withSite(Site other) {
-    return new Draft(other, parts, families, exclusions, remarks);
+    return new Draft(other, parts, families, following, remarks);
   }
 
   /** Returns a copy with other parts. */
   public Draft withParts(List<Part> other) {
-    return new Draft(site, other, families, exclusions, remarks);
+    return new Draft(site, other, families, following, remarks);
   }
 
   /** Returns a copy with other families. */
   public Draft withFamilies(List<Family> other) {
-    return new Draft(site, parts, other, exclusions, remarks);
+    return new Draft(site, parts, other, following, remarks);
   }
 
-  /** Returns a copy with other exclusions. */
-  public Draft withExclusions(Set<String> other) {
-    return new Draft(site, parts, families, other, remarks);
+  /** Returns a copy that leaves other parts to discovery. */
+  public Draft withFollowing(Following other) {
+    return new Draft(site, parts, families, Optional.of(other), remarks);
   }
 
   /** Returns a copy with other remarks. */
   public Draft withRemarks(Remarks other) {
-    return new Draft(site, parts, families, exclusions, other);
+    return new Draft(site, parts, families, following, other);
+  }
+
+  /** Returns the component that stands for a part in the loaded file. */
+  public Optional<Component> componentOf(Part part, Cluster loaded) {
+    return follows(part)
+        ? following.orElseThrow().member(part, loaded)
+        : loaded.component(part.id());
   }
 }

@@ -51,12 +51,29 @@ public final class DraftSummary {
                   family.members().names().size(),
                   family.members().pack().name()));
     }
+    draft
+        .following()
+        .ifPresent(
+            any ->
+                lines.add(
+                    "workloads: Kubernetes lists %d; new, renamed and removed ones need no edit"
+                        .formatted(site.workloads().descriptions().size())));
     lines.addAll(draft.remarks().notes());
+    addList(
+        lines,
+        "never up; repair these, or list them under `ignored-jobs`",
+        draft.parts().stream()
+            .filter(one -> one.wasNeverUp(site) && draft.follows(one))
+            .map(one -> one.job().label())
+            .toList());
     lines.addAll(site.warnings());
     addList(
         lines,
         "never up; repair these, or ignore one with the line `enabled: false` in its component",
-        draft.parts().stream().filter(one -> one.wasNeverUp(site)).map(Part::id).toList());
+        draft.parts().stream()
+            .filter(one -> one.wasNeverUp(site) && !draft.follows(one))
+            .map(Part::id)
+            .toList());
     Map<String, List<String>> byReason = new LinkedHashMap<>();
     draft
         .remarks()

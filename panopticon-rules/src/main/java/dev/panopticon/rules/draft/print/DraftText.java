@@ -7,8 +7,10 @@ import dev.panopticon.rules.draft.pack.Shapes;
 import dev.panopticon.rules.draft.part.Draft;
 import dev.panopticon.rules.draft.part.Edge;
 import dev.panopticon.rules.draft.part.Family;
+import dev.panopticon.rules.draft.part.Following;
 import dev.panopticon.rules.draft.part.Part;
 import dev.panopticon.rules.draft.part.Size;
+import dev.panopticon.rules.draft.part.Templates;
 import dev.panopticon.rules.draft.part.Value;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.internal.loader.UnratedJobs;
@@ -53,6 +55,13 @@ public final class DraftText {
   private static final String FAMILY =
       "# A family: it has a member for each service in the data. A component with the id of a member adds to it.";
 
+  private static final String TESTS =
+      "# test-namespaces: [staging, pr-*]   # their faults are only warnings\n";
+  private static final String TEMPLATES =
+      """
+    # Each deployment and stateful set becomes a component by itself, with the template that fits its metrics and its
+    # namespace as its stack. To say more about one, use its name: `cart: { depends-on: { postgres: hard } }`.
+    """;
   private static final String NEVER_UP =
       "# enabled: false   # it was never up, and this line ignores it; once it works, make sure that it has a `stack`";
 
@@ -113,7 +122,9 @@ public final class DraftText {
 
   private void mayBeDown(Draft draft) {
     boolean mayGrow =
-        draft.parts().stream().anyMatch(Part::isApplication) || !draft.families().isEmpty();
+        draft.parts().stream().anyMatch(Part::isApplication)
+            || !draft.families().isEmpty()
+            || draft.following().isPresent();
     List<Pack> packs =
         Stream.concat(
                 site.applications().pack().filter(pack -> mayGrow).stream(),
@@ -147,6 +158,7 @@ public final class DraftText {
     }
     text.append('\n').append(IGNORED);
     line(0, UnratedJobs.IGNORED, Value.list(site.inventory().leftOut()));
+    draft.following().ifPresent(any -> text.append('\n').append(TESTS));
     mayBeDown(draft);
     Map<String, Value> shared = sharedParameters(draft.parts());
     if (!shared.isEmpty()) {
@@ -155,19 +167,17 @@ public final class DraftText {
     }
     text.append('\n').append(COMPONENTS);
 
-    isCompact = draft.parts().size() > MAX_SPACIOUS;
+    isCompact = draft.parts().size() > MAX_SPACIOUS || draft.following().isPresent();
     text.append(isCompact ? "components:\n" : "components:");
     for (Family family : draft.families()) {
       text.append('\n');
       line(1, FAMILY);
       component(family.template(), Set.of());
     }
-    Value off =
-        Value.field("enabled", Value.of(false))
-            .because("each of its namespaces has a component below");
-    draft.exclusions().forEach(member -> line(1, member, off));
+
     boolean hasExample = false;
-    for (Part part : draft.parts()) {
+    workloads(Templates.of(draft), shared.keySet());
+    for (Part part : draft.parts().stream().filter(one -> !draft.follows(one)).toList()) {
       text.append(isCompact ? "" : "\n");
       if (draft.lacksRequests(part) && !(isCompact && part.lacksCounter())) {
         line(1, "# No request metrics were found, so failed requests are not noticed.");
@@ -212,6 +222,15 @@ public final class DraftText {
         .toList();
   }
 
+  private void workloads(Templates all, Set<String> shared) {
+    if (!all.templates().isEmpty()) {
+      TEMPLATES.lines().forEach(line -> line(1, line));
+      Stream.concat(all.templates().stream(), all.entries().stream())
+          .forEach(part -> component(part, shared));
+      text.append('\n');
+    }
+  }
+
   private void component(Part part, Set<String> shared) {
     line(1, part.id() + ":");
     if (part.wasNeverUp(site)) {
@@ -244,7 +263,7 @@ public final class DraftText {
     } else {
       shortSection("with", with);
     }
-    if (part.lacksCounter() && !part.links().isBehindProxy()) {
+    if (part.lacksCounter() && !part.links().isBehindProxy() && !part.has(Following.PACK)) {
       COUNTER.lines().forEach(line -> line(3, line));
     }
     keys.forEach((key, value) -> line(2, key, value));
@@ -271,7 +290,10 @@ public final class DraftText {
   private void packs(int level, String key, List<Pack> packs) {
     List<String> files = packs.stream().map(pack -> "classpath:" + pack.about().file()).toList();
     String list = files.size() == 1 ? files.get(0) : "[" + String.join(", ", files) + "]";
-    if (list.length() > MAX_WIDTH) {
+    if (list.length() > MAX_WIDTH && isCompact && files.size() <= 4) {
+      line(level, key + ": [" + String.join(", ", files.subList(0, 2)) + ",");
+      line(level + 1, String.join(", ", files.subList(2, files.size())) + "]");
+    } else if (list.length() > MAX_WIDTH) {
       line(level, key + ":");
       files.forEach(file -> line(level + 1, "- " + file));
     } else if (!files.isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.draft.site;
 
 import dev.panopticon.rules.draft.pack.Pack;
-import dev.panopticon.rules.draft.pack.Words;
+import dev.panopticon.rules.internal.words.Words;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Set;

@@ -6,7 +6,7 @@ import dev.panopticon.core.machine.MachineNames;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.text.PodNames;
-import dev.panopticon.rules.draft.pack.Words;
+import dev.panopticon.rules.internal.words.Words;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package dev.panopticon.rules.draft.split;
 
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.draft.pack.Pack;
-import dev.panopticon.rules.draft.pack.Words;
 import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Scrapes;
 import dev.panopticon.rules.draft.site.Target;
+import dev.panopticon.rules.internal.words.Words;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -17,6 +17,7 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.schema.Level;
+import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -66,14 +67,25 @@ record BackendChecks(
   }
 
   void addAll(Set<String> disabled) {
-    for (String id : List.copyOf(components.keySet())) {
-      for (Entry behind : context.reader(get(id).source().map()).section(BEHIND)) {
-        if (!disabled.contains(behind.name()) && isValid(get(id), behind)) {
-          addChecks(get(id), get(behind.name()), behind);
-          addDependency(get(behind.name()), id, behind.key().place());
-        }
+    List.copyOf(components.keySet()).forEach(id -> addTo(id, disabled));
+  }
+
+  /** Adds the checks of its proxies to one service. */
+  void addTo(String id, Set<String> disabled) {
+    for (Entry behind : context.reader(get(id).source().map()).section(BEHIND)) {
+      if (!disabled.contains(behind.name()) && isValid(get(id), behind)) {
+        addChecks(get(id), get(behind.name()), behind);
+        addDependency(get(behind.name()), id, behind.key().place());
       }
     }
+  }
+
+  /** Returns the labels that name a backend of a proxy. */
+  static List<String> labels(LoadedComponent proxy) {
+    return proxy.source().map().section(BACKENDS).get("by").stream()
+        .flatMap(Node::scalars)
+        .map(one -> one.text().strip())
+        .toList();
   }
 
   private LoadedComponent get(String id) {

@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads a cluster and its components from their keys. */
@@ -84,7 +85,9 @@ final class ClusterReader {
     List<LoadedComponent> members = changedMembers(rules);
     checkDependencies(rules);
     List<LoadedComponent> components =
-        Stream.concat(rules.written().values().stream(), members.stream()).toList();
+        Stream.of(rules.workloadTemplates(), rules.written().values().stream(), members.stream())
+            .flatMap(all -> all)
+            .toList();
     Optional<String> id = id();
     if (components.isEmpty() && !problems.hasErrors()) {
       problems.add(
@@ -97,7 +100,7 @@ final class ClusterReader {
     if (id.isEmpty() || problems.hasErrors()) {
       return Optional.empty();
     }
-    if (rules.families().isEmpty()) {
+    if (rules.templates().isEmpty()) {
       components = Stacks.withGuesses(components, Map.of());
     }
     List<Component> rated = components.stream().map(LoadedComponent::component).toList();
@@ -121,7 +124,7 @@ final class ClusterReader {
     }
     return Optional.of(
         new LoadedCluster(
-            rules.families().isEmpty()
+            rules.templates().isEmpty()
                 ? cluster.withComponents(
                     rules
                         .unratedWithin()
@@ -216,12 +219,20 @@ final class ClusterReader {
     }
     new BackendChecks(components, defaults, dependencies, context.withHostLabel(hostLabel))
         .addAll(disabled);
+    Optional<WorkloadRules> workloads = WorkloadRules.takeFrom(components, fields, context);
     return new FamilyRules(
         families,
         components,
         disabled,
-        new MemberReader(changes, parameters, defaults, hostLabel, context.compiler().factory()),
-        unratedWithin);
+        new MemberReader(
+            changes,
+            parameters,
+            defaults,
+            hostLabel,
+            context.compiler().factory(),
+            /* isLenient= */ false),
+        unratedWithin,
+        workloads);
   }
 
   private boolean isFamily(ComponentSource component) {
@@ -230,7 +241,7 @@ final class ClusterReader {
 
   /** Checks the changes to single members, and returns each as the member that it would give. */
   private List<LoadedComponent> changedMembers(FamilyRules rules) {
-    List<Family> families = List.copyOf(rules.families().values());
+    List<LoadedComponent> families = rules.templates();
     List<LoadedComponent> members = new ArrayList<>();
     for (String id : families.isEmpty() ? List.<String>of() : changes.ids()) {
       LoadedComponent member = rules.reader().check(id, families, dependencies, problems);
@@ -243,12 +254,15 @@ final class ClusterReader {
 
   /** In a cluster with families, a dependency on an unknown component may be one on a member. */
   private void checkDependencies(FamilyRules rules) {
-    boolean hasFamilies = rules.written().values().stream().anyMatch(one -> isFamily(one.source()));
+    boolean hasFamilies =
+        rules.workloads().isPresent()
+            || rules.written().values().stream().anyMatch(one -> isFamily(one.source()));
     Set<String> disabled = new HashSet<>(rules.disabled());
     if (hasFamilies) {
       disabled.addAll(changes.excluded());
     }
-    dependencies.refuseFamilies(rules.families().keySet());
+    dependencies.refuseFamilies(
+        rules.templates().stream().map(one -> one.component().id()).collect(Collectors.toSet()));
     dependencies.check(source.components().keySet(), disabled, source.isComplete() && !hasFamilies);
   }
 

@@ -29,11 +29,14 @@ final class Expansion {
 
   private final FamilyRules rules;
   private final Map<String, FamilyFindings> findings;
+  private final Optional<WorkloadComponents> workloads;
+  private final Set<String> workloadIds;
   private final MemberIds ids;
   private final Map<Member.Identity, Member> members = new HashMap<>();
   private final Map<String, LoadedComponent> loaded = new LinkedHashMap<>();
   private final Map<String, Component> components = new LinkedHashMap<>();
   private final Map<String, Map<String, Impact>> edges = new LinkedHashMap<>();
+  private final Set<String> unknownNames = new TreeSet<>();
   private final Map<String, List<String>> problems = new LinkedHashMap<>();
 
   /** The written components that are members or once were, with the id of their family. */
@@ -44,8 +47,14 @@ final class Expansion {
    *
    * @param previous the last expansion of the same rules, whose members need not be read again
    */
-  Expansion(FamilyRules rules, Map<String, FamilyFindings> findings, Optional<Expansion> previous) {
-    this.rules = rules;
+  Expansion(
+      FamilyRules written,
+      Map<String, FamilyFindings> findings,
+      Optional<WorkloadComponents> workloads,
+      Optional<Expansion> previous) {
+    this.rules = workloads.map(written::with).orElse(written);
+    this.workloads = workloads;
+    this.workloadIds = Set.copyOf(workloads.map(WorkloadComponents::memberIds).orElse(List.of()));
     this.findings = findings;
     this.ids = new MemberIds(rules, findings);
     previous.ifPresent(last -> joined.putAll(last.joined));
@@ -55,15 +64,23 @@ final class Expansion {
             (id, component) -> {
               Family family = rules.families().get(id);
               if (family != null) {
-                addFamily(family, previous.map(last -> last.members).orElse(Map.of()));
+                addFamily(
+                    family,
+                    previous
+                        .filter(last -> last.workloads.equals(workloads))
+                        .map(last -> last.members)
+                        .orElse(Map.of()));
               } else if (!ids.isMember(id)) {
                 addWritten(component);
               }
             });
-    addMissing();
+    workloads.ifPresentOrElse(this::dropMissing, this::addMissing);
     breakCycles();
     findings.forEach(this::addCalls);
     components.replaceAll(this::finish);
+    workloads.ifPresent(
+        all ->
+            components.put(all.id(), all.component(Text.limit(problems(all.id()), MAX_PROBLEMS))));
     Map<String, Stacks.Membership> families = new HashMap<>();
     for (Family family : rules.families().values()) {
       Stacks.Membership own = new Stacks.Membership(family, !found(family).calls().isEmpty());
@@ -102,7 +119,8 @@ final class Expansion {
           Objects.requireNonNullElseGet(
               known.get(identity), () -> Member.read(family, identity, own, rules.reader()));
       members.put(identity, member);
-      own.ifPresent(component -> joined.put(identity.id(), family.id()));
+      own.filter(any -> !workloadIds.contains(identity.id()))
+          .ifPresent(component -> joined.put(identity.id(), family.id()));
       if (member.loaded().isPresent()) {
         loaded.put(identity.id(), member.loaded().get());
         add(member.loaded().get().component());
@@ -182,6 +200,35 @@ final class Expansion {
     }
   }
 
+  /** Kubernetes says which workloads exist, so it is no error if the files name another. */
+  private void dropMissing(WorkloadComponents found) {
+    problems(found.id()).addAll(found.problems());
+    for (Component component : List.copyOf(components.values())) {
+      component.group().stream()
+          .flatMap(group -> group.members().stream())
+          .filter(id -> !components.containsKey(id))
+          .toList()
+          .forEach(
+              id ->
+                  add(
+                      Component.builder(id)
+                          .check(
+                              found.check(
+                                  "the group '%s' lists it, but there is no such workload"
+                                      .formatted(component.id())))
+                          .build()));
+    }
+    unknownNames.addAll(rules.reader().changes().ids());
+    edges.values().forEach(targets -> unknownNames.addAll(targets.keySet()));
+    unknownNames.removeIf(name -> components.containsKey(name) || found.knows(name));
+    edges.values().forEach(targets -> targets.keySet().retainAll(components.keySet()));
+  }
+
+  /** Returns the names in the files that no workload has. */
+  Set<String> unknownNames() {
+    return unknownNames;
+  }
+
   private static boolean passesNothing(Impact impact) {
     return impact.equals(Impact.maybe()) || impact.equals(Impact.none());
   }
@@ -193,6 +240,7 @@ final class Expansion {
   private void breakCycles() {
     Map<String, String> families = new HashMap<>();
     members.keySet().forEach(member -> families.put(member.id(), member.family()));
+    workloadIds.forEach(id -> families.put(id, workloads.orElseThrow().id()));
     for (List<List<String>> cycles = cycles(); !cycles.isEmpty(); cycles = cycles()) {
       for (List<String> cycle : cycles) {
         // The loader has refused every cycle without a member.
@@ -249,7 +297,14 @@ final class Expansion {
   }
 
   List<Component> components() {
-    return List.copyOf(components.values());
+    return components.values().stream()
+        .map(
+            one ->
+                workloads
+                    .filter(any -> !workloadIds.contains(one.id()))
+                    .map(all -> all.shared().adapt(one))
+                    .orElse(one))
+        .toList();
   }
 
   /** Returns the written components and the members, with their keys. */
@@ -263,6 +318,7 @@ final class Expansion {
   Map<String, WrittenQuery> written() {
     Map<String, WrittenQuery> written = new HashMap<>();
     members.values().forEach(member -> written.putAll(member.written()));
+    workloads.ifPresent(all -> all.members().forEach(member -> written.putAll(member.written())));
     return written;
   }
 
@@ -273,16 +329,23 @@ final class Expansion {
         .forEach(
             family ->
                 all.put(family, ids.members(family).stream().map(Member.Identity::id).toList()));
+    workloads.ifPresent(found -> all.put(found.id(), found.memberIds()));
     return Collections.unmodifiableMap(all);
   }
 
   /** Returns the problems of all families, each with the id of its family. */
   List<String> allProblems() {
-    return problems.entrySet().stream()
-        .flatMap(
-            family ->
-                Text.limit(family.getValue(), MAX_PROBLEMS).stream()
-                    .map(problem -> family.getKey() + ": " + problem))
-        .toList();
+    List<String> all = new ArrayList<>();
+    workloads
+        .filter(found -> found.findings().isSilent())
+        .ifPresent(found -> all.add(found.id() + ": kube-state-metrics lists no workload"));
+    problems.forEach(
+        (family, own) ->
+            Text.limit(own, MAX_PROBLEMS).forEach(problem -> all.add(family + ": " + problem)));
+    return List.copyOf(all);
+  }
+
+  Optional<Set<String>> workloadIds() {
+    return workloads.map(any -> workloadIds);
   }
 }

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The discovery of a cluster that was loaded from rule files. {@link Lookups} queries the source,
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 final class FamilyDiscovery implements Discovery, StagedDiscovery {
   private final FamilyRules rules;
   private final Map<String, FamilyFindings> findings;
+  private final Optional<WorkloadDiscovery> workloads;
   private final Expansion expansion;
   private final Map<String, List<String>> members;
 
@@ -34,10 +36,17 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery {
       FamilyRules rules,
       Map<String, FamilyFindings> findings,
       Optional<FamilyDiscovery> previous,
-      Optional<Lookups> lookups) {
+      Optional<Lookups> lookups,
+      Optional<WorkloadDiscovery> workloads) {
+    this.workloads = workloads;
     this.rules = rules;
     this.findings = findings;
-    this.expansion = new Expansion(rules, findings, previous.map(last -> last.expansion));
+    this.expansion =
+        new Expansion(
+            rules,
+            findings,
+            workloads.map(WorkloadDiscovery::components),
+            previous.map(last -> last.expansion));
     this.members = expansion.memberIds();
     this.lookups = lookups;
   }
@@ -46,7 +55,8 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery {
   static FamilyDiscovery of(FamilyRules rules) {
     Map<String, FamilyFindings> findings = new LinkedHashMap<>();
     rules.families().keySet().forEach(id -> findings.put(id, FamilyFindings.NOTHING_YET));
-    return new FamilyDiscovery(rules, findings, Optional.empty(), Optional.empty());
+    return new FamilyDiscovery(
+        rules, findings, Optional.empty(), Optional.empty(), WorkloadDiscovery.of(rules));
   }
 
   @Override
@@ -56,7 +66,8 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery {
         previous instanceof FamilyDiscovery known && known.lookups.isPresent() ? known : this;
     Optional<FamilyDiscovery> ofSameRules = Optional.of(last).filter(one -> one.rules == rules);
     Lookups asker = ofSameRules.flatMap(one -> one.lookups).orElseGet(Lookups::new);
-    Map<Lookup, Lookups.Result> results = asker.run(rules.lookups(), rules.calls(), source);
+    Map<Lookup, Lookups.Result> results =
+        rules.families().isEmpty() ? Map.of() : asker.run(rules.lookups(), rules.calls(), source);
     Map<String, FamilyFindings> found = new LinkedHashMap<>();
     int room = Overrides.MAX_CHECKS;
     for (Family family : rules.families().values()) {
@@ -76,9 +87,13 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery {
       found.put(family.id(), now);
       room -= size * now.members().size();
     }
-    return ofSameRules.isPresent() && found.equals(last.findings)
+    Optional<WorkloadDiscovery> followed =
+        workloads.map(own -> own.refresh(source, last.workloads.orElse(own)));
+    return ofSameRules.isPresent()
+            && found.equals(last.findings)
+            && followed.orElse(null) == last.workloads.orElse(null)
         ? last
-        : new FamilyDiscovery(rules, found, ofSameRules, Optional.of(asker));
+        : new FamilyDiscovery(rules, found, ofSameRules, Optional.of(asker), followed);
   }
 
   /**
@@ -123,8 +138,9 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery {
 
   @Override
   public Set<Query> firstQueries() {
-    return rules.lookups().stream()
-        .map(Lookup::current)
+    return Stream.concat(
+            rules.lookups().stream().map(Lookup::current),
+            workloads.stream().flatMap(one -> one.questions().frequent().stream()))
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
@@ -135,6 +151,8 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery {
       queries.add(lookup.current());
       lookup.past().ifPresent(queries::add);
     }
+    queries.addAll(firstQueries());
+    workloads.ifPresent(one -> queries.addAll(one.questions().occasional()));
     return queries;
   }
 

@@ -45,6 +45,11 @@ final class FamilyReader {
       return Optional.empty();
     }
     refuse("members", "a component has 'each' or 'members', not both");
+    if (WorkloadTemplate.isOne(template.source())) {
+      refuse(
+          Family.CALLS, "the calls of workloads are found in their client metrics; remove 'calls'");
+      return Optional.empty();
+    }
     Optional<Lookup> calls =
         section(Family.CALLS, Level.CALLS, "query", "from", "to").flatMap(this::calls);
     Optional<MappingReader> each = section(Family.EACH, Level.EACH, "query", "label");

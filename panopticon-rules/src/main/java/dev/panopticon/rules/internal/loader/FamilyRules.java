@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The rules of a cluster that has families. Immutable.
@@ -16,13 +17,34 @@ import java.util.stream.Collectors;
  * @param disabled the ids of the disabled components
  * @param reader reads members
  * @param unratedWithin the jobs that need rules, if the cluster warns of unrated ones
+ * @param workloads the templates for Kubernetes workloads, which are not among the others
  */
 record FamilyRules(
     Map<String, Family> families,
     Map<String, LoadedComponent> written,
     Set<String> disabled,
     MemberReader reader,
-    Optional<UnratedJobs.Scope> unratedWithin) {
+    Optional<UnratedJobs.Scope> unratedWithin,
+    Optional<WorkloadRules> workloads) {
+
+  /** Returns the templates of all families, and those for workloads. */
+  List<LoadedComponent> templates() {
+    return Stream.concat(families.values().stream().map(Family::template), workloadTemplates())
+        .toList();
+  }
+
+  Stream<LoadedComponent> workloadTemplates() {
+    return workloads.stream()
+        .flatMap(all -> all.templates().stream())
+        .map(WorkloadTemplate::loaded);
+  }
+
+  /** Returns these rules as if the components of the workloads were written. */
+  FamilyRules with(WorkloadComponents found) {
+    return new FamilyRules(
+        families, found.components(), disabled, reader.lenient(), unratedWithin, workloads);
+  }
+
   List<Lookup> lookups() {
     return families.values().stream()
         .flatMap(family -> family.lookups().stream())

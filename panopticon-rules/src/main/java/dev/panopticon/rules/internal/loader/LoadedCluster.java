@@ -64,6 +64,26 @@ public record LoadedCluster(
     return withMembersOf(cluster.discover(source));
   }
 
+  /**
+   * Returns the ids of the discovered workloads, or empty if the files have no templates for them.
+   */
+  public Optional<Set<String>> workloads() {
+    return cluster.discovery().orElse(null) instanceof FamilyDiscovery discovery
+        ? discovery.expansion().workloadIds()
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the names in the files that no discovered workload has. They may be retired, or
+   * misspelt.
+   */
+  public Set<String> unknownWorkloads() {
+    return cluster.discovery().orElse(null) instanceof FamilyDiscovery discovery
+            && discovery.problems().isEmpty()
+        ? discovery.expansion().unknownNames()
+        : Set.of();
+  }
+
   /** Returns these rules with the members that a discovery has already found. */
   public LoadedCluster withMembersOf(Cluster found) {
     if (!(found.discovery().orElse(null) instanceof FamilyDiscovery discovery)) {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -49,19 +50,30 @@ record Member(Optional<LoadedComponent> loaded, String problem, Map<String, Writ
    */
   static Member read(
       Family family, Identity identity, Optional<LoadedComponent> own, MemberReader reader) {
+    return attempt(
+        (written, problems) -> {
+          LoadedComponent member =
+              named(
+                  family,
+                  identity,
+                  reader.read(
+                      family.template(),
+                      identity.id(),
+                      identity.name(),
+                      new Dependencies(problems),
+                      written,
+                      problems));
+          return own.map(one -> join(family, one, member)).orElse(member);
+        });
+  }
+
+  /** Returns what a reader returns, unless it reports an error. */
+  static Member attempt(BiFunction<Map<String, WrittenQuery>, Problems, LoadedComponent> reader) {
     Problems problems = new Problems();
     Map<String, WrittenQuery> written = new HashMap<>();
     Optional<LoadedComponent> read;
     try {
-      read =
-          Optional.of(
-              reader.read(
-                  family,
-                  identity.id(),
-                  identity.name(),
-                  new Dependencies(problems),
-                  written,
-                  problems));
+      read = Optional.of(reader.apply(written, problems));
     } catch (Problems.Ended limitExceeded) {
       read = Optional.empty();
     }
@@ -73,9 +85,7 @@ record Member(Optional<LoadedComponent> loaded, String problem, Map<String, Writ
       return new Member(
           Optional.empty(), error.get().place() + ": " + error.get().message(), Map.of());
     }
-    LoadedComponent member = named(family, identity, read.orElseThrow());
-    return new Member(
-        Optional.of(own.map(one -> join(family, one, member)).orElse(member)), "", written);
+    return new Member(read, "", written);
   }
 
   /** Gives a member its heading and labels, and its name as the title unless it has its own. */

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +52,10 @@ final class MemberChanges {
     for (ComponentSource component : cluster.components().values()) {
       if (families.contains(component.id())) {
         familyChecks.addAll(component.map().section(CHECKS).keys());
-        components.put(component.id(), withNameGiven(component));
+        components.put(
+            component.id(),
+            withNameGiven(
+                WorkloadTemplate.isOne(component) ? WorkloadStandIns.addTo(component) : component));
       } else if (!families.isEmpty() && !standsAlone(component)) {
         components.remove(component.id());
         add(component, problems);
@@ -197,6 +201,50 @@ final class MemberChanges {
 
   /** Returns the keys of a member: those of its family's template, with the changes applied. */
   ComponentSource apply(String id, ComponentSource template, Problems problems) {
+    return applyAll(id, template, changes.getOrDefault(id, List.of()), problems);
+  }
+
+  /**
+   * Applies the changes under several names. A workload gets another template when its metrics
+   * change, so parameters and checks that this one lacks are skipped.
+   */
+  ComponentSource applyWhatFits(
+      String id, List<String> names, ComponentSource template, Problems problems) {
+    return applyAll(
+        id,
+        template,
+        names.stream()
+            .flatMap(name -> changes.getOrDefault(name, List.of()).stream())
+            .map(change -> fitted(change, template.map()))
+            .toList(),
+        problems);
+  }
+
+  private static ComponentSource fitted(ComponentSource change, Mapping template) {
+    Mapping keys = change.map();
+    keys = retain(keys, "with", entry -> template.section("parameters").has(entry.name()));
+    keys = retain(keys, "bind", entry -> template.section("roles").has(entry.name()));
+    keys =
+        retain(
+            keys,
+            CHECKS,
+            entry ->
+                template.section(CHECKS).has(entry.name())
+                    || (entry.value() instanceof Mapping own && UpChecks.asks(own)));
+    return change.withMap(keys);
+  }
+
+  private static Mapping retain(Mapping keys, String section, Predicate<Entry> isKept) {
+    Map<String, Entry> kept = new LinkedHashMap<>(keys.section(section).entries());
+    return kept.values().removeIf(isKept.negate())
+        ? keys.with(
+            Scalar.of(section, keys.keyPlace(section)),
+            new Mapping(kept, keys.section(section).place()))
+        : keys;
+  }
+
+  private ComponentSource applyAll(
+      String id, ComponentSource template, List<ComponentSource> own, Problems problems) {
     Mapping keys = template.map().without(Family.EACH).without(Family.CALLS);
     if (keys.section(DEPENDS_ON).has(id) && !keys.section("roles").has(id)) {
       Entry edges = Objects.requireNonNull(keys.entries().get(DEPENDS_ON));
@@ -211,13 +259,14 @@ final class MemberChanges {
             template.with(),
             template.bind(),
             template.bases());
-    for (ComponentSource change : changes.getOrDefault(id, List.of())) {
-      member = apply(change, member, problems);
+    for (ComponentSource change : own) {
+      member = applyOne(change, member, problems);
     }
     return member;
   }
 
-  private ComponentSource apply(ComponentSource change, ComponentSource member, Problems problems) {
+  private ComponentSource applyOne(
+      ComponentSource change, ComponentSource member, Problems problems) {
     MappingReader fields = new MappingReader(change.map(), problems);
     Map<String, Entry> values = new HashMap<>(change.with());
     fields.map("with").ifPresent(with -> values.putAll(with.entries()));

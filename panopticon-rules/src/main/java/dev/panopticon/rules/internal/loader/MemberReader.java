@@ -22,13 +22,15 @@ import java.util.function.Function;
  *
  * @param defaults the keys that components inherit from the cluster
  * @param compilers creates compilers that know the expressions of the templates
+ * @param isLenient whether changes to what a template lacks are skipped
  */
 record MemberReader(
     MemberChanges changes,
     ParameterScopes parameters,
     Mapping defaults,
     String hostLabel,
-    Function<Problems, ExpressionCompiler> compilers) {
+    Function<Problems, ExpressionCompiler> compilers,
+    boolean isLenient) {
   /**
    * Returns a member, which is only usable if no error is reported.
    *
@@ -36,29 +38,51 @@ record MemberReader(
    * @param written collects the queries that {@code where} limits
    */
   LoadedComponent read(
-      Family family,
+      LoadedComponent template,
       String id,
       String name,
       Dependencies dependencies,
       Map<String, WrittenQuery> written,
       Problems problems) {
-    ComponentSource source = changes.apply(id, family.template().source(), problems);
+    ComponentSource source =
+        isLenient
+            ? changes.applyWhatFits(id, List.of(id), template.source(), problems)
+            : changes.apply(id, template.source(), problems);
     ParameterScope scope =
-        (changes.isChanged(id)
-                ? parameters.ofChanged(source, problems)
-                : family.template().parameters())
+        (changes.isChanged(id) ? parameters.ofChanged(source, problems) : template.parameters())
             .withName(name);
-    Context context =
-        new Context(
-            problems,
-            compilers.apply(problems),
-            scope,
-            new SizeBudget(problems),
-            written,
-            hostLabel,
-            /* hasUnknownVoters= */ false);
-    ComponentReader reader = new ComponentReader(source, defaults, context, dependencies);
+    return read(source, scope, dependencies, written, problems);
+  }
+
+  /** Returns the member that has these keys and parameters. */
+  LoadedComponent read(
+      ComponentSource source,
+      ParameterScope scope,
+      Dependencies dependencies,
+      Map<String, WrittenQuery> written,
+      Problems problems) {
+    ComponentReader reader =
+        new ComponentReader(source, defaults, context(scope, written, problems), dependencies);
     return new LoadedComponent(reader.readMember(), source, scope, reader.checks());
+  }
+
+  Context context(ParameterScope scope, Map<String, WrittenQuery> written, Problems problems) {
+    return new Context(
+        problems,
+        compilers.apply(problems),
+        scope,
+        new SizeBudget(problems),
+        written,
+        hostLabel,
+        /* hasUnknownVoters= */ false);
+  }
+
+  /**
+   * Returns a reader for members that are workloads too, whose changes may be meant for another
+   * template.
+   */
+  MemberReader lenient() {
+    return new MemberReader(changes, parameters, defaults, hostLabel, compilers, true);
   }
 
   /**
@@ -66,12 +90,13 @@ record MemberReader(
    * against the family that they fit best.
    */
   LoadedComponent check(
-      String id, List<Family> families, Dependencies dependencies, Problems problems) {
-    Family best = Collections.min(families, Comparator.comparingInt(family -> errors(family, id)));
+      String id, List<LoadedComponent> families, Dependencies dependencies, Problems problems) {
+    LoadedComponent best =
+        Collections.min(families, Comparator.comparingInt(family -> errors(family, id)));
     return read(best, id, id, dependencies, new HashMap<>(), problems);
   }
 
-  private int errors(Family family, String id) {
+  private int errors(LoadedComponent family, String id) {
     Problems problems = new Problems();
     try {
       LoadedComponent unused =

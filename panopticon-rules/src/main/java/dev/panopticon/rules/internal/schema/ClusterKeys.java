@@ -98,6 +98,11 @@ final class ClusterKeys {
                 + "job within `where` that no check reads under \"Not measured\". To ignore a part of a "
                 + "job, write it as the status names it."),
         Key.optional(
+            "test-namespaces",
+            new Many(Notation.TEXT, 0, true),
+            "The Kubernetes namespaces whose faults are at most a warning, such as `[staging, pr-*]`. "
+                + "It needs a component that extends `workload.yaml`."),
+        Key.optional(
             "warn-unrated-jobs",
             Notation.BOOLEAN,
             "`false`",

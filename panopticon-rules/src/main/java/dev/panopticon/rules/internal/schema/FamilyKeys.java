@@ -12,9 +12,10 @@ final class FamilyKeys {
     return List.of(
         Key.optional(
             "each",
-            new Keys(Level.EACH),
+            Value.Either.of(new Keys(Level.EACH), new Value.OneOf(List.of("workload"))),
             "Makes this component a family: a template for one component, called a member, for "
-                + "each value of a label. In its other keys, `${name}` is that value."),
+                + "each value of a label. In its other keys, `${name}` is that value. With `workload`, "
+                + "which `workload.yaml` sets, it is a template for the Kubernetes workloads that have its metrics."),
         Key.optional(
             "calls",
             new Keys(Level.CALLS),

@@ -122,7 +122,9 @@ final class InitCommand implements Callable<Integer> {
     PrometheusSource source = open();
     ClusterDraft first =
         ProgressLine.during(shell, "querying jobs and targets", () -> draft(source));
-    Cluster loaded = load(first);
+    Cluster rules = load(first);
+    Cluster loaded =
+        ProgressLine.during(shell, "looking for workloads", () -> rules.discover(source));
     Snapshot snapshot =
         ProgressLine.during(shell, "fetching samples", () -> source.fetch(loaded.plan()));
     ClusterDraft draft =
@@ -177,7 +179,13 @@ final class InitCommand implements Callable<Integer> {
               .map(Component::id)
               .filter(id -> before.component(id).isEmpty())
               .toList();
-      shell.out().println("added to cluster.yaml: " + String.join(", ", added));
+      shell
+          .out()
+          .println(
+              "added to cluster.yaml: "
+                  + (added.isEmpty()
+                      ? "a template for each new kind of workload"
+                      : String.join(", ", added)));
     }
     return compare(draft, file, "These edits are left to you:");
   }

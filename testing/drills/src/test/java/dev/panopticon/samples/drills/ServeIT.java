@@ -111,9 +111,7 @@ class ServeIT {
   void ownPack_fromTheManual_isFoundByInitAndServed() throws Exception {
     String manual = Files.readString(ROOT.resolve("docs/rules/own-packs.md"));
     Path packs = Files.createDirectories(temp.resolve("packs/META-INF/panopticon"));
-    Files.writeString(
-        packs.resolve("mailq.yaml"),
-        manual.split("```(yaml)?", 3)[1]);
+    Files.writeString(packs.resolve("mailq.yaml"), manual.split("```(yaml)?", 3)[1]);
     Files.writeString(packs.resolve("packs.txt"), "mailq.yaml\n");
     HttpServer exporter = listen(new CopyOnWriteArrayList<>());
     exporter.createContext(

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The parameters that the texts of a component may name, or those of the cluster file.
@@ -20,13 +21,15 @@ import java.util.function.UnaryOperator;
  * @param clusterFiles the cluster file, and those that it extends
  * @param ofExtended the values in each file that the component extends; empty if they are the
  *     declared ones in all
+ * @param ofChecks the checks that have other values altogether, by their ids
  */
 public record ParameterScope(
     Map<String, Object> values,
     Map<String, Object> declared,
     Map<String, Place> places,
     Set<Source> clusterFiles,
-    List<Extended> ofExtended) {
+    List<Extended> ofExtended,
+    Map<String, ParameterScope> ofChecks) {
   /** The parameter that holds the name of a member of a family. */
   public static final String NAME = "name";
 
@@ -42,6 +45,15 @@ public record ParameterScope(
       Map<String, Place> places,
       Set<Source> clusterFiles) {
     this(values, declared, places, clusterFiles, List.of());
+  }
+
+  ParameterScope(
+      Map<String, Object> values,
+      Map<String, Object> declared,
+      Map<String, Place> places,
+      Set<Source> clusterFiles,
+      List<Extended> ofExtended) {
+    this(values, declared, places, clusterFiles, ofExtended, Map.of());
   }
 
   /** Copies the maps. */
@@ -76,9 +88,37 @@ public record ParameterScope(
    * each time.
    */
   public ParameterScope ofCheck(String id) {
+    ParameterScope other = ofChecks.get(id);
+    if (other != null) {
+      return other.ofCheck(id);
+    }
     List<Extended> own =
         ofExtended.stream().filter(one -> one.file().checks().contains(id)).toList();
     return own.isEmpty() ? this : new ParameterScope(values, declared, places, clusterFiles, own);
+  }
+
+  /**
+   * Returns these parameters with values in place of their stand-ins. The values stay text,
+   * whatever they contain.
+   */
+  public ParameterScope replacing(Map<Object, Object> byStandIn) {
+    return map(
+        old -> {
+          Map<String, Object> changed = new HashMap<>(old);
+          changed.replaceAll((name, value) -> byStandIn.getOrDefault(value, value));
+          return changed;
+        });
+  }
+
+  /** Returns these parameters with others for some checks. */
+  public ParameterScope withOwnScope(List<String> checks, ParameterScope own) {
+    return new ParameterScope(
+        values,
+        declared,
+        places,
+        clusterFiles,
+        ofExtended,
+        checks.stream().collect(Collectors.toMap(id -> id, id -> own)));
   }
 
   /** Returns the parameters of a member: its name is one, and is inserted into the others. */

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.draft.pack;
+package dev.panopticon.rules.internal.words;
 
 import dev.panopticon.core.text.Conventions;
 import java.util.List;
@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The names and labels that the heuristics know. Those of request counters are in the {@link
- * Shapes}.
+ * The names and labels that the heuristics know. Those of request counters are in the {@code
+ * service.shapes}.
  */
 public final class Words {
   /** The jobs of the Prometheus Helm chart, which are meant for any application. */
@@ -128,6 +128,10 @@ public final class Words {
 
   /** The names of deployments that only export the metrics of something else. */
   public static final String EXPORTER_DEPLOYMENTS = ".*exporter.*|.+-metrics";
+
+  /** The endings of the workloads that are one store together. */
+  public static final String STORE_ROLE_ENDING =
+      "-(master|leader|replicas?|read|secondary|slave|follower|arbiter)$";
 
   /** The endings of a Service through which workloads are scraped. */
   public static final String SCRAPED_SERVICE_ENDING = "-(metrics|svc|service|headless)$";

@@ -1,0 +1,67 @@
+package dev.panopticon.rules.draft.measure;
+
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.cluster.Dependency;
+import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.Position;
+import dev.panopticon.rules.draft.part.Draft;
+import dev.panopticon.rules.draft.part.Edge;
+import dev.panopticon.rules.draft.part.Following;
+import dev.panopticon.rules.draft.part.Links;
+import dev.panopticon.rules.draft.part.Part;
+import dev.panopticon.rules.internal.workload.WorkloadName;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Compares the parts that are left to discovery with what discovery makes of them. */
+record FoundParts(Draft draft, Following following, Cluster loaded) {
+
+  /** Returns a draft that writes out the parts and the links which discovery does not find. */
+  Draft complete() {
+    Map<String, WorkloadName> kept = new HashMap<>(following.workloads());
+    Map<String, Links> unfound = new HashMap<>();
+    for (Part part : draft.parts()) {
+      following
+          .member(part, loaded)
+          .ifPresent(
+              member -> {
+                if (following.isRated(part, loaded, draft.site())) {
+                  unfound.put(part.id(), missing(part, member));
+                } else {
+                  kept.remove(part.id());
+                }
+              });
+    }
+    return draft.withFollowing(new Following(kept, unfound));
+  }
+
+  private Links missing(Part part, Component member) {
+    Map<String, Map<String, List<String>>> proxies = new LinkedHashMap<>(part.links().proxies());
+    member.position().proxies().forEach(proxy -> proxies.remove(proxy.id()));
+    Map<String, Edge> edges = new LinkedHashMap<>(part.links().edges());
+    for (Part other : draft.parts()) {
+      Edge edge = edges.get(other.id());
+      // A call between workloads is left to discovery, because it may end with the next release.
+      boolean isFound =
+          edge != null
+              && (other.kind() == Kind.MACHINES
+                  || edge.impact().equals(Impact.none())
+                  || (part.isApplication() && following.has(other))
+                  || member.dependencies().contains(new Dependency(other.id(), edge.impact())));
+      if (isFound) {
+        edges.remove(other.id());
+      }
+    }
+    List<String> stacks = part.links().stacks();
+    boolean isShared =
+        part.kind() == Kind.STORE
+            && (stacks.size() > 1 || stacks.contains(Position.ALL))
+            && !member.stacks().contains(Position.ALL);
+    return new Links(isShared ? stacks : List.of(), proxies, edges, Optional.empty());
+  }
+}

@@ -1,0 +1,272 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.check.About;
+import dev.panopticon.core.check.Bands;
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Condition;
+import dev.panopticon.core.check.Condition.Truth;
+import dev.panopticon.core.check.HoldTimes;
+import dev.panopticon.core.check.Question;
+import dev.panopticon.core.check.Question.Input;
+import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.cluster.Dependency;
+import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.evidence.Meaning;
+import dev.panopticon.core.rating.Combination;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.workload.Census;
+import dev.panopticon.rules.internal.workload.ServiceNames;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The components of a cluster with those of its workloads, for one set of findings. Immutable once
+ * it is constructed.
+ */
+final class WorkloadComponents {
+
+  /**
+   * Shorter than the hold times of the checks that read kube-state-metrics, so that their cause
+   * comes first.
+   */
+  private static final HoldTimes HOLD =
+      new HoldTimes(Duration.ofMinutes(4), Duration.ZERO, Duration.ZERO, Duration.ZERO);
+
+  private final WorkloadRules workloads;
+  private final WorkloadFindings findings;
+  private final SharedChecks shared;
+  private final Map<WorkloadMember, Member> members = new HashMap<>();
+  private final Map<String, LoadedComponent> components = new LinkedHashMap<>();
+  private final Map<String, List<WorkloadMember>> byName = new HashMap<>();
+  private final List<String> problems = new ArrayList<>();
+
+  /**
+   * Builds the components.
+   *
+   * @param previous the last result for the same rules, whose members need not be read again
+   */
+  WorkloadComponents(
+      FamilyRules rules,
+      Census census,
+      WorkloadFindings findings,
+      Optional<WorkloadComponents> previous) {
+    this.workloads = rules.workloads().orElseThrow();
+    this.findings = findings;
+    this.shared =
+        new SharedChecks(
+            workloads.tests(),
+            new ServiceNames(census.workloads()),
+            census.backends(),
+            findings.absent());
+    Optional.of(findings.problem()).filter(one -> !one.isEmpty()).ifPresent(problems::add);
+    Map<String, LoadedComponent> written = new LinkedHashMap<>(rules.written());
+    written.keySet().removeAll(findings.retired());
+    findings
+        .absent()
+        .forEach(
+            name ->
+                written.computeIfPresent(
+                    name.id(), (id, one) -> WorkloadMember.isAddition(one) ? null : one));
+    for (WorkloadMember member : findings.members()) {
+      Member read =
+          previous.map(last -> last.members.get(member)).orElseGet(() -> member.read(rules));
+      members.put(member, read);
+      read.loaded()
+          .ifPresentOrElse(
+              loaded -> {
+                components.put(member.id(), loaded);
+                written.remove(member.id());
+                member
+                    .names()
+                    .forEach(
+                        name ->
+                            byName.computeIfAbsent(name, first -> new ArrayList<>()).add(member));
+              },
+              () ->
+                  problems.add(
+                      "the rules cannot be applied to '%s': %s"
+                          .formatted(member.id(), read.problem())));
+    }
+    Map<String, Map<String, Impact>> backends = new HashMap<>();
+    for (WorkloadMember member : findings.members()) {
+      components.computeIfPresent(
+          member.id(),
+          (id, one) -> {
+            one.component()
+                .position()
+                .proxies()
+                .forEach(
+                    proxy ->
+                        backends
+                            .computeIfAbsent(proxy.id(), first -> new LinkedHashMap<>())
+                            .put(id, Impact.soft()));
+            return withEdges(
+                one,
+                member.choice().name().namespace(),
+                member.placement().edges(),
+                written.keySet());
+          });
+    }
+    written.forEach(
+        (id, one) ->
+            components.put(
+                id, withEdges(one, "", backends.getOrDefault(id, Map.of()), written.keySet())));
+  }
+
+  /**
+   * Adds found dependencies to the written ones, in which the name of a workload means that of the
+   * same namespace first.
+   */
+  private LoadedComponent withEdges(
+      LoadedComponent loaded, String namespace, Map<String, Impact> found, Set<String> written) {
+    Component component = loaded.component();
+    Map<String, Impact> edges = new LinkedHashMap<>();
+    for (Dependency edge : component.dependencies()) {
+      List<String> ids =
+          written.contains(edge.on()) ? List.of(edge.on()) : resolve(edge.on(), namespace);
+      ids.forEach(
+          id ->
+              edges.putIfAbsent(
+                  id,
+                  ids.size() == 1 || edge.impact().equals(Impact.none())
+                      ? edge.impact()
+                      : Impact.maybe()));
+    }
+    found.forEach(edges::putIfAbsent);
+    edges.remove(component.id());
+    return loaded.with(
+        Components.copy(
+                component,
+                component.checks(),
+                edges.entrySet().stream()
+                    .map(edge -> new Dependency(edge.getKey(), edge.getValue()))
+                    .toList())
+            .build());
+  }
+
+  private List<String> resolve(String name, String namespace) {
+    List<WorkloadMember> all = byName.getOrDefault(name, List.of());
+    return Stream.<Predicate<WorkloadMember>>of(
+            one -> one.choice().name().namespace().equals(namespace) && !one.choice().isRemoved(),
+            one -> one.id().equals(name),
+            one -> !workloads.tests().contain(one.choice().name().namespace()))
+        .map(test -> all.stream().filter(test).map(WorkloadMember::id).toList())
+        .filter(ids -> !ids.isEmpty())
+        .findFirst()
+        .orElse(List.of(name));
+  }
+
+  WorkloadFindings findings() {
+    return findings;
+  }
+
+  SharedChecks shared() {
+    return shared;
+  }
+
+  /** Returns the id of the family's own component. */
+  String id() {
+    return workloads.main().id();
+  }
+
+  /** Returns the members, followed by the written components that are not retired. */
+  Map<String, LoadedComponent> components() {
+    return components;
+  }
+
+  List<String> memberIds() {
+    return findings.members().stream()
+        .map(WorkloadMember::id)
+        .filter(components::containsKey)
+        .toList();
+  }
+
+  /** Returns whether a workload is known under a name, even if it wants no pods. */
+  boolean knows(String name) {
+    return byName.containsKey(name)
+        || findings.absent().stream()
+            .anyMatch(one -> one.id().equals(name) || one.longId().equals(name));
+  }
+
+  Collection<Member> members() {
+    return members.values();
+  }
+
+  List<String> problems() {
+    return problems;
+  }
+
+  /**
+   * Returns the check of the discovery. It counts the workloads, so a cluster that is not
+   * discovered again is unknown once there are more.
+   *
+   * @param problem the reason why the check is unknown, or an empty string
+   */
+  Check check(String problem) {
+    List<Query> lists = workloads.questions().wanted();
+    List<Query> count =
+        findings.canCompute()
+            ? List.of(
+                Query.of(
+                    "sum(max by (namespace, deployment, statefulset) (%s or %s) > bool 0)"
+                        .formatted(lists.get(0).text(), lists.get(1).text())))
+            : lists;
+    double limit = findings.canCompute() ? findings.count() : Double.POSITIVE_INFINITY;
+    Condition isKnown =
+        new Condition(
+            Meaning.LISTED + " <= " + SampleText.number(limit),
+            "workloads at the time of discovery",
+            new Condition.Limit(
+                0, problem.isEmpty() ? limit : -1, Truth.HOLDS, Truth.HOLDS, Truth.FAILS),
+            List.of());
+    Question question =
+        new Question(
+            List.of(new Input(Meaning.LISTED, count, Optional.empty(), Optional.empty())),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            OptionalDouble.empty());
+    return Check.builder(
+            "discovery",
+            question,
+            new Voters(List.of(), 1, List.of(), Optional.of(Rating.UNKNOWN), false),
+            Bands.healthy(isKnown).withOtherwise(Rating.UNKNOWN))
+        .about(
+            new About(
+                "Workloads that kube-state-metrics lists",
+                "Whether every workload is known and rated.",
+                "First: `kubectl get pods -A -l app.kubernetes.io/name=kube-state-metrics`. The workloads may be well.",
+                Map.of()))
+        .combine(Combination.worst())
+        .holdTimes(HOLD)
+        .unknownBecause(problem)
+        .build();
+  }
+
+  /** Returns the family's own component, which rates nothing but the discovery. */
+  Component component(List<String> allProblems) {
+    return Component.builder(id())
+        .about(
+            new About(
+                "List of workloads",
+                "The discovery of the workloads that Kubernetes runs.",
+                "",
+                Map.of()))
+        .check(check(String.join("; ", allProblems)))
+        .build();
+  }
+}

@@ -1,0 +1,79 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.rules.internal.workload.Census;
+import dev.panopticon.rules.internal.workload.Questions;
+import dev.panopticon.rules.internal.workload.WorkloadCensus;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The discovery of Kubernetes workloads. A {@link WorkloadCensus} asks the source, {@link
+ * WorkloadFindings} choose a template and a place for each workload, and {@link WorkloadComponents}
+ * are built if the findings have changed.
+ *
+ * @param census the memory of the rounds so far; empty until a source was asked
+ */
+record WorkloadDiscovery(
+    FamilyRules rules, Optional<WorkloadCensus> census, WorkloadComponents components) {
+
+  /**
+   * Returns the discovery of rules that have just been loaded, if they have templates for
+   * workloads.
+   */
+  static Optional<WorkloadDiscovery> of(FamilyRules rules) {
+    return rules
+        .workloads()
+        .map(any -> WorkloadFindings.of(rules, Census.NONE, one -> true, Optional.empty()))
+        .map(
+            nothing ->
+                new WorkloadDiscovery(
+                    rules,
+                    Optional.empty(),
+                    new WorkloadComponents(rules, Census.NONE, nothing, Optional.empty())));
+  }
+
+  Questions questions() {
+    return rules.workloads().orElseThrow().questions();
+  }
+
+  /**
+   * Returns the result of one more round, which is the previous one if nothing has changed. That
+   * may belong to earlier rules.
+   */
+  @SuppressWarnings("ReferenceEquality") // each load of the files has its own rules
+  WorkloadDiscovery refresh(SampleSource source, WorkloadDiscovery previous) {
+    Snapshot first = source.fetch(questions().frequent());
+    Optional<WorkloadCensus> running =
+        previous.census.filter(
+            one ->
+                previous.questions().where().equals(questions().where())
+                    && !one.isAheadOf(first.at()));
+    WorkloadCensus memory = running.orElseGet(WorkloadCensus::new);
+    Census now = memory.take(questions(), first, source);
+    List<Sample> targets =
+        first.answer(questions().targets()) instanceof Answer.Samples all
+            ? all.samples()
+            : List.of();
+    WorkloadFindings findings =
+        WorkloadFindings.of(
+            rules,
+            now,
+            written ->
+                WorkloadRules.selectors(written, Check::isUp)
+                    .anyMatch(up -> targets.stream().map(Sample::labels).anyMatch(up::matches)),
+            running.map(any -> previous.components.findings()));
+    Optional<WorkloadComponents> reusable =
+        Optional.of(previous.components).filter(any -> previous.rules == rules);
+    return running.isPresent()
+            && reusable.isPresent()
+            && findings.equals(previous.components.findings())
+        ? previous
+        : new WorkloadDiscovery(
+            rules, Optional.of(memory), new WorkloadComponents(rules, now, findings, reusable));
+  }
+}

@@ -1,0 +1,114 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.workload.Census;
+import dev.panopticon.rules.internal.workload.FoundWorkload;
+import dev.panopticon.rules.internal.workload.WorkloadName;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * What a census means for the components of a cluster. Equal findings give equal components.
+ *
+ * @param retired the written components whose workloads are gone
+ * @param absent the workloads that Kubernetes no longer wants, but that a proxy may still miss
+ * @param count the deployments and stateful sets that want pods
+ * @param problem why workloads may be missing, or an empty string
+ */
+record WorkloadFindings(
+    List<WorkloadMember> members,
+    Set<String> retired,
+    Set<WorkloadName> absent,
+    long count,
+    String problem,
+    boolean isSilent,
+    boolean canCompute) {
+
+  static WorkloadFindings of(
+      FamilyRules rules,
+      Census census,
+      Predicate<LoadedComponent> hasTargets,
+      Optional<WorkloadFindings> previous) {
+    WorkloadRules workloads = rules.workloads().orElseThrow();
+    Map<WorkloadName, String> before = new HashMap<>();
+    previous.ifPresent(
+        last -> last.members.forEach(one -> before.put(one.choice().name(), one.id())));
+    Set<String> retired =
+        census.isComplete()
+            ? retiredIn(census, rules, hasTargets)
+            : previous.map(last -> last.retired).orElse(Set.of());
+    Set<String> templates =
+        workloads.templates().stream().map(WorkloadTemplate::id).collect(Collectors.toSet());
+    Map<WorkloadName, String> ids =
+        WorkloadIds.of(
+            census.workloads(),
+            workloads.tests(),
+            id ->
+                templates.contains(id)
+                    || Optional.ofNullable(rules.written().get(id))
+                        .filter(one -> !WorkloadMember.isAddition(one))
+                        .isPresent(),
+            before);
+    List<WorkloadChoice> choices =
+        WorkloadChoice.of(census.workloads(), workloads, retired).stream()
+            .filter(one -> !rules.excludes(one.name().id()) && !rules.excludes(one.name().longId()))
+            .toList();
+    String problem = census.failure();
+    if (choices.size() > Family.MAX_MEMBERS) {
+      problem =
+          "there are %d workloads, but at most %d can be rated; write a file for each part of the site, with `where: { namespace: [a, b] }`"
+              .formatted(choices.size(), Family.MAX_MEMBERS);
+      choices = choices.stream().filter(one -> before.containsKey(one.name())).toList();
+    }
+    WorkloadPlaces places = new WorkloadPlaces(rules, census, choices, ids);
+    return new WorkloadFindings(
+        choices.stream()
+            .map(
+                one ->
+                    new WorkloadMember(
+                        Objects.requireNonNull(ids.get(one.name())), one, places.of(one)))
+            .toList(),
+        retired,
+        census.workloads().stream()
+            .filter(one -> one.state() != FoundWorkload.State.WANTED)
+            .map(FoundWorkload::name)
+            .collect(Collectors.toSet()),
+        census.workloads().stream()
+            .filter(FoundWorkload::isListed)
+            .flatMap(one -> one.wanted().values().stream())
+            .filter(pods -> pods > 0)
+            .count(),
+        problem,
+        census.isSilent(),
+        census.canCompute());
+  }
+
+  /**
+   * Nothing would report the outage if a proxy, DNS or the monitoring were removed, so those stay.
+   */
+  private static Set<String> retiredIn(
+      Census census, FamilyRules rules, Predicate<LoadedComponent> hasTargets) {
+    WorkloadRules workloads = rules.workloads().orElseThrow();
+    Set<String> ids = new HashSet<>(workloads.named().keySet());
+    ids.removeIf(
+        id -> {
+          LoadedComponent written = Objects.requireNonNull(rules.written().get(id));
+          Mapping keys = written.source().map();
+          return keys.has(Family.EACH)
+              || !List.of("service", "store", "unknown").contains(keys.section("init").text("kind"))
+              || hasTargets.test(written);
+        });
+    census.workloads().stream()
+        .filter(one -> !ids.isEmpty() && one.state() == FoundWorkload.State.WANTED)
+        .forEach(one -> ids.removeAll(workloads.naming(one)));
+    return ids;
+  }
+}

@@ -1,0 +1,261 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.Meaning;
+import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
+import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.workload.WorkloadName;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import dev.panopticon.rules.problem.Problems;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * All that decides what the component of a workload is like. It is read like a written component
+ * that says the same.
+ */
+record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement placement) {
+
+  /** Returns the ids under which the files can say something about it, the most specific last. */
+  List<String> names() {
+    return Stream.of(choice.name().id(), choice.name().longId(), id).distinct().toList();
+  }
+
+  /** Returns whether a written component only adds checks to the workload with its id. */
+  static boolean isAddition(LoadedComponent written) {
+    return written.source().bases().isEmpty()
+        && Stream.of("jobs", "members", "component", Family.EACH)
+            .noneMatch(written.source().map()::has);
+  }
+
+  /** Returns its component, or the first error in the rules for it. */
+  Member read(FamilyRules rules) {
+    return Member.attempt(
+        (written, problems) -> {
+          WorkloadTemplate template = rules.workloads().orElseThrow().template(choice);
+          MemberReader reader = rules.reader();
+          Optional<LoadedComponent> addition = Optional.ofNullable(rules.written().get(id));
+          ComponentSource source =
+              reader
+                  .changes()
+                  .applyWhatFits(id, names(), withFindings(template, problems), problems);
+          if (addition.isPresent()) {
+            Mapping keys =
+                addition
+                    .get()
+                    .source()
+                    .map()
+                    .without("checks")
+                    .without(WhereReader.KEY)
+                    .without("parameters");
+            source = source.withMap(source.map().overriddenBy(keys));
+          }
+          boolean hasOwnValues =
+              choice.size() > 0 || names().stream().anyMatch(reader.changes()::isChanged);
+          ParameterScope scope =
+              hasOwnValues
+                  ? reader.parameters().ofChanged(source, problems)
+                  : template.loaded().parameters();
+          LoadedComponent loaded =
+              reader.read(
+                  withoutChecks(source, template),
+                  filled(scope, template),
+                  new Dependencies(problems),
+                  written,
+                  problems);
+          Map<String, LoadedComponent> around = new HashMap<>(rules.written());
+          around.put(id, withAddition(loaded, addition));
+          new BackendChecks(
+                  around,
+                  reader.defaults(),
+                  new Dependencies(problems),
+                  reader.context(scope, written, problems))
+              .addTo(id, rules.disabled());
+          return finished(
+              Objects.requireNonNull(around.get(id)),
+              template,
+              rules.workloads().orElseThrow().tests());
+        });
+  }
+
+  /** Adds what discovery has found, unless the template says otherwise. */
+  private ComponentSource withFindings(WorkloadTemplate template, Problems problems) {
+    ComponentSource source = withLogCommand(template);
+    Map<String, Object> keys =
+        new HashMap<>(Map.of(Stacks.KEY, placement.stack(), "title", title(template)));
+    keys.keySet().removeIf(key -> WorkloadStandIns.isWritten(source.map().get(key), source));
+    keys.put(WhereReader.KEY, choice.where());
+    if (!WorkloadStandIns.isWritten(source.map().section("init").get("kind"), source)) {
+      keys.put("init", Map.of("kind", placement.kind().name().toLowerCase(Locale.ROOT)));
+    }
+    if (!placement.behind().isEmpty()) {
+      keys.put(BackendChecks.BEHIND, placement.behind());
+    }
+    Map<String, Integer> sizes = new HashMap<>();
+    WorkloadStandIns.sizeParameters(source)
+        .forEach(parameter -> sizes.put(parameter, Math.max(1, choice.size())));
+    return Overrides.change(source, WorkloadStandIns.keys(keys, source.place()), problems)
+        .withValues(WorkloadStandIns.keys(sizes, source.place()).entries());
+  }
+
+  /** The runbook of a shipped pack for services starts with a command for a machine. */
+  private ComponentSource withLogCommand(WorkloadTemplate template) {
+    ComponentSource source = template.loaded().source();
+    if (template.kind() != Kind.SERVICE
+        || choice.workloads().size() > 1
+        || source.map().get("runbook").filter(one -> ShippedPacks.contain(one.place())).isEmpty()) {
+      return source;
+    }
+    Workload only = choice.workloads().iterator().next();
+    String runbook =
+        choice.isRemoved()
+            ? source.map().section("checks").section("removed").text("runbook")
+            : "First: `kubectl -n %s logs --since=10m %s/%s`, then look at the last release."
+                .formatted(
+                    only.namespace(),
+                    only.is(Workload.DEPLOYMENT) ? "deploy" : only.kind(),
+                    only.name());
+    Mapping changed = WorkloadStandIns.keys(Map.of("runbook", runbook), source.place());
+    return source
+        .withMap(source.map().overriddenBy(changed))
+        .withBases(
+            source.bases().stream()
+                .map(base -> base.keys().has(Family.EACH) ? base : base.overriddenBy(changed))
+                .toList());
+  }
+
+  private String title(WorkloadTemplate template) {
+    WorkloadName name = choice.name();
+    String own = id.equals(name.id()) ? name.name() : name.name() + " in " + name.namespace();
+    String system = template.loaded().component().about().title();
+    return template.kind() == Kind.SERVICE
+            || template.isPlain()
+            || own.contains(system.toLowerCase(Locale.ROOT))
+        ? own
+        : system + " " + own;
+  }
+
+  /**
+   * The check on callers takes the job for a host name. With a single name, the queries of all
+   * workloads can be merged.
+   */
+  private ParameterScope filled(ParameterScope scope, WorkloadTemplate template) {
+    String name = choice.name().name();
+    ParameterScope placed =
+        scope
+            .withName(name)
+            .replacing(
+                Map.of(
+                    WorkloadStandIns.NAMESPACE, choice.name().namespace(),
+                    WorkloadStandIns.WORKLOADS,
+                        choice.workloads().stream()
+                            .map(Workload::name)
+                            .distinct()
+                            .sorted()
+                            .toList(),
+                    WorkloadStandIns.HOSTS, List.copyOf(placement.hosts())));
+    ParameterScope ofCallers =
+        placed.replacing(
+            Map.of(WorkloadStandIns.JOB, placement.hosts().stream().findFirst().orElse(name)));
+    return placed
+        .replacing(Map.of(WorkloadStandIns.JOB, choice.job().isEmpty() ? name : choice.job()))
+        .withOwnScope(template.checks(WorkloadTemplate.Subject.CALLERS), ofCallers);
+  }
+
+  /**
+   * Leaves out the checks that have nothing to read. The limits of those on requests still apply to
+   * the counts of a proxy.
+   */
+  private ComponentSource withoutChecks(ComponentSource source, WorkloadTemplate template) {
+    Mapping checks = source.map().section("checks");
+    for (String check : checks.keys()) {
+      WorkloadTemplate.Subject subject = template.subject(check);
+      if (!applies(subject, source, template)
+          && !(subject == WorkloadTemplate.Subject.REQUESTS
+              && source.map().has(BackendChecks.BEHIND))) {
+        checks = checks.without(check);
+      }
+    }
+    return source.withMap(source.map().with(Scalar.of("checks", checks.place()), checks));
+  }
+
+  private boolean applies(
+      WorkloadTemplate.Subject subject, ComponentSource source, WorkloadTemplate template) {
+    Predicate<String> isTold =
+        name ->
+            !Objects.equals(source.with().get(name), template.loaded().source().with().get(name));
+    return switch (subject) {
+      case REMOVAL -> choice.isRemoved();
+      case DEPLOYMENT -> !choice.isRemoved() && choice.has(Workload.DEPLOYMENT);
+      case STATEFUL_SET -> !choice.isRemoved() && choice.has(Workload.STATEFUL_SET);
+      case CALLERS ->
+          !placement.hosts().isEmpty() || Stream.of("service_names", "http_names").anyMatch(isTold);
+      case REQUESTS ->
+          !choice.job().isEmpty() && (!template.isPlain() || isTold.test("service_requests"));
+      case TARGETS -> !choice.job().isEmpty();
+      case OTHER -> !choice.isRemoved();
+    };
+  }
+
+  private LoadedComponent withAddition(LoadedComponent loaded, Optional<LoadedComponent> addition) {
+    Map<String, LoadedCheck> checks = new LinkedHashMap<>();
+    Stream.concat(Stream.of(loaded), addition.filter(any -> !choice.isRemoved()).stream())
+        .flatMap(one -> one.checks().stream())
+        .forEach(one -> checks.put(one.check().id(), one));
+    return new LoadedComponent(
+        Components.withChecks(
+            checks.values().stream().map(LoadedCheck::check).toList(), loaded.component()),
+        loaded.source(),
+        loaded.parameters(),
+        List.copyOf(checks.values()));
+  }
+
+  private LoadedComponent finished(
+      LoadedComponent loaded, WorkloadTemplate template, TestNamespaces tests) {
+    Component read = loaded.component();
+    boolean countsRequests = applies(WorkloadTemplate.Subject.REQUESTS, loaded.source(), template);
+    Map<String, Check> checks = new LinkedHashMap<>();
+    for (Check check : read.checks()) {
+      boolean isUncounted =
+          !countsRequests && template.subject(check.id()) == WorkloadTemplate.Subject.REQUESTS;
+      boolean expectsLife =
+          read.position().isOfProxy(check) && Meaning.of(check) != Meaning.REQUESTS;
+      if (!isUncounted && !(choice.isRemoved() && expectsLife)) {
+        checks.put(
+            check.id(),
+            tests.contain(choice.name().namespace()) ? TestNamespaces.limited(check) : check);
+      }
+    }
+    Component component =
+        Components.copy(
+                read,
+                List.copyOf(checks.values()),
+                choice.isRemoved() ? List.of() : read.dependencies())
+            .labels(Map.of("team", read.labels().getOrDefault("team", choice.team())))
+            .build();
+    return new LoadedComponent(
+        component,
+        loaded.source(),
+        loaded.parameters(),
+        loaded.checks().stream()
+            .flatMap(
+                one ->
+                    Stream.ofNullable(checks.get(one.check().id()))
+                        .map(check -> new LoadedCheck(check, one.id(), one.map())))
+            .toList());
+  }
+}

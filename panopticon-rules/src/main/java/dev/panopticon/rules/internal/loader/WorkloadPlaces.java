@@ -1,0 +1,201 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.rules.internal.words.Words;
+import dev.panopticon.rules.internal.workload.Census;
+import dev.panopticon.rules.internal.workload.FoundWorkload;
+import dev.panopticon.rules.internal.workload.Scrape;
+import dev.panopticon.rules.internal.workload.ServiceNames;
+import dev.panopticon.rules.internal.workload.WorkloadName;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the place of each workload among the others: its kind, its stack, its proxies and its
+ * calls.
+ */
+final class WorkloadPlaces {
+
+  /**
+   * The place of one workload.
+   *
+   * @param hosts the names under which others call it
+   * @param behind the labels of its backends, by the id of the proxy
+   * @param edges the dependencies that its metrics show, or rule out
+   */
+  record Placement(
+      Kind kind,
+      String stack,
+      Set<String> hosts,
+      Map<String, Map<String, Set<String>>> behind,
+      Map<String, Impact> edges) {}
+
+  private final FamilyRules rules;
+  private final WorkloadRules workloads;
+  private final Map<WorkloadName, String> ids;
+  private final ServiceNames services;
+  private final Map<WorkloadName, FoundWorkload> found = new HashMap<>();
+  private final Map<WorkloadName, WorkloadChoice> choices = new HashMap<>();
+  private final Map<WorkloadName, Set<String>> hosts = new HashMap<>();
+  private final Map<WorkloadName, Map<String, Map<String, Set<String>>>> behind = new HashMap<>();
+  private final Map<WorkloadName, Map<String, Impact>> edges = new HashMap<>();
+
+  /** The namespaces that have a service. The stores of the others are shared. */
+  private final Set<String> stacks;
+
+  WorkloadPlaces(
+      FamilyRules rules,
+      Census census,
+      List<WorkloadChoice> chosen,
+      Map<WorkloadName, String> ids) {
+    this.rules = rules;
+    this.workloads = rules.workloads().orElseThrow();
+    this.ids = ids;
+    this.services = new ServiceNames(census.workloads());
+    census.workloads().forEach(one -> found.put(one.name(), one));
+    chosen.forEach(one -> one.workloads().forEach(part -> choices.put(WorkloadName.of(part), one)));
+    census.backends().forEach((proxy, all) -> all.forEach(backend -> addBackend(proxy, backend)));
+    chosen.stream().filter(one -> !one.isRemoved()).forEach(this::addCalls);
+    chosen.stream()
+        .filter(one -> !workloads.template(one).systems().isEmpty() && kind(one) == Kind.SERVICE)
+        .collect(Collectors.groupingBy(one -> List.of(one.name().namespace(), one.template())))
+        .values()
+        .forEach(alike -> ruleOutStores(alike, chosen));
+    this.stacks =
+        chosen.stream()
+            .filter(this::mayHaveUsers)
+            .map(one -> one.name().namespace())
+            .collect(Collectors.toSet());
+  }
+
+  Placement of(WorkloadChoice choice) {
+    WorkloadName name = choice.name();
+    Kind kind = kind(choice);
+    boolean isShared =
+        (kind == Kind.STORE || kind == Kind.UNKNOWN)
+            && !stacks.contains(name.namespace())
+            && !workloads.tests().contain(name.namespace());
+    return new Placement(
+        kind,
+        isShared ? Position.ALL : name.namespace(),
+        hosts.getOrDefault(name, Set.of()),
+        behind.getOrDefault(name, Map.of()),
+        edges.getOrDefault(name, Map.of()));
+  }
+
+  /**
+   * Without telling metrics, a stateful set may be a store, and a deployment is a service unless it
+   * belongs to a written component.
+   */
+  private Kind kind(WorkloadChoice choice) {
+    WorkloadTemplate template = workloads.template(choice);
+    if (!template.isPlain()) {
+      return template.kind();
+    }
+    if (behind.containsKey(choice.name()) || hosts.containsKey(choice.name())) {
+      return Kind.SERVICE;
+    }
+    if (found(choice).scrapes().keySet().stream().anyMatch(Scrape::isTaken)
+        && choice.job().isEmpty()
+        && !choice.isRemoved()) {
+      return Kind.PLATFORM;
+    }
+    return choice.has(Workload.STATEFUL_SET) ? Kind.UNKNOWN : Kind.SERVICE;
+  }
+
+  private FoundWorkload found(WorkloadChoice choice) {
+    return Objects.requireNonNull(found.get(choice.name()));
+  }
+
+  private boolean mayHaveUsers(WorkloadChoice choice) {
+    String name = choice.name().name();
+    return kind(choice) == Kind.SERVICE
+        && !Words.CONSOLES.matcher(name).find()
+        && !name.matches(Words.EXPORTER_DEPLOYMENTS);
+  }
+
+  private void addBackend(String proxy, Labels backend) {
+    Map<String, String> labels = new TreeMap<>(backend.asMap());
+    labels
+        .keySet()
+        .retainAll(BackendChecks.labels(Objects.requireNonNull(rules.written().get(proxy))));
+    services
+        .ofBackend(Labels.of(labels))
+        .map(choices::get)
+        .ifPresent(
+            one -> {
+              Map<String, Set<String>> own =
+                  behind
+                      .computeIfAbsent(one.name(), name -> new TreeMap<>())
+                      .computeIfAbsent(proxy, id -> new TreeMap<>());
+              labels.forEach(
+                  (label, value) -> own.computeIfAbsent(label, key -> new TreeSet<>()).add(value));
+            });
+  }
+
+  private Map<String, Impact> edges(WorkloadChoice from) {
+    return edges.computeIfAbsent(from.name(), name -> new TreeMap<>());
+  }
+
+  private void addCalls(WorkloadChoice caller) {
+    for (String host : found(caller).calls()) {
+      Optional<WorkloadName> name = services.ofHost(host, caller.name().namespace());
+      WorkloadChoice callee = name.map(choices::get).orElse(null);
+      if (callee == null) {
+        name.map(found::get).map(workloads::naming).orElse(Set.of(host)).stream()
+            .filter(id -> rules.written().containsKey(id) && !rules.families().containsKey(id))
+            .forEach(id -> edges(caller).put(id, Impact.maybe()));
+      } else if (!callee.equals(caller)) {
+        edges(caller).put(Objects.requireNonNull(ids.get(callee.name())), Impact.maybe());
+        hosts
+            .computeIfAbsent(callee.name(), key -> new TreeSet<>())
+            .add(host.replaceFirst("\\.[^.]+\\.svc(\\..+)?$", ""));
+      }
+    }
+  }
+
+  /**
+   * A service would have the metrics of a store's clients if a neighbour with the same libraries
+   * has them.
+   */
+  private void ruleOutStores(List<WorkloadChoice> alike, List<WorkloadChoice> all) {
+    String namespace = alike.get(0).name().namespace();
+    workloads
+        .clients()
+        .forEach(
+            (store, sign) -> {
+              List<WorkloadChoice> others =
+                  alike.stream()
+                      .filter(
+                          one ->
+                              found(one).scrapes().values().stream()
+                                  .noneMatch(metrics -> metrics.recent().contains(sign)))
+                      .toList();
+              if (others.size() < alike.size()) {
+                Stream<String> stores =
+                    rules.written().containsKey(store)
+                        ? Stream.of(store)
+                        : all.stream()
+                            .filter(
+                                one ->
+                                    one.template().equals(store)
+                                        && one.name().namespace().equals(namespace))
+                            .map(one -> ids.get(one.name()));
+                stores.forEach(
+                    id -> others.forEach(one -> edges(one).putIfAbsent(id, Impact.none())));
+              }
+            });
+  }
+}

@@ -1,0 +1,188 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.Meaning;
+import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Selector;
+import dev.panopticon.core.text.Conventions;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.mapping.MappingReader;
+import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.rules.internal.workload.FoundWorkload;
+import dev.panopticon.rules.internal.workload.Questions;
+import dev.panopticon.rules.internal.workload.Sign;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The rules for the workloads of a cluster. Immutable.
+ *
+ * @param templates in the order of the files
+ * @param clients the series that the clients of a store have, by the id of its template or
+ *     component
+ * @param named the selectors by which each written component names its workloads, by its id
+ */
+record WorkloadRules(
+    List<WorkloadTemplate> templates,
+    Questions questions,
+    TestNamespaces tests,
+    Map<String, Sign> clients,
+    Map<String, List<Selector>> named) {
+
+  /** Takes the templates out of the components, and returns their rules if there are any. */
+  static Optional<WorkloadRules> takeFrom(
+      Map<String, LoadedComponent> components, MappingReader cluster, Context context) {
+    List<LoadedComponent> written =
+        components.values().stream().filter(one -> WorkloadTemplate.isOne(one.source())).toList();
+    TestNamespaces tests = TestNamespaces.read(cluster, !written.isEmpty());
+    if (written.isEmpty()) {
+      return Optional.empty();
+    }
+    List<LabelMatcher> where = new WhereReader(cluster, context).read();
+    Map<String, Sign> clients = new HashMap<>();
+    components.forEach(
+        (id, one) ->
+            one.source()
+                .map()
+                .section("init")
+                .scalar("clients")
+                .ifPresent(query -> clients.put(id, Sign.of(query.text()).within(where))));
+    written.forEach(one -> components.remove(one.component().id()));
+    List<WorkloadTemplate> templates = WorkloadTemplate.of(written, where, context);
+    Map<String, List<Selector>> named = new HashMap<>();
+    components.forEach(
+        (id, one) ->
+            named.put(
+                id,
+                selectors(
+                        one,
+                        check ->
+                            Meaning.of(check) == Meaning.NAMED_WORKLOADS
+                                && !WorkloadMember.isAddition(one))
+                    .toList()));
+    named.values().removeIf(List::isEmpty);
+    List<Selector> taken =
+        components.values().stream()
+            .filter(WorkloadRules::hasPack)
+            .flatMap(one -> selectors(one, Signs::readsTargets))
+            .distinct()
+            .toList();
+    Set<String> ignored =
+        cluster.scalars(UnratedJobs.IGNORED).stream()
+            .map(one -> one.text().strip())
+            .collect(Collectors.toSet());
+    Questions questions =
+        new Questions(
+            where,
+            Stream.concat(
+                    templates.stream().flatMap(WorkloadTemplate::signs), clients.values().stream())
+                .distinct()
+                .toList(),
+            templates.stream()
+                .flatMap(
+                    one -> (one.kind() == Kind.SERVICE ? one.counters() : one.systems()).stream())
+                .collect(Collectors.toSet()),
+            backends(components),
+            ignored.isEmpty()
+                ? target -> false
+                : new Coverage(List.of(), ignored, List.of(), Optional.empty())::ignores,
+            target -> taken.stream().anyMatch(one -> one.matches(target)));
+    return Optional.of(new WorkloadRules(templates, questions, tests, clients, named));
+  }
+
+  /**
+   * A component that only checks that a job is up must not cost its workloads their other checks.
+   */
+  private static boolean hasPack(LoadedComponent written) {
+    Mapping keys = written.source().map();
+    return !keys.has(Family.EACH) && !WorkloadMember.isAddition(written) && keys.has("parameters");
+  }
+
+  /** Returns the first selector of the main queries of some checks. */
+  static Stream<Selector> selectors(LoadedComponent component, Predicate<Check> which) {
+    return component.component().checks().stream()
+        .filter(which)
+        .flatMap(check -> check.question().inputs().get(0).alternatives().stream())
+        .flatMap(query -> Sign.of(query.text()).selectors().stream().limit(1))
+        .flatMap(text -> Queries.plain(Query.of(text)).stream());
+  }
+
+  /** Returns the query for the backends of each proxy, limited to its own targets. */
+  private static Map<String, Query> backends(Map<String, LoadedComponent> components) {
+    Map<String, Query> queries = new LinkedHashMap<>();
+    components.forEach(
+        (id, proxy) -> {
+          String query = proxy.source().map().section(BackendChecks.BACKENDS).text("found-by");
+          proxy.component().checks().stream()
+              .filter(check -> check.isUp() && !query.isEmpty() && Queries.parse(query).isPresent())
+              .flatMap(check -> Queries.selectors(check.queries().get(0).text()).stream())
+              .findFirst()
+              .ifPresent(
+                  up ->
+                      queries.put(
+                          id,
+                          Query.of(
+                              MatcherInserter.insert(
+                                  String.join(",", Queries.matchers(up)), query))));
+        });
+    return queries;
+  }
+
+  /** Returns the template whose id the whole family has. */
+  WorkloadTemplate main() {
+    return templates.stream()
+        .filter(WorkloadTemplate::isPlain)
+        .findFirst()
+        .orElse(templates.get(0));
+  }
+
+  WorkloadTemplate template(WorkloadChoice choice) {
+    return templates.stream()
+        .filter(one -> one.id().equals(choice.template()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Returns the ids of the written components that rate the pods of a workload. */
+  Set<String> naming(FoundWorkload found) {
+    Set<String> ids = new TreeSet<>();
+    for (Workload workload : found.wanted().keySet()) {
+      Map<String, String> labels = new HashMap<>();
+      questions.where().forEach(one -> labels.put(one.label(), one.values().get(0)));
+      labels.putAll(
+          Map.of(
+              Labels.NAME,
+              workload.is(Workload.DEPLOYMENT)
+                  ? "kube_deployment_spec_replicas"
+                  : "kube_statefulset_replicas",
+              Conventions.NAMESPACE_LABEL,
+              workload.namespace(),
+              workload.kind(),
+              workload.name()));
+      Labels series = Labels.of(labels);
+      named.forEach(
+          (id, selectors) ->
+              selectors.stream()
+                  .filter(one -> one.matches(series))
+                  .findAny()
+                  .ifPresent(any -> ids.add(id)));
+    }
+    return ids;
+  }
+}

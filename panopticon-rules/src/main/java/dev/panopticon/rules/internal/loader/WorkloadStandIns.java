@@ -1,0 +1,97 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
+import dev.panopticon.rules.internal.yaml.Node;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import dev.panopticon.rules.problem.Place;
+import dev.panopticon.rules.problem.Problems;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The values that a template for workloads is loaded with, in place of those that discovery finds.
+ */
+final class WorkloadStandIns {
+
+  static final String JOB = "JOB";
+  static final String NAMESPACE = "NAMESPACE";
+  static final List<String> WORKLOADS = List.of("WORKLOAD");
+  static final List<String> HOSTS = List.of("HOST");
+
+  private WorkloadStandIns() {}
+
+  /**
+   * Returns a template with the stand-ins. A service may have no pod, because Kubernetes says how
+   * many it should have.
+   */
+  static ComponentSource addTo(ComponentSource source) {
+    Place place = source.place();
+    Set<String> declared = source.map().section("parameters").keys();
+    Map<String, Object> values =
+        new HashMap<>(
+            Map.of(
+                "workload_namespace",
+                NAMESPACE,
+                "workloads",
+                WORKLOADS,
+                "service_names",
+                HOSTS,
+                "http_names",
+                HOSTS));
+    declared.stream().filter(name -> name.endsWith("_job")).forEach(name -> values.put(name, JOB));
+    sizeParameters(source).forEach(name -> values.put(name, 1));
+    values.keySet().retainAll(declared);
+    values.keySet().removeAll(source.with().keySet());
+    ComponentSource filled = source.withValues(keys(values, place).entries());
+    return WorkloadTemplate.kind(source) == Kind.SERVICE
+            && !isWritten(source.map().get("voters"), source)
+        ? Overrides.change(
+            filled, keys(Map.of("voters", Map.of("at-least", 0)), place), new Problems())
+        : filled;
+  }
+
+  /**
+   * Returns whether a value is written in the template itself, and not in a file that it extends.
+   */
+  static boolean isWritten(Optional<Node> value, ComponentSource template) {
+    return value.filter(one -> one.place().source().equals(template.place().source())).isPresent();
+  }
+
+  /** Returns the parameters of its packs for the number of instances. */
+  static List<String> sizeParameters(ComponentSource source) {
+    return source.bases().stream()
+        .map(base -> base.keys().text("voters"))
+        .filter(source.map().section("parameters")::has)
+        .distinct()
+        .toList();
+  }
+
+  /** Returns maps, lists, strings and numbers as if they were written at a place. */
+  static Mapping keys(Map<?, ?> values, Place place) {
+    Map<String, Node.Entry> entries = new TreeMap<>();
+    values.forEach(
+        (key, value) ->
+            entries.put(
+                key.toString(),
+                new Node.Entry(Scalar.of(key.toString(), place), node(value, place))));
+    return new Mapping(entries, place);
+  }
+
+  private static Node node(Object value, Place place) {
+    if (value instanceof Map<?, ?> map) {
+      return keys(map, place);
+    }
+    if (value instanceof Collection<?> items) {
+      return new Node.Sequence(items.stream().map(item -> node(item, place)).toList(), place);
+    }
+    return new Scalar(
+        value.toString(), value instanceof Number, Scalar.of(value.toString(), place).layout());
+  }
+}

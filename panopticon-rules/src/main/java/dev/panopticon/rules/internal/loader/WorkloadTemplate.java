@@ -1,0 +1,258 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.Meaning;
+import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.text.Conventions;
+import dev.panopticon.core.text.Names;
+import dev.panopticon.core.traffic.FailedSeries;
+import dev.panopticon.core.traffic.RequestDefinition;
+import dev.panopticon.core.traffic.TrafficRule;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
+import dev.panopticon.rules.internal.loader.source.ExtendedFile;
+import dev.panopticon.rules.internal.workload.FoundWorkload;
+import dev.panopticon.rules.internal.workload.Sign;
+import dev.panopticon.rules.internal.workload.WorkloadName;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.problem.Problems;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A component with {@code each: workload}. It rates the workloads whose pods have the metrics that
+ * it reads.
+ *
+ * @param loaded the component as it is written, with its {@link WorkloadStandIns}
+ * @param systems the series by which its packs are found. A workload must have all of them
+ * @param counters the counters of its requests
+ * @param route its counter with its label for routes, if another template has the same counter
+ * @param namespaces those that its {@code where} lists; empty for all
+ * @param subjects what its checks read, by their ids
+ */
+record WorkloadTemplate(
+    LoadedComponent loaded,
+    Kind kind,
+    List<Sign> systems,
+    List<Sign> counters,
+    Optional<Sign> route,
+    List<String> namespaces,
+    Map<String, Subject> subjects) {
+
+  private static final Pattern JOB_MATCHER =
+      Pattern.compile("\\bjob=~?\"" + WorkloadStandIns.JOB + "\"");
+
+  /** What a check of a template reads. A workload gets only the checks for what it has. */
+  enum Subject {
+    REMOVAL,
+    DEPLOYMENT,
+    STATEFUL_SET,
+    CALLERS,
+    REQUESTS,
+    TARGETS,
+    OTHER
+  }
+
+  static boolean isOne(ComponentSource source) {
+    return source.map().text(Family.EACH).equals("workload");
+  }
+
+  static Kind kind(ComponentSource source) {
+    return InitHints.read(source.map(), new Problems()).kind();
+  }
+
+  /** Returns the templates with the series that each needs. */
+  static List<WorkloadTemplate> of(
+      List<LoadedComponent> all, List<LabelMatcher> where, Context context) {
+    List<List<Sign>> counters = all.stream().map(WorkloadTemplate::countersOf).toList();
+    List<WorkloadTemplate> templates = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      LoadedComponent one = all.get(i);
+      Optional<Sign> route =
+          counters.get(i).stream()
+              .findFirst()
+              .filter(
+                  own ->
+                      one.source().with().containsKey("service_route")
+                          && counters.stream().filter(others -> shareMetric(own, others)).count()
+                              > 1)
+              .map(
+                  own ->
+                      withLabel(
+                          own, String.valueOf(one.parameters().values().get("service_route"))));
+      List<String> namespaces =
+          new WhereReader(context.reader(one.source().map()), context.of(one.parameters()))
+              .read().stream()
+                  .filter(matcher -> Conventions.NAMESPACE_LABELS.contains(matcher.label()))
+                  .flatMap(matcher -> matcher.values().stream())
+                  .toList();
+      Map<String, Subject> subjects =
+          one.component().checks().stream()
+              .collect(Collectors.toMap(Check::id, WorkloadTemplate::subjectOf));
+      templates.add(
+          new WorkloadTemplate(
+              one,
+              kind(one.source()),
+              systemsOf(one.source(), where),
+              counters.get(i),
+              route,
+              namespaces,
+              subjects));
+    }
+    return templates;
+  }
+
+  private static boolean shareMetric(Sign sign, List<Sign> others) {
+    String start = sign.selectors().get(0).replaceFirst("\\{.*", "{");
+    return others.stream()
+        .flatMap(one -> one.selectors().stream())
+        .anyMatch(one -> one.startsWith(start));
+  }
+
+  private static Sign withLabel(Sign sign, String label) {
+    return new Sign(
+        sign.selectors().stream()
+            .map(one -> MatcherInserter.insert(Names.label(label) + "!=\"\"", one))
+            .toList());
+  }
+
+  /**
+   * A pack that only adds checks, such as one with trends, may be found by a metric that not every
+   * instance has.
+   */
+  private static List<Sign> systemsOf(ComponentSource source, List<LabelMatcher> where) {
+    List<Sign> signs = new ArrayList<>();
+    for (ExtendedFile base : source.bases()) {
+      Mapping hints = base.keys().section("init");
+      Mapping parameters = base.keys().section("parameters");
+      if (!base.keys().text("component").endsWith("-trends") && !hints.has("adds-to")) {
+        parameters.keys().stream()
+            .filter(name -> name.endsWith("_job"))
+            .map(name -> parameters.section(name).text("found-by"))
+            .filter(query -> !query.isEmpty())
+            .findFirst()
+            .map(
+                query ->
+                    Sign.of(hints.has("single") ? query + " or " + hints.text("single") : query)
+                        .within(where))
+            .filter(sign -> !sign.selectors().isEmpty())
+            .ifPresent(signs::add);
+      }
+    }
+    return signs.stream().distinct().toList();
+  }
+
+  /** Without the label for the status, a workload would look healthy whatever it answers. */
+  private static List<Sign> countersOf(LoadedComponent template) {
+    List<Sign> signs = new ArrayList<>();
+    for (LoadedCheck one : template.checks()) {
+      if (one.guard().isEmpty() || !one.check().voters().by().isEmpty() || !readsJob(one.check())) {
+        continue;
+      }
+      List<String> labelled =
+          one.guard().get().series().selections().stream()
+              .map(FailedSeries.Selection::withItsLabels)
+              .toList();
+      String all =
+          labelled.isEmpty()
+              ? RequestDefinition.of(one.check().question().value().orElseThrow().formula())
+                  .orElseThrow()
+                  .requests()
+                  .selectors()
+              : String.join(" or ", labelled);
+      if (!all.startsWith("unnamed_counter")) {
+        signs.add(Sign.of(JOB_MATCHER.matcher(all).replaceAll("job!=\"\"")));
+      }
+    }
+    return kind(template.source()) == Kind.SERVICE ? signs : List.of();
+  }
+
+  /** Returns whether a check of a template reads what the pods themselves export. */
+  private static boolean readsJob(Check check) {
+    return check.queries().stream().anyMatch(query -> JOB_MATCHER.matcher(query.text()).find());
+  }
+
+  private static Subject subjectOf(Check check) {
+    if (Meaning.of(check) == Meaning.REMOVAL) {
+      return Subject.REMOVAL;
+    }
+    if (check.voters().by().contains(Workload.DEPLOYMENT)) {
+      return Subject.DEPLOYMENT;
+    }
+    if (check.voters().by().contains(Workload.STATEFUL_SET)) {
+      return Subject.STATEFUL_SET;
+    }
+    if (readsJob(check)) {
+      return check.question().value().flatMap(value -> TrafficRule.of(value.formula())).isPresent()
+          ? Subject.REQUESTS
+          : Subject.TARGETS;
+    }
+    return check.isSymptom()
+            && check.queries().get(0).text().contains(WorkloadStandIns.HOSTS.get(0))
+        ? Subject.CALLERS
+        : Subject.OTHER;
+  }
+
+  Subject subject(String check) {
+    return subjects.getOrDefault(check, Subject.OTHER);
+  }
+
+  List<String> checks(Subject subject) {
+    return subjects.keySet().stream().filter(check -> subject(check) == subject).toList();
+  }
+
+  String id() {
+    return loaded.component().id();
+  }
+
+  /** Returns whether it suits any workload, even one that is not scraped. */
+  boolean isPlain() {
+    return systems.isEmpty() && counters.isEmpty();
+  }
+
+  Stream<Sign> signs() {
+    return Stream.of(systems.stream(), counters.stream(), route.stream()).flatMap(all -> all);
+  }
+
+  /** Returns whether it can rate a workload. */
+  boolean fits(WorkloadName name, FoundWorkload.Metrics metrics) {
+    boolean isIgnored =
+        loaded.parameters().values().get("kubernetes_ignored") instanceof List<?> ignored
+            && ignored.contains(name.namespace());
+    return !isIgnored
+        && (namespaces.isEmpty() || namespaces.contains(name.namespace()))
+        && metrics.recent().containsAll(systems)
+        && (isPlain() || !systems.isEmpty() || count(counters, metrics.recent()) > 0);
+  }
+
+  /**
+   * Orders the templates that fit, the best last: that of a system, and then the one that reads
+   * most of what the workload has.
+   */
+  static Comparator<WorkloadTemplate> byFit(FoundWorkload.Metrics metrics) {
+    return Comparator.comparing(
+            (WorkloadTemplate one) -> one.kind != Kind.SERVICE && !one.isPlain())
+        .thenComparing(one -> count(one.counters, metrics.current()))
+        .thenComparing(one -> count(one.counters, metrics.recent()))
+        .thenComparing(one -> one.systems.size())
+        .thenComparing(one -> !one.namespaces.isEmpty())
+        .thenComparing(one -> -one.counters.size())
+        .thenComparing(
+            one -> one.route.map(sign -> metrics.recent().contains(sign) ? 1 : -1).orElse(0));
+  }
+
+  static long count(List<Sign> signs, Set<Sign> found) {
+    return signs.stream().filter(found::contains).count();
+  }
+}

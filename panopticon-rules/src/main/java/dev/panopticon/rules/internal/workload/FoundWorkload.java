@@ -1,0 +1,44 @@
+package dev.panopticon.rules.internal.workload;
+
+import dev.panopticon.core.evidence.Workload;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What is known about a workload, together with its canary.
+ *
+ * @param wanted the pods that each of its deployments and stateful sets wants
+ * @param created when the oldest of them was created, in seconds since 1970; infinite if that is
+ *     not known
+ * @param scrapes how it is scraped, or was when it last had targets
+ * @param calls the hosts and services that its client metrics name
+ * @param services the Services in front of its pods
+ */
+public record FoundWorkload(
+    WorkloadName name,
+    State state,
+    boolean isListed,
+    Map<Workload, Integer> wanted,
+    double created,
+    Map<Scrape, Metrics> scrapes,
+    Set<String> calls,
+    Set<String> services) {
+
+  /** Whether a workload should run. */
+  public enum State {
+    /** Kubernetes wants pods of it, or has not said otherwise. */
+    WANTED,
+    /** It was deleted or scaled to zero within the last hour. */
+    REMOVED,
+    /** It was deleted or scaled to zero before that. */
+    GONE
+  }
+
+  /**
+   * The signs of one scrape.
+   *
+   * @param recent those of the last day, because a counter is missing after a restart until the
+   *     first request
+   */
+  public record Metrics(Set<Sign> current, Set<Sign> recent) {}
+}

@@ -1,0 +1,105 @@
+package dev.panopticon.rules.internal.workload;
+
+import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.rules.internal.words.Words;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What one set of rules needs to know about workloads.
+ *
+ * @param where the labels that select the site
+ * @param signs the series that decide between templates
+ * @param decisive those of them that show a counter of requests or a store
+ * @param backends the query for the backends of each proxy, by its id
+ * @param isIgnored whether a target needs no rules
+ * @param isTaken whether a written component rates a target
+ */
+public record Questions(
+    List<LabelMatcher> where,
+    List<Sign> signs,
+    Set<Sign> decisive,
+    Map<String, Query> backends,
+    Predicate<Labels> isIgnored,
+    Predicate<Labels> isTaken) {
+
+  private static final List<String> CALL_LABELS =
+      Stream.concat(Scrape.LABELS.stream(), Words.CLIENT_LABELS.stream()).distinct().toList();
+
+  /** Returns the queries for the numbers of pods that deployments and stateful sets want. */
+  public List<Query> wanted() {
+    return List.of(query("kube_deployment_spec_replicas"), query("kube_statefulset_replicas"));
+  }
+
+  List<Query> created() {
+    return List.of(query("kube_deployment_created"), query("kube_statefulset_created"));
+  }
+
+  /** Returns the query for all targets, except for the sidecars of the Prometheus operator. */
+  public Query targets() {
+    return query("up{job!=\"\",endpoint!=\"reloader-web\"}");
+  }
+
+  Query calls() {
+    return new Sign(Words.CLIENT_METRICS).within(where).grouped(CALL_LABELS);
+  }
+
+  /** Returns the query for the pods behind each Service, from Endpoints or from EndpointSlices. */
+  Query endpoints() {
+    return query(
+        """
+      group by (namespace, endpoint, ip) (kube_endpoint_address) * on (namespace, ip) group_left (pod) topk by (namespace, ip) (1,
+      group by (namespace, ip, pod) (label_replace(kube_pod_info{host_network!="true",created_by_kind!="Job"}, "ip", "$1", "pod_ip", "(.+)")))
+      or label_replace(label_replace(group by (namespace, endpointslice, targetref_name) (kube_endpointslice_endpoints),
+      "endpoint", "$1", "endpointslice", "(.+)-.+"), "pod", "$1", "targetref_name", "(.+)")""");
+  }
+
+  /** Returns the queries of every round. */
+  public Set<Query> frequent() {
+    Set<Query> all = new LinkedHashSet<>(wanted());
+    all.add(targets());
+    all.addAll(backends.values());
+    return all;
+  }
+
+  /** Returns the queries that are only sent after a change, and every few minutes. */
+  public Set<Query> occasional() {
+    Set<Query> all = new LinkedHashSet<>(created());
+    signs.forEach(sign -> all.add(sign.grouped(Scrape.LABELS)));
+    all.add(calls());
+    all.add(endpoints());
+    return all;
+  }
+
+  private Query query(String text) {
+    return Query.of(MatcherInserter.insert(where, text));
+  }
+
+  /** Returns the ways in which some targets scrape each workload. */
+  Map<WorkloadName, Set<Scrape>> scrapes(List<Sample> targets, Owners owners) {
+    Map<WorkloadName, Set<Scrape>> found = new HashMap<>();
+    for (Sample sample : targets) {
+      Labels target = sample.labels();
+      owners
+          .of(target)
+          .filter(any -> !isIgnored.test(target))
+          .map(WorkloadName::of)
+          .ifPresent(
+              name ->
+                  found
+                      .computeIfAbsent(name, first -> new HashSet<>())
+                      .add(Scrape.of(target, name, isTaken.test(target))));
+    }
+    return found;
+  }
+}

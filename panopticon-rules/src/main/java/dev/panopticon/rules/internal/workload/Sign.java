@@ -1,0 +1,45 @@
+package dev.panopticon.rules.internal.workload;
+
+import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.text.Names;
+import dev.panopticon.rules.internal.promql.Queries;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Series that show what a workload is, such as a counter of requests or a metric of Redis.
+ *
+ * @param selectors any of these is enough
+ */
+public record Sign(List<String> selectors) {
+
+  /** Returns the sign that consists of the selectors in a query. */
+  public static Sign of(String query) {
+    return new Sign(
+        Queries.selectors(query).stream()
+            .map(one -> query.substring(one.start(), one.end()))
+            .distinct()
+            .toList());
+  }
+
+  /** Returns the query for the combinations of some labels that its series have now. */
+  Query grouped(List<String> labels) {
+    return grouped(labels, UnaryOperator.identity());
+  }
+
+  Query grouped(List<String> labels, UnaryOperator<String> around) {
+    return Query.of(
+        selectors.stream()
+            .map(around)
+            .map(one -> "group by (%s) (%s)".formatted(Names.labels(labels), one))
+            .collect(Collectors.joining(" or ")));
+  }
+
+  /** Returns this sign within a part of a site. */
+  public Sign within(List<LabelMatcher> where) {
+    return new Sign(selectors.stream().map(one -> MatcherInserter.insert(where, one)).toList());
+  }
+}

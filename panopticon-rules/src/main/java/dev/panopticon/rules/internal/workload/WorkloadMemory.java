@@ -1,0 +1,153 @@
+package dev.panopticon.rules.internal.workload;
+
+import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.rules.internal.words.Words;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+
+/**
+ * What the rounds so far have shown of one workload. Each map has the time at which its key was
+ * last seen.
+ */
+final class WorkloadMemory {
+
+  /** Checks on traffic compare with yesterday. */
+  static final Duration REMEMBERED = Duration.ofHours(26);
+
+  /** How long the removal of a workload can be the cause of an outage. */
+  static final Duration REMOVAL = Duration.ofHours(1);
+
+  private final WorkloadName name;
+  private final Map<Scrape, Map<Sign, Instant>> scrapes = new HashMap<>();
+  private final Map<String, Instant> calls = new HashMap<>();
+  private final Map<String, Instant> services = new HashMap<>();
+  private Map<Workload, Integer> wanted = Map.of();
+  private boolean isListed;
+  private double created = Double.POSITIVE_INFINITY;
+  private Instant lastWanted = Instant.MIN;
+  private Instant lastScraped = Instant.MIN;
+
+  WorkloadMemory(WorkloadName name) {
+    this.name = name;
+  }
+
+  Map<Workload, Integer> wanted() {
+    return wanted;
+  }
+
+  boolean isWanted() {
+    return isListed && wanted.values().stream().anyMatch(pods -> pods > 0);
+  }
+
+  void list(Map<Workload, Integer> pods) {
+    wanted = Map.copyOf(pods);
+    isListed = true;
+  }
+
+  void unlist() {
+    isListed = false;
+    created = Double.POSITIVE_INFINITY;
+  }
+
+  void wasWanted(Workload workload, Instant at) {
+    if (wanted.isEmpty()) {
+      wanted = Map.of(workload, 0);
+    }
+    lastWanted = Collections.max(List.of(lastWanted, at));
+  }
+
+  void wasCreated(double seconds) {
+    created = Math.min(created, seconds);
+  }
+
+  void isScrapedBy(Set<Scrape> current, Instant at) {
+    scrapes.keySet().retainAll(current);
+    current.forEach(scrape -> scrapes.putIfAbsent(scrape, new HashMap<>()));
+    lastScraped = at;
+  }
+
+  Set<Scrape> scrapes() {
+    return scrapes.keySet();
+  }
+
+  boolean hasAny(Set<Sign> signs) {
+    return scrapes.values().stream().anyMatch(own -> !Collections.disjoint(own.keySet(), signs));
+  }
+
+  void addSign(Sign sign, Labels series, Instant at) {
+    scrapes.forEach(
+        (scrape, signs) -> {
+          if (scrape.has(series)) {
+            signs.merge(sign, at, BinaryOperator.maxBy(Comparator.naturalOrder()));
+          }
+        });
+  }
+
+  void addCalls(Labels series, Instant at) {
+    Words.CLIENT_LABELS.stream()
+        .map(series::value)
+        .filter(
+            host ->
+                !host.isEmpty() && scrapes().stream().noneMatch(own -> own.service().equals(host)))
+        .forEach(host -> calls.put(host, at));
+  }
+
+  void addService(String service, Instant at) {
+    services.put(service, at);
+  }
+
+  /** Forgets what is too old, and returns whether that is the whole workload. */
+  boolean expire(Instant now) {
+    Instant limit = now.minus(REMEMBERED);
+    if (isWanted()) {
+      lastWanted = now;
+    }
+    if (lastScraped.isBefore(limit)) {
+      scrapes.clear();
+    }
+    // What no longer answers has not become something else.
+    for (Map<Sign, Instant> signs : scrapes.values()) {
+      Instant latest = latest(signs);
+      signs.values().removeIf(seen -> seen.plus(REMEMBERED).isBefore(latest));
+    }
+    calls.values().removeIf(limit::isAfter);
+    services.values().removeIf(limit::isAfter);
+    return !isListed && lastWanted.isBefore(limit);
+  }
+
+  private static Instant latest(Map<Sign, Instant> signs) {
+    return signs.values().stream().max(Comparator.naturalOrder()).orElse(Instant.MIN);
+  }
+
+  FoundWorkload at(Instant now) {
+    Map<Scrape, FoundWorkload.Metrics> metrics = new HashMap<>();
+    scrapes.forEach(
+        (scrape, signs) -> {
+          Map<Sign, Instant> current = new HashMap<>(signs);
+          current.values().retainAll(Set.of(latest(signs)));
+          metrics.put(
+              scrape, new FoundWorkload.Metrics(current.keySet(), Set.copyOf(signs.keySet())));
+        });
+    FoundWorkload.State absent =
+        lastWanted.isAfter(now.minus(REMOVAL))
+            ? FoundWorkload.State.REMOVED
+            : FoundWorkload.State.GONE;
+    return new FoundWorkload(
+        name,
+        isWanted() ? FoundWorkload.State.WANTED : absent,
+        isListed,
+        wanted,
+        created,
+        metrics,
+        Set.copyOf(calls.keySet()),
+        Set.copyOf(services.keySet()));
+  }
+}

@@ -1,0 +1,84 @@
+# The deployment cart wants four pods, and the stateful set db wants three.
+panopticon-tests: 1
+rules: ../workload.yaml
+samples: |
+  kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="cart"} 4
+  kube_deployment_status_replicas{instance="state:8080",namespace="shop",deployment="cart"} 4
+  kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="cart"} 4
+  kube_deployment_status_replicas_updated{instance="state:8080",namespace="shop",deployment="cart"} 4
+  kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="true"} 1
+  kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="false"} 0
+  kube_statefulset_replicas{instance="state:8080",namespace="shop",statefulset="db"} 3
+  kube_statefulset_status_replicas_ready{instance="state:8080",namespace="shop",statefulset="db"} 3
+  up{job="cart",instance="10.0.0.1:80",namespace="shop",pod="cart-7d9f8b6c5d-x2x4b"} 1
+answer:
+  cart/scraped/targets: "{} 4"
+tests:
+  all pods are available:
+    expect: { cluster: healthy }
+  outage, no pod is available:
+    steps:
+      - { at: 0s, expect: { cart/pods: healthy } }
+      - { at: 1s, set: { kube_deployment_status_replicas_available: 0 }, expect: { cart/pods: healthy } }
+      - { at: 300s, expect: { cart/pods: healthy } }
+      - { at: 301s, expect: { cart/pods: critical, db: healthy } }
+  outage, too few pods are available:
+    set: { kube_deployment_status_replicas_available: 1, '{condition="Available"}': 0 }
+    expect: { cart/pods: warning }
+  outage, one pod stays away:
+    steps:
+      - { at: 0s, expect: { cart: healthy } }
+      - { at: 1s, set: { kube_deployment_status_replicas_available: 3 }, expect: { cart: healthy } }
+      - { at: 900s, expect: { cart: healthy } }
+      - { at: 901s, expect: { cart/missing-pods: warning, cart/pods: healthy } }
+  outage, the rollout is stuck:
+    steps:
+      - { at: 0s, expect: { cart: healthy } }
+      - { at: 1s, set: { '{condition="Progressing"}': 1 }, expect: { cart: healthy } }
+      - { at: 300s, expect: { cart: healthy } }
+      - { at: 301s, expect: { cart/rollout: warning } }
+  everyday event, a rolling update:
+    set: { kube_deployment_status_replicas_available: 3, kube_deployment_status_replicas_updated: 3 }
+    expect: { cart: healthy }
+  everyday event, both are scaled to zero:
+    set:
+      '{deployment="cart",condition=""}': 0
+      '{condition="Progressing"}': 1
+      '{statefulset="db"}': 0
+    expect: { cart: healthy, db: healthy }
+  outage, the stateful set loses its majority:
+    steps:
+      - { at: 0s, expect: { db: healthy } }
+      - { at: 1s, set: { kube_statefulset_status_replicas_ready: 1 }, expect: { db: healthy } }
+      - { at: 300s, expect: { db: healthy } }
+      - { at: 301s, expect: { db/ready-pods: critical, cart: healthy } }
+  outage, a pod of the stateful set stays away:
+    steps:
+      - { at: 0s, expect: { db: healthy } }
+      - { at: 1s, set: { kube_statefulset_status_replicas_ready: 2 }, expect: { db: healthy } }
+      - { at: 900s, expect: { db: healthy } }
+      - { at: 901s, expect: { db/unready-pods: warning, db/ready-pods: healthy } }
+  one of a pair is lost:
+    set: { kube_statefulset_replicas: 2, kube_statefulset_status_replicas_ready: 1 }
+    expect: { db: warning }
+  outage, both of a pair are lost:
+    set: { kube_statefulset_replicas: 2, kube_statefulset_status_replicas_ready: 0 }
+    expect: { db: critical }
+  Prometheus knows only one of the pods:
+    answer: { cart/scraped/targets: "{} 1" }
+    expect: { cart/scraped: warning }
+  Prometheus knows none of the pods:
+    steps:
+      - { at: 0s, expect: { cart: healthy } }
+      - { at: 1s, answer: { cart/scraped/targets: "" }, expect: { cart: healthy } }
+      - { at: 300s, expect: { cart: healthy } }
+      - { at: 301s, expect: { cart/scraped: unknown } }
+  kube-state-metrics is down:
+    remove: '{instance="state:8080"}'
+    expect:
+      cart/pods: unknown
+      cart/missing-pods: unknown
+      cart/rollout: unknown
+      cart/scraped: unknown
+      db/ready-pods: unknown
+      db/unready-pods: unknown

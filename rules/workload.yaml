@@ -1,0 +1,162 @@
+# Turns other packs into a template for Kubernetes workloads: `extends: [classpath:redis.yaml, classpath:workload.yaml]`.
+# Each deployment or stateful set becomes a component with the checks of the template whose metrics its pods have.
+# Discovery fills in the jobs, the number of instances, and the parameters whose names start with "workload".
+panopticon: 1
+component: workload
+title: Kubernetes workload
+description: A deployment or stateful set. It is found while Panopticon runs, and forgotten after Kubernetes has removed it.
+runbook: >-
+  First: `kubectl -n ${workload_namespace} get pods | grep ${name}`, then `kubectl describe` for a pod that is not ready.
+  Its events say why.
+parameters:
+  kubernetes_ignored:
+    type: list
+    default: [kube-node-lease]
+    description: namespaces whose workloads are not rated, such as those of test environments
+  workloads: { type: list, description: "the name of the workload, and those of its canary or its replicas" }
+  workload_namespace: { type: text, description: its namespace }
+  workload_job: { type: text, description: the job label of its pods }
+suppress: { PAN-089: the example clusters of this folder have no families }
+init:
+  kind: platform
+  adds-to: templates
+  replaces: [kubernetes-workloads/deployments, kubernetes-workloads/missing-pods, kubernetes-workloads/rollouts, kubernetes-workloads/stateful-sets]
+needs:
+  exporter: kube-state-metrics (scraped with honor_labels), through Prometheus
+  versions: kube-state-metrics 2.0 to 2.20
+each: workload
+changes:
+  rollout: >-             # rises when another replica set gets pods, unless the deployment had none
+    (1 + count by (namespace) (kube_replicaset_spec_replicas{replicaset=~"(${workloads})-[a-z0-9]+",namespace="${workload_namespace}"} > 0
+      unless on (namespace, replicaset) kube_replicaset_spec_replicas{replicaset=~"(${workloads})-[a-z0-9]+",namespace="${workload_namespace}"} offset 1m > 0
+      unless on (namespace) kube_deployment_spec_replicas{deployment=~"${workloads}",namespace="${workload_namespace}"} offset 1m == 0)
+    or group by (namespace) (kube_replicaset_spec_replicas{replicaset=~"(${workloads})-[a-z0-9]+",namespace="${workload_namespace}"}))
+checks:
+  removed:
+    title: Time since its removal
+    fault: was removed or scaled to zero
+    unit: seconds
+    runbook: "First: `kubectl -n ${workload_namespace} get events | grep ${name}`. Bring it back, or change what still uses it."
+    # Only a workload that is gone has this check. It fails only while its removal explains failures that began with it.
+    queries:
+      since_removal: >-
+        time() - max by (namespace) (max_over_time((
+        timestamp(kube_deployment_spec_replicas{deployment=~"${workloads}",namespace="${workload_namespace}"} > 0)
+        or timestamp(kube_statefulset_replicas{statefulset=~"${workloads}",namespace="${workload_namespace}"} > 0))[70m:30s]))
+    by: namespace
+    voters: 0
+    healthy: since_removal >= 0
+    for: 0s
+    recover-for: 0s
+  pods:
+    title: Available pods
+    fault: has too few pods
+    unit: pods
+    witness: true         # while its pods are ready, failed scrapes are a fault of the monitoring
+    queries:
+      wanted: &wanted kube_deployment_spec_replicas{deployment=~"${workloads}",namespace="${workload_namespace}"}
+      available: &available kube_deployment_status_replicas_available{deployment=~"${workloads}",namespace="${workload_namespace}"}
+      # Kubernetes' own condition: at least the wanted pods less maxUnavailable. A rolling restart keeps it.
+      enough: kube_deployment_status_condition{deployment=~"${workloads}",namespace="${workload_namespace}",condition="Available",status="true"}
+      # Users can do without a canary, and without the exporter of a store.
+      spare: kube_deployment_spec_replicas{deployment=~"${workloads}",namespace="${workload_namespace}",deployment=~".+-canary|(.+-)?(db|pg|postgres(ql)?|mysqld?|redis|memcached|mongodb|elasticsearch|kafka|rabbitmq)-exporter(-.+)?"}
+    by: &deployment [namespace, deployment]
+    join-on: &one-deployment [instance, namespace, deployment]
+    voters: any
+    silent: unknown       # kube-state-metrics is down, which says nothing about the pods
+    absent: 0
+    value: available
+    healthy: enough == 1 && available > 0 || available >= wanted
+    warning: available > 0 || spare > 0
+    combine: worst
+    for: 5m               # as in kubernetes-workloads.yaml; failed requests that this explains end the wait
+  missing-pods:
+    title: Missing pods
+    fault: lacks pods
+    unit: pods
+    runbook: &events "First: `kubectl -n ${workload_namespace} get events --field-selector type=Warning`. A quota, full nodes or crashes keep pods away."
+    queries:
+      wanted: *wanted
+      available: *available
+      existing: kube_deployment_status_replicas{deployment=~"${workloads}",namespace="${workload_namespace}"}
+      updated: kube_deployment_status_replicas_updated{deployment=~"${workloads}",namespace="${workload_namespace}"}
+    by: *deployment
+    join-on: *one-deployment
+    voters: any
+    silent: unknown
+    absent: 0
+    value: available
+    # Pods of an older version mean an update, and `rollout` rates one that gets stuck.
+    healthy: available >= wanted || updated < existing
+    else: warning
+    combine: worst
+    for: 15m              # the mixin of Kubernetes
+  rollout:
+    title: Rollout
+    fault: has a rollout that is stuck
+    runbook: "First: `kubectl -n ${workload_namespace} rollout status deployment/${name}`. Old pods may still serve."
+    # Kubernetes itself waits for the progress deadline, 10 minutes by default. Without one there is no such condition.
+    queries:
+      wanted: *wanted
+      stuck: kube_deployment_status_condition{deployment=~"${workloads}",namespace="${workload_namespace}",condition="Progressing",status="false"}
+    by: *deployment
+    join-on: *one-deployment
+    voters: any
+    silent: unknown
+    absent: 0
+    value: stuck
+    healthy: stuck == 0 || wanted == 0
+    else: warning
+    combine: worst
+    for: 5m               # kube-state-metrics may be moving to another node
+  ready-pods:
+    title: Ready pods
+    fault: has too few ready pods
+    unit: pods
+    witness: true
+    queries: &stateful
+      wanted: kube_statefulset_replicas{statefulset=~"${workloads}",namespace="${workload_namespace}"}
+      ready: &ready kube_statefulset_status_replicas_ready{statefulset=~"${workloads}",namespace="${workload_namespace}"}
+    by: &set [namespace, statefulset]
+    join-on: &one-set [instance, namespace, statefulset]
+    voters: any
+    silent: unknown
+    absent: 0
+    value: ready
+    # Ours: most of them elect a leader, or keep copies on a majority. Of a pair, one is enough.
+    healthy: ready >= wanted || ready >= quorum(wanted) || wanted == 2 && ready == 1
+    combine: worst
+    for: 5m               # as `pods`
+  unready-pods:
+    title: Pods that are not ready
+    fault: lacks pods
+    unit: pods
+    runbook: *events
+    queries: *stateful
+    by: *set
+    join-on: *one-set
+    voters: any
+    silent: unknown
+    absent: 0
+    value: ready
+    healthy: ready >= wanted
+    else: warning
+    combine: worst
+    for: 15m              # the mixin; an update that takes longer is a warning
+  scraped:
+    title: Pods that Prometheus knows
+    fault: has ready pods that Prometheus does not scrape
+    unit: pods
+    runbook: "First: `kubectl -n ${workload_namespace} get servicemonitors,podmonitors`, and compare their selectors with the labels of ${name}."
+    queries:
+      ready: [*available, *ready]
+      targets: count(up{job="${workload_job}"})
+    by: whole-cluster
+    fold: max
+    silent: unknown
+    absent: 0
+    value: targets
+    healthy: targets >= ready
+    warning: targets > 0
+    else: unknown
+    for: 5m               # Prometheus needs a while to find new pods
