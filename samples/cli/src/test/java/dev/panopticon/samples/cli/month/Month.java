@@ -1,0 +1,79 @@
+package dev.panopticon.samples.cli.month;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+
+/** The events of a month on a site, one after the other and without the calm days between them. */
+final class Month {
+  private static final int HISTORY_MINUTES = 120;
+  private static final int EVENT_MINUTES = 20;
+  private static final int MIN_RECOVERY_MINUTES = 6;
+
+  private final Site site;
+  private final Instant start;
+  private final List<Event> events = new ArrayList<>();
+
+  private record Event(String title, Expected expected, Instant from, Instant to) {
+    List<Seen> of(List<Seen> rounds) {
+      return rounds.stream()
+          .filter(one -> !one.at().isBefore(from) && one.at().isBefore(to))
+          .toList();
+    }
+  }
+
+  /** Gives the site some history. Event 0 is a calm time. */
+  Month(Site site) {
+    this.site = site;
+    site.run(HISTORY_MINUTES);
+    start = now();
+    event("nothing happens", Expected.QUIET, () -> {});
+  }
+
+  Instant start() {
+    return start;
+  }
+
+  Instant now() {
+    return site.scrapes.now();
+  }
+
+  /** Plays an event, and lets the site recover. */
+  void event(String title, Expected expected, Runnable script) {
+    Instant from = now();
+    script.run();
+    long minutes = Duration.between(from, now()).toMinutes();
+    site.run(Math.max(EVENT_MINUTES - minutes, MIN_RECOVERY_MINUTES));
+    events.add(new Event(events.size() + ". " + title, expected, from, now()));
+  }
+
+  /**
+   * Returns a test for each event, and writes the rules and all verdicts to {@code target/months}.
+   */
+  Stream<DynamicTest> judge(String name, String rules, List<Seen> rounds) throws IOException {
+    assertThat(rounds).hasSize((int) Duration.between(start, now()).dividedBy(Scrapes.INTERVAL));
+    List<DynamicTest> tests = new ArrayList<>();
+    List<String> report = new ArrayList<>();
+    for (Event event : events) {
+      List<Seen> own = event.of(rounds);
+      List<String> mistakes = event.expected().mistakes(own).toList();
+      String title = name + " " + event.title();
+      String story = title + Seen.story(own);
+      report.add((mistakes.isEmpty() ? "right: " : "WRONG " + mistakes + ": ") + story + "\n");
+      tests.add(
+          DynamicTest.dynamicTest(title, () -> assertThat(mistakes).as("%s", story).isEmpty()));
+    }
+    Path folder = Files.createDirectories(Path.of("target", "months"));
+    Files.writeString(folder.resolve(name + ".yaml"), rules);
+    Files.write(folder.resolve(name + ".txt"), report);
+    return tests.stream();
+  }
+}

@@ -1,0 +1,106 @@
+package dev.panopticon.samples.cli.month;
+
+import dev.panopticon.testing.RemoteWrite;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Collects made-up scrapes. Labels are written as {@code name=value,name=value}. */
+final class Scrapes {
+  static final Duration INTERVAL = Duration.ofSeconds(30);
+
+  private static final int SECONDS = (int) INTERVAL.toSeconds();
+  private static final double STALE = Double.longBitsToDouble(0x7ff0000000000002L);
+  private static final int SERIES_PER_REQUEST = 1_000;
+
+  private final Instant start =
+      Instant.now().truncatedTo(ChronoUnit.DAYS).minus(Duration.ofDays(2));
+  private final Map<Key, Series> latest = new HashMap<>();
+  private final List<Series> all = new ArrayList<>();
+  private int index;
+
+  private record Key(String metric, String labels) {}
+
+  /** The values of consecutive scrapes. */
+  private record Series(Key key, int first, List<Double> values) {
+    int end() {
+      return first + values.size();
+    }
+  }
+
+  Instant now() {
+    return start.plus(INTERVAL.multipliedBy(index));
+  }
+
+  void next() {
+    index++;
+  }
+
+  void gauge(String metric, String labels, double value) {
+    Key key = new Key(metric, labels);
+    Series series = latest.get(key);
+    if (series == null || series.end() < index) {
+      series = new Series(key, index, new ArrayList<>());
+      latest.put(key, series);
+      all.add(series);
+    }
+    if (series.end() > index) {
+      throw new IllegalStateException("twice in one scrape: " + key);
+    }
+    series.values().add(value);
+  }
+
+  /** Adds constant gauges, which are written like labels. */
+  void gauges(String prefix, String labels, String values) {
+    pairs(values).forEach((name, value) -> gauge(prefix + name, labels, Double.parseDouble(value)));
+  }
+
+  /** Adds a counter that appears with its first event, and starts again after a gap. */
+  void counter(String metric, String labels, double perSecond) {
+    Series series = latest.get(new Key(metric, labels));
+    boolean continues = series != null && series.end() >= index;
+    if (continues || perSecond > 0) {
+      double before = continues ? series.values().get(series.values().size() - 1) : 0;
+      gauge(metric, labels, before + perSecond * SECONDS);
+    }
+  }
+
+  void timer(String metric, String labels, double perSecond, double seconds) {
+    counter(metric + "_count", labels, perSecond);
+    counter(metric + "_sum", labels, perSecond * seconds);
+  }
+
+  /** Writes all series, each with a staleness marker at its end. */
+  void sendTo(URI server) throws IOException, InterruptedException {
+    for (int from = 0; from < all.size(); from += SERIES_PER_REQUEST) {
+      RemoteWrite request = new RemoteWrite(now(), INTERVAL);
+      for (Series one : all.subList(from, Math.min(all.size(), from + SERIES_PER_REQUEST))) {
+        int oldest = (index - one.first()) * SECONDS;
+        int newest = (index - one.end()) * SECONDS;
+        request.add(
+            one.key().metric(),
+            pairs(one.key().labels()),
+            oldest,
+            newest,
+            age -> age == newest ? STALE : one.values().get((oldest - age) / SECONDS));
+      }
+      request.sendTo(server);
+    }
+  }
+
+  /** The last value of a name counts, as with {@code honor_labels}. */
+  private static Map<String, String> pairs(String text) {
+    Map<String, String> pairs = new HashMap<>();
+    for (String pair : text.split(",", -1)) {
+      int sign = pair.indexOf('=');
+      pairs.put(pair.substring(0, sign).strip(), pair.substring(sign + 1));
+    }
+    return pairs;
+  }
+}

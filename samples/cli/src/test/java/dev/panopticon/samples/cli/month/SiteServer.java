@@ -1,0 +1,113 @@
+package dev.panopticon.samples.cli.month;
+
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.StatusTracker;
+import dev.panopticon.core.watch.Timeline;
+import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.prometheus.alerting.NotificationCount;
+import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.rules.draft.ClusterDraft;
+import dev.panopticon.rules.draft.DraftException;
+import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.testing.Generation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** A real Prometheus with the history of a site, and the commands that a user runs against it. */
+final class SiteServer implements AutoCloseable {
+  private final ServerProcess server;
+  private final PrometheusSource source;
+  private final Path file;
+
+  SiteServer(Site site, Path folder) throws IOException, InterruptedException {
+    file = Files.createDirectories(folder).resolve("cluster.yaml");
+    server =
+        ServerProcess.startPrometheus(
+            Generation.CURRENT.prometheus(),
+            "{}\n",
+            folder,
+            ServerProcess.freePort(),
+            "--web.enable-remote-write-receiver",
+            "--storage.tsdb.min-block-duration=200h"); // accepts one whole series after the other
+    source = PrometheusSource.at(server.uri()).withDeadline(Duration.ofMinutes(5));
+    try {
+      site.scrapes.sendTo(server.uri());
+    } catch (Throwable failure) {
+      close();
+      throw failure;
+    }
+  }
+
+  /** Returns the file that {@code init} writes at a moment. */
+  String init(Instant at) throws IOException, DraftException {
+    return draft(at).text();
+  }
+
+  /** Returns a file after {@code init --update}. */
+  String update(String rules, Instant at) throws IOException, DraftException {
+    return draft(at).addedTo(Files.writeString(file, rules));
+  }
+
+  Cluster discover(String rules, Instant at) throws IOException {
+    return load(rules).discover(sourceAt(at));
+  }
+
+  /** Rates each scrape as {@code replay} does. The end is exclusive. */
+  List<Seen> replay(String rules, Instant from, Instant to) throws IOException {
+    List<Seen> rounds = new ArrayList<>();
+    NotificationCount pager = new NotificationCount();
+    StatusTracker changes = StatusTracker.create();
+    Timeline.revising(
+        load(rules),
+        queries ->
+            source.range(from, to.minus(Scrapes.INTERVAL), Scrapes.INTERVAL).snapshots(queries),
+        Scrapes.INTERVAL,
+        tracked -> {
+          Round round = changes.lookUpChanges(tracked, source, () -> false);
+          int pages = pages(pager);
+          int warnings = warnings(pager);
+          pager.accept(round);
+          rounds.add(Seen.of(round.status(), pages(pager) - pages, warnings(pager) - warnings));
+          return round;
+        });
+    return rounds;
+  }
+
+  private static int pages(NotificationCount pager) {
+    return pager.rows().stream().mapToInt(NotificationCount.Row::pages).sum();
+  }
+
+  private static int warnings(NotificationCount pager) {
+    return pager.rows().stream().mapToInt(NotificationCount.Row::warnings).sum();
+  }
+
+  private ClusterDraft draft(Instant at) throws IOException, DraftException {
+    SampleSource past = sourceAt(at);
+    ClusterDraft draft = ClusterDraft.of("site", past, Map.of());
+    Cluster first = load(draft.text());
+    return draft.fittedTo(first, past.fetch(first.queries()));
+  }
+
+  private SampleSource sourceAt(Instant at) {
+    return queries ->
+        source.range(at, at, Scrapes.INTERVAL).snapshots(queries).findFirst().orElseThrow();
+  }
+
+  private Cluster load(String rules) throws IOException {
+    return RuleFiles.load(Files.writeString(file, rules));
+  }
+
+  @Override
+  public void close() {
+    source.close();
+    server.close();
+  }
+}

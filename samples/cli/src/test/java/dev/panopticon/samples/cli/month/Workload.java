@@ -1,0 +1,89 @@
+package dev.panopticon.samples.cli.month;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** A deployment or stateful set of a {@link Site}. Events change its fields. */
+final class Workload {
+  final String namespace;
+  final String name;
+  final Program program;
+  final List<Pod> pods = new ArrayList<>();
+
+  /** Half of its requests need these workloads. */
+  final List<Workload> needs = new ArrayList<>();
+
+  long createdAt;
+  int replicas = 2;
+  int version = 1;
+  int startSeconds = 30;
+  boolean isStateful;
+  boolean isCrashing;
+  boolean answersScrapes = true;
+  double requestsPerSecond = 10;
+  double errorShare;
+  double latencySeconds = 0.05;
+
+  /** The name of its Service, which a ServiceMonitor also uses as the job. */
+  String service;
+
+  /** A pod. Times are in seconds since the epoch. */
+  static final class Pod {
+    String name;
+    String owner;
+    String address;
+    int uid;
+    int node;
+    int version;
+    int restarts;
+    long createdAt;
+    long startedAt;
+    boolean isReady;
+  }
+
+  Workload(String namespace, String name, Program program) {
+    this.namespace = namespace;
+    this.name = name;
+    this.program = program;
+    this.service = name;
+  }
+
+  Workload replicas(int count) {
+    replicas = count;
+    return this;
+  }
+
+  Workload stateful() {
+    isStateful = true;
+    return replicas(1);
+  }
+
+  Workload service(String other) {
+    service = other;
+    return this;
+  }
+
+  Workload rate(double perSecond) {
+    requestsPerSecond = perSecond;
+    return this;
+  }
+
+  Workload needs(Workload... others) {
+    needs.addAll(List.of(others));
+    return this;
+  }
+
+  int readyPods() {
+    return (int) pods.stream().filter(pod -> pod.isReady).count();
+  }
+
+  int updatedPods() {
+    return (int) pods.stream().filter(pod -> pod.version == version).count();
+  }
+
+  /** Returns the share of requests that fail, as a caller sees it. */
+  double failingShare() {
+    double needed = needs.stream().mapToDouble(Workload::failingShare).max().orElse(0);
+    return readyPods() == 0 ? 1 : Math.max(errorShare, needed / 2);
+  }
+}
