@@ -26,7 +26,7 @@ public final class AllBenchmarks {
   private static final List<String> IN_PROCESS =
       List.of("rating", "evaluating", "ordinary", "losing", "json", "loading", "snapshot");
   private static final List<String> OF_THE_COMMAND =
-      List.of("start", "site-20", "site-200", "serve-400");
+      List.of("start", "site-20", "site-200", "workloads", "serve-400");
 
   private final Effort effort;
   private final Results results = new Results();
@@ -109,6 +109,7 @@ public final class AllBenchmarks {
       case "start" -> ProcessRows.coldStart(results, new ColdStart(15).measure());
       case "site-20" -> sites(20);
       case "site-200" -> sites(200);
+      case "workloads" -> WorkloadCost.measure(results);
       case "serve-400" -> ServeLoad.measure(results, 400);
       default -> throw new IllegalArgumentException("there is no part named " + part);
     }

@@ -43,7 +43,7 @@ record Site(int hosts) {
     return Stream.of(line);
   }
 
-  private static String read(String name) throws IOException {
+  static String read(String name) throws IOException {
     try (InputStream in = Site.class.getResourceAsStream("/site/" + name)) {
       return new String(Objects.requireNonNull(in).readAllBytes(), UTF_8);
     }

@@ -3,14 +3,14 @@ package dev.panopticon.samples.benchmarks;
 import static dev.panopticon.samples.benchmarks.Results.number;
 
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.samples.benchmarks.CostMeter.Cost;
+import dev.panopticon.samples.benchmarks.CostMeter.Round;
+import dev.panopticon.samples.benchmarks.CostMeter.Run;
 import dev.panopticon.samples.lab.ServerProcess;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -23,46 +23,17 @@ import java.util.TreeSet;
  * rules from {@code init}, compared with five grouped alerts. A wrong verdict ends the run.
  */
 final class SiteCost {
-  /** A watch keeps answers about the past for ten minutes, which are 40 rounds. */
-  private static final int STEADY_ROUNDS = 40;
-
   private static final int STATUS_RUNS = 3;
   private static final int FIRST_ROUNDS = 2;
   private static final int MAX_OUTAGE_ROUNDS = 8;
   private static final int DEFAULT_DEADLINE_SECONDS = 10;
-
-  /** Runs the command with the launcher's compiler, and prints its exit code and its times. */
-  private static final String TIMED_COMMAND =
-      """
-      cd "$0" && TIMEFORMAT='%U %S' && LC_NUMERIC=C
-      { time "$1" -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar "$2" $3 >out 2>&1; } 2>time
-      echo "$? $(cat time)"
-      """;
 
   private final Results results;
   private final Instrumentation kind;
   private final int services;
   private final Path folder;
   private final ServerProcess server;
-
-  /** The processor time of Prometheus and of its client. */
-  private record Cost(double serverMillis, double clientMillis) {
-    Cost plus(Cost other) {
-      return new Cost(serverMillis + other.serverMillis, clientMillis + other.clientMillis);
-    }
-
-    Cost times(double factor) {
-      return new Cost(serverMillis * factor, clientMillis * factor);
-    }
-
-    String text() {
-      return "Prometheus %s ms, Java %s ms".formatted(number(serverMillis), number(clientMillis));
-    }
-  }
-
-  private record Run(Cost cost, boolean isInTime) {}
-
-  private record Round(ClusterStatus status, Cost cost, double elapsedSeconds) {}
+  private final CostMeter meter;
 
   private SiteCost(
       Results results, Instrumentation kind, int services, Path folder, ServerProcess server) {
@@ -71,6 +42,7 @@ final class SiteCost {
     this.services = services;
     this.folder = folder;
     this.server = server;
+    this.meter = new CostMeter(folder, server, 256);
   }
 
   /** Adds a section for one site. It uses the {@code prometheus} on the path. */
@@ -86,24 +58,25 @@ final class SiteCost {
   }
 
   private void run(Instant outage) throws IOException, InterruptedException {
-    judge("init", List.of(command("init", "--force --cluster site")));
+    judge("init", List.of(meter.command("init", "--force --cluster site")));
     measureStatus();
     Cluster rules = RuleFiles.load(folder.resolve("cluster.yaml"));
     Instant start =
-        outage.minus(SimulatedWatch.INTERVAL.multipliedBy(FIRST_ROUNDS + STEADY_ROUNDS + 1));
+        outage.minus(
+            SimulatedWatch.INTERVAL.multipliedBy(FIRST_ROUNDS + CostMeter.STEADY_ROUNDS + 1));
     try (SimulatedWatch watch = new SimulatedWatch(rules, server.uri(), start.plusSeconds(1))) {
       for (int i = 0; i < FIRST_ROUNDS; i++) {
-        Cost unused = healthyRound(watch, 1);
+        Cost unused = meter.healthyRound(watch, 1);
       }
       int stride = services < 100 ? 2 : 4;
       List<Cost> rounds = new ArrayList<>();
       DoubleSummaryStatistics alerts = new DoubleSummaryStatistics();
       // In turns, so that a change in the machine's load affects both.
-      for (int i = 0; i < STEADY_ROUNDS; i += stride) {
-        rounds.add(healthyRound(watch, stride));
-        alerts.accept(sendAlerts());
+      for (int i = 0; i < CostMeter.STEADY_ROUNDS; i += stride) {
+        rounds.add(meter.healthyRound(watch, stride));
+        alerts.accept(meter.sendAlerts(kind));
       }
-      Cost steady = meanWithSkipped(rounds);
+      Cost steady = CostMeter.meanWithSkipped(rounds);
       double alertsMillis = alerts.getAverage();
       results.row("a steady round", steady.text());
       results.row("five grouped alerts", "Prometheus %s ms".formatted(number(alertsMillis)));
@@ -118,35 +91,22 @@ final class SiteCost {
     List<Run> runs = new ArrayList<>();
     DoubleSummaryStatistics alerts = new DoubleSummaryStatistics();
     for (int i = 0; i < STATUS_RUNS; i++) {
-      alerts.accept(sendAlerts());
-      runs.add(command("status", "cluster.yaml"));
-      alerts.accept(sendAlerts());
+      alerts.accept(meter.sendAlerts(kind));
+      runs.add(meter.command("status", "cluster.yaml"));
+      alerts.accept(meter.sendAlerts(kind));
     }
     judge("status", runs);
     results.atMost(
         "`status` compared with the alerts",
-        mean(runs).serverMillis() / alerts.getAverage(),
+        CostMeter.mean(runs).serverMillis() / alerts.getAverage(),
         8,
         " x");
   }
 
   private void judge(String verb, List<Run> runs) {
     boolean isMet = runs.stream().allMatch(Run::isInTime);
-    results.judge("`" + verb + "`", mean(runs).text(), "the default deadline, 256 MiB", isMet);
-  }
-
-  private static Cost mean(List<Run> runs) {
-    return runs.stream().map(Run::cost).reduce(new Cost(0, 0), Cost::plus).times(1.0 / runs.size());
-  }
-
-  /** A refresh that is due in a skipped round is made in the next, so those count as the median. */
-  private static Cost meanWithSkipped(List<Cost> measured) {
-    Cost median =
-        new Cost(
-            Results.median(measured.stream().mapToDouble(Cost::serverMillis).toArray()),
-            Results.median(measured.stream().mapToDouble(Cost::clientMillis).toArray()));
-    Cost skipped = median.times((double) STEADY_ROUNDS - measured.size());
-    return measured.stream().reduce(skipped, Cost::plus).times(1.0 / STEADY_ROUNDS);
+    results.judge(
+        "`" + verb + "`", CostMeter.mean(runs).text(), "the default deadline, 256 MiB", isMet);
   }
 
   /** Adds the dearest round until all failing services are critical. */
@@ -155,7 +115,7 @@ final class SiteCost {
     double slowestSeconds = 0;
     Set<String> unnoticed = new TreeSet<>(SiteHistory.failingJobs(services));
     for (int i = 0; i < MAX_OUTAGE_ROUNDS && !unnoticed.isEmpty(); i++) {
-      Round round = round(watch, 1);
+      Round round = meter.round(watch, 1);
       if (round.cost().serverMillis() > dearest.serverMillis()) {
         dearest = round.cost();
       }
@@ -172,60 +132,5 @@ final class SiteCost {
         number(dearest.serverMillis() / alertsMillis) + " x");
     results.atMost(
         "the slowest such round, elapsed", slowestSeconds, DEFAULT_DEADLINE_SECONDS, " s");
-  }
-
-  private Cost healthyRound(SimulatedWatch watch, int intervals) {
-    Round round = round(watch, intervals);
-    if (round.status().rating() != Rating.HEALTHY) {
-      throw new IllegalStateException(
-          "the site must be healthy, but:\n" + round.status().explain());
-    }
-    return round.cost();
-  }
-
-  private Round round(SimulatedWatch watch, int intervals) {
-    Duration serverBefore = server.processorTime();
-    Duration clientBefore = VerdictReader.processorTime();
-    long beganNanos = System.nanoTime();
-    ClusterStatus status = watch.round(intervals);
-    double seconds = (System.nanoTime() - beganNanos) / 1e9;
-    double clientMillis = (double) VerdictReader.processorTime().minus(clientBefore).toMillis();
-    return new Round(status, new Cost(millisSince(serverBefore), clientMillis), seconds);
-  }
-
-  private double sendAlerts() {
-    Duration before = server.processorTime();
-    kind.alerts().forEach(query -> MergedQueryCost.send(server.uri(), query));
-    return millisSince(before);
-  }
-
-  /** Measures a command with its default deadline, or if that fails, with a long one. */
-  private Run command(String verb, String options) throws IOException, InterruptedException {
-    for (String deadline : new String[] {"", " --deadline 5m"}) {
-      String words = "%s %s --prometheus %s%s".formatted(verb, options, server.uri(), deadline);
-      Duration before = server.processorTime();
-      String[] figures =
-          ExportCost.output(
-                  "bash",
-                  "-c",
-                  TIMED_COMMAND,
-                  folder,
-                  ColdStart.JAVA,
-                  ColdStart.JAR.toAbsolutePath(),
-                  words)
-              .split(" ", -1);
-      if (figures[0].equals("0")
-          && Files.readString(folder.resolve("out")).contains("site: HEALTHY")) {
-        double seconds = Double.parseDouble(figures[1]) + Double.parseDouble(figures[2]);
-        Cost cost = new Cost(millisSince(before), 1_000 * seconds);
-        return new Run(cost, deadline.isEmpty());
-      }
-    }
-    throw new IllegalStateException(
-        "the site must be healthy, but:\n" + Files.readString(folder.resolve("out")));
-  }
-
-  private double millisSince(Duration before) {
-    return (double) server.processorTime().minus(before).toMillis();
   }
 }

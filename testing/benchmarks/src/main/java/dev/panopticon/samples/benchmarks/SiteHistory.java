@@ -76,6 +76,40 @@ final class SiteHistory {
       node_filesystem_size_bytes 500e9
       """;
 
+  private static final String STATE_METRICS =
+      "job=kube-state-metrics,instance=10.245.0.1:8080,namespace=shop";
+  private static final String NODE_GAUGES =
+      """
+      kube_node_info 1
+      kube_node_spec_unschedulable 0
+      kube_node_status_capacity,resource=pods 110
+      kube_node_status_condition,condition=Ready,status=true 1
+      kube_node_status_condition,condition=DiskPressure,status=true 0
+      """;
+  private static final String DEPLOYMENT_GAUGES =
+      """
+      kube_deployment_created,deployment=NAME 1.6e9
+      kube_deployment_spec_replicas,deployment=NAME 3
+      kube_deployment_status_replicas,deployment=NAME 3
+      kube_deployment_status_replicas_available,deployment=NAME 3
+      kube_deployment_status_replicas_ready,deployment=NAME 3
+      kube_deployment_status_replicas_updated,deployment=NAME 3
+      kube_deployment_status_condition,deployment=NAME,condition=Available,status=true 1
+      kube_deployment_status_condition,deployment=NAME,condition=Progressing,status=false 0
+      kube_replicaset_spec_replicas,replicaset=NAME-7d9c8b6f54 3
+      kube_replicaset_owner,replicaset=NAME-7d9c8b6f54,owner_kind=Deployment,owner_name=NAME 1
+      kube_service_info,service=NAME 1
+      """;
+  private static final String POD_GAUGES =
+      """
+      kube_pod_created 1.6e9
+      kube_pod_info,node=NODE,pod_ip=IP,created_by_kind=ReplicaSet,created_by_name=NAME-7d9c8b6f54 1
+      kube_pod_owner,owner_kind=ReplicaSet,owner_name=NAME-7d9c8b6f54 1
+      kube_pod_status_phase,phase=Running 1
+      kube_pod_status_ready,condition=true 1
+      kube_pod_container_status_restarts_total,container=app 0
+      """;
+
   private final Instrumentation kind;
   private final Set<String> failing;
   private final List<Series> series = new ArrayList<>();
@@ -102,17 +136,55 @@ final class SiteHistory {
   }
 
   SiteHistory(Instrumentation kind, int services) {
+    this(kind, services, false);
+  }
+
+  private SiteHistory(Instrumentation kind, int services, boolean isOnKubernetes) {
     this.kind = kind;
     this.failing = failingJobs(services);
     int hosts = Math.max(INSTANCES, services / 2);
     for (int host = 0; host < hosts; host++) {
       addHost("job=node,instance=host-%d:9100".formatted(host));
+      if (isOnKubernetes) {
+        addGauges(NODE_GAUGES, STATE_METRICS + ",node=host-" + host);
+        addGauges(
+            "up 1\nkubelet_node_name 1",
+            "job=kubelet,node=host-%d,instance=host-%1$d:10250".formatted(host));
+      }
     }
     for (int instance = 0; instance < services * INSTANCES; instance++) {
       int service = instance / INSTANCES;
-      String address = "host-%d:%d".formatted(instance % hosts, 10_000 + service);
-      addInstance("job=%s,instance=%s".formatted(job(service), address), service, services);
+      String target =
+          isOnKubernetes
+              ? addPod(job(service), instance, instance % hosts)
+              : "instance=host-%d:%d".formatted(instance % hosts, 10_000 + service);
+      addInstance("job=%s,%s".formatted(job(service), target), service, services);
     }
+  }
+
+  /** Returns a site whose services are deployments in one namespace, each with a ServiceMonitor. */
+  static SiteHistory onKubernetes(Instrumentation kind, int services) {
+    SiteHistory site = new SiteHistory(kind, services, true);
+    site.addGauges("up 1\nkube_namespace_created 1.6e9", STATE_METRICS);
+    site.addGauges(
+        "up 1\naggregator_unavailable_apiservice,name=v1.apps 0", "job=apiserver,instance=api:443");
+    for (int service = 0; service < services; service++) {
+      site.addGauges(DEPLOYMENT_GAUGES.replace("NAME", job(service)), STATE_METRICS);
+    }
+    return site;
+  }
+
+  /** Returns the labels of the pod's target. */
+  private String addPod(String name, int number, int host) {
+    String pod = "pod=%s-7d9c8b6f54-x2kq%d".formatted(name, 4 + number % INSTANCES);
+    String address = "10.244.%d.%d".formatted(number / 250, 1 + number % 250);
+    addGauges(
+        POD_GAUGES.replace("NAME", name).replace("NODE", "host-" + host).replace("IP", address),
+        "%s,%s,uid=%d".formatted(STATE_METRICS, pod, number));
+    addGauges(
+        "kube_endpoint_address,endpoint=%s,ip=%s,ready=true 1".formatted(name, address),
+        STATE_METRICS);
+    return "namespace=shop,service=%s,%s,instance=%s:8080".formatted(name, pod, address);
   }
 
   static Set<String> failingJobs(int services) {
@@ -121,7 +193,12 @@ final class SiteHistory {
         .collect(Collectors.toSet());
   }
 
-  private static String job(int service) {
+  static List<Integer> callees(int service, int services) {
+    int first = CALLEES * service + 1;
+    return IntStream.range(first, Math.min(services, first + CALLEES)).boxed().toList();
+  }
+
+  static String job(int service) {
     return "service-" + service;
   }
 
@@ -145,8 +222,7 @@ final class SiteHistory {
       String own = "%s,%s=/api/resource-%d".formatted(target, kind.route(), route);
       addRequests(kind.served(), own, 5.0 / route, route == 1 ? 0.001 : 0, service);
     }
-    int firstCallee = CALLEES * service + 1;
-    for (int callee = firstCallee; callee < Math.min(services, firstCallee + CALLEES); callee++) {
+    for (int callee : callees(service, services)) {
       addRequests(
           kind.sent(), "%s,%s=%s".formatted(target, kind.callee(), job(callee)), 5, 0, callee);
     }
