@@ -117,7 +117,6 @@ components:
     stack: shop
     checks:
       ready-pods: { voters: 0 }   # a dead kube-state-metrics is reported once
-      snapshots: { enabled: false }   # no series for a day: redis_rdb_last_save_timestamp_seconds{job="redis",namespace="shop"}
 
   coredns:
     extends:

@@ -36,7 +36,7 @@ interface Program {
 
   Program POSTGRES = Program::postgres;
 
-  Program REDIS =
+  Program REDIS_WITHOUT_SNAPSHOTS =
       (out, target, self) -> {
         out.gauge(
             "redis_instance_info",
@@ -52,6 +52,13 @@ interface Program {
               """);
         // It fails by being full.
         out.gauge("redis_memory_used_bytes", target, self.errorShare > 0 ? 1e8 : 1e6);
+      };
+
+  Program REDIS =
+      (out, target, self) -> {
+        REDIS_WITHOUT_SNAPSHOTS.expose(out, target, self);
+        out.gauge("redis_rdb_last_save_timestamp_seconds", target, out.now().getEpochSecond() - 60);
+        out.gauge("redis_rdb_changes_since_last_save", target, 10);
       };
 
   void expose(Scrapes out, String target, Workload self);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The file from {@code init} describes the site, and not each of its workloads. */
-class FileLengthIT {
+class InitWorkloadsIT {
   private static final List<Program> PROGRAMS = List.of(HTTP, SPRING, GRPC, WITHOUT_METRICS);
   private static final int SERVICES_PER_TEAM = 10;
 
@@ -29,6 +29,20 @@ class FileLengthIT {
 
     assertThat(init(400).lines()).hasSizeLessThanOrEqualTo(few.size());
     assertThat(few).hasSizeLessThanOrEqualTo(130);
+  }
+
+  @Test
+  void init_storeThatLacksTheMetricsOfACheck_isQuiet() throws Exception {
+    Site site = new Site();
+    site.deploy("shop", "cart", HTTP);
+    site.deploy("shop", "cache", Program.REDIS_WITHOUT_SNAPSHOTS).stateful();
+    Month month = new Month(site);
+    try (SiteServer server = new SiteServer(site, folder)) {
+      List<Seen> rounds = server.replay(server.init(month.start()), month.start(), month.now());
+
+      assertThat(rounds).isNotEmpty();
+      assertThat(Expected.QUIET.mistakes(rounds)).as("%s", Seen.story(rounds)).isEmpty();
+    }
   }
 
   /** Each team has a namespace, a store, and a service behind the proxy. */
