@@ -13,9 +13,9 @@ parameters:
     type: list
     default: [kube-node-lease]
     description: namespaces whose workloads are not rated, such as those of test environments
-  workloads: { type: list, description: "the name of the workload, and those of its canary or its replicas" }
-  workload_namespace: { type: text, description: its namespace }
-  workload_job: { type: text, description: the job label of its pods }
+  workloads: { type: list, default: [WORKLOAD], description: "the name of the workload, and those of its canary or its replicas" }
+  workload_namespace: { type: text, default: NAMESPACE, description: its namespace }
+  workload_job: { type: text, default: JOB, description: the job label of its pods }
 suppress: { PAN-089: the example clusters of this folder have no families }
 init:
   kind: platform
@@ -153,6 +153,7 @@ checks:
       targets: count(up{job="${workload_job}"})
     by: whole-cluster
     fold: max
+    suppress: { PAN-090: a canary need not be scraped }
     silent: unknown
     absent: 0
     value: targets

@@ -12,7 +12,7 @@ samples: |
   kube_statefulset_status_replicas_ready{instance="state:8080",namespace="shop",statefulset="db"} 3
   up{job="cart",instance="10.0.0.1:80",namespace="shop",pod="cart-7d9f8b6c5d-x2x4b"} 1
 answer:
-  cart/scraped/targets: "{} 4"
+  cart/scraped/targets: n 4
 tests:
   all pods are available:
     expect: { cluster: healthy }
@@ -40,6 +40,9 @@ tests:
   everyday event, a rolling update:
     set: { kube_deployment_status_replicas_available: 3, kube_deployment_status_replicas_updated: 3 }
     expect: { cart: healthy }
+  everyday event, the stateful set is scaled down:
+    set: { kube_statefulset_replicas: 2 }
+    expect: { db: healthy }
   everyday event, both are scaled to zero:
     set:
       '{deployment="cart",condition=""}': 0
@@ -65,7 +68,7 @@ tests:
     set: { kube_statefulset_replicas: 2, kube_statefulset_status_replicas_ready: 0 }
     expect: { db: critical }
   Prometheus knows only one of the pods:
-    answer: { cart/scraped/targets: "{} 1" }
+    answer: { cart/scraped/targets: n 1 }
     expect: { cart/scraped: warning }
   Prometheus knows none of the pods:
     steps:

@@ -79,7 +79,10 @@ public final class ClusterDraft {
    */
   public ClusterDraft fittedTo(Cluster loaded, Snapshot snapshot) throws DraftException {
     try {
-      return new ClusterDraft(cluster, server, Fitting.apply(server, draft, loaded, snapshot));
+      // The checks of workloads only exist after a discovery.
+      Cluster found = draft.following().isPresent() ? loaded.discover(server.source()) : loaded;
+      Snapshot samples = found.equals(loaded) ? snapshot : server.source().fetch(found.plan());
+      return new ClusterDraft(cluster, server, Fitting.apply(server, draft, found, samples));
     } catch (RefusalException refusal) {
       throw new DraftException(refusal);
     }

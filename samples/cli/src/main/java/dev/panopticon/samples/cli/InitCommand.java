@@ -122,9 +122,7 @@ final class InitCommand implements Callable<Integer> {
     PrometheusSource source = open();
     ClusterDraft first =
         ProgressLine.during(shell, "querying jobs and targets", () -> draft(source));
-    Cluster rules = load(first);
-    Cluster loaded =
-        ProgressLine.during(shell, "looking for workloads", () -> rules.discover(source));
+    Cluster loaded = load(first);
     Snapshot snapshot =
         ProgressLine.during(shell, "fetching samples", () -> source.fetch(loaded.plan()));
     ClusterDraft draft =

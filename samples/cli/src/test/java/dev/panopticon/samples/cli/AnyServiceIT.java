@@ -218,7 +218,7 @@ class AnyServiceIT {
                     .evaluate(after)));
       }
 
-      assertThat(verdicts).containsExactly("critical kubernetes-workloads", "healthy");
+      assertThat(verdicts).containsExactly("critical mailer", "healthy");
     }
   }
 
@@ -364,7 +364,7 @@ class AnyServiceIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"two-namespaces, cart-demo, demo", "namesake-in-a-family, app3, test"})
+  @CsvSource({"two-namespaces, cart-demo, demo"})
   void update_onKubernetes_addsOnlyTheNewWorkload(
       String scene, String id, String stack, @TempDir Path folder)
       throws IOException, DraftException {

@@ -422,7 +422,7 @@ class FamiliesIT {
     "linkerd-services/failing, linkerd-services,       payment, 6",
     "graph-and-jobs,           service-graph,          payment, 6",
     "pushed-graph,             service-graph,          web,     2",
-    "many-deployments,         kubernetes-deployments, app-7,   22",
+    "many-deployments,         workload,               app-7,   22",
     "many-jobs,                spring-services,        '',      21"
   })
   void init_writesAFamily_andRatesEachServiceOnce(
@@ -435,7 +435,9 @@ class FamiliesIT {
     CommandRun init = run(folder, words);
 
     Path file = folder.resolve("cluster.yaml");
-    assertThat(init.out()).as(init.err()).contains("found by " + pack);
+    assertThat(init.out())
+        .as(init.err())
+        .contains(pack.equals("workload") ? "Kubernetes lists 20" : "found by " + pack);
     assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH)).isEmpty();
     ClusterStatus status = RuleFiles.load(file).evaluate(source);
     assertThat(status.components()).as(Files.readString(file)).hasSize(components);

@@ -9,7 +9,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.core.watch.StatusTracker;
+import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
@@ -77,17 +77,17 @@ class KubernetesWeekIT {
       String text = draft.fittedTo(first, past.fetch(first.queries())).text();
       file = Files.writeString(folder.resolve("cluster.yaml"), text);
       Cluster cluster = RuleFiles.load(file);
-      StatusTracker tracker = StatusTracker.create();
-      source
-          .range(calm, end.minus(SCRAPE), SCRAPE)
-          .snapshots(cluster.queries())
-          .forEach(
-              snapshot -> {
-                ClusterStatus status = tracker.track(cluster, snapshot).orElseThrow().status();
+      Timeline unused =
+          Timeline.discovering(
+              cluster,
+              source.range(calm, end.minus(SCRAPE), SCRAPE)::snapshots,
+              SCRAPE,
+              round -> {
+                ClusterStatus status = round.status();
                 List<Cause> causes = status.causes();
                 rounds.add(
                     new Seen(
-                        SimulatedKubernetes.minute(Duration.between(start, snapshot.at())),
+                        SimulatedKubernetes.minute(Duration.between(start, status.at())),
                         status.rating(),
                         causes.stream().map(Cause::id).toList(),
                         causes.stream().map(Cause::sentence).toList().toString()));
@@ -154,33 +154,30 @@ class KubernetesWeekIT {
   }
 
   @Test
-  void wantedPodWithoutTarget_isAnOutage() {
-    assertOneCause(SimulatedKubernetes.NO_TARGET, "reports-metrics", Rating.CRITICAL);
+  void readyPodWithoutTarget_isUnknown() {
+    assertAfter(6, SimulatedKubernetes.NO_TARGET, Rating.UNKNOWN, "reports");
   }
 
   @Test
   void nodeWithoutTarget_isAWarning() {
-    assertWarningAfter(6, SimulatedKubernetes.NO_EXPORTER, "linux-host");
+    assertAfter(6, SimulatedKubernetes.NO_EXPORTER, Rating.WARNING, "linux-host");
   }
 
   @Test
   void readyNodeWithoutKubeletTarget_isAWarning() {
-    assertWarningAfter(11, SimulatedKubernetes.NO_KUBELET, "kubernetes");
+    assertAfter(11, SimulatedKubernetes.NO_KUBELET, Rating.WARNING, "kubernetes");
   }
 
-  private void assertWarningAfter(int minutes, Span fault, String id) {
+  private void assertAfter(int minutes, Span fault, Rating rating, String id) {
     assertThat(during(new Span(fault.from() + minutes, fault.to())))
         .isNotEmpty()
-        .allSatisfy(one -> assertThat(one.rating()).isEqualTo(Rating.WARNING))
+        .allSatisfy(one -> assertThat(one.rating()).isEqualTo(rating))
         .allSatisfy(one -> assertThat(one.causes()).containsExactly(id));
   }
 
   @Test
-  void vanishedPodWithoutKubeStateMetrics_isAnOutage() {
-    assertThat(during(established(SimulatedKubernetes.NO_STATE)))
-        .isNotEmpty()
-        .allSatisfy(one -> assertThat(one.rating()).isEqualTo(Rating.CRITICAL))
-        .allSatisfy(one -> assertThat(one.causes()).startsWith("reports-metrics"));
+  void silentKubeStateMetrics_isOneCause() {
+    assertAfter(5, SimulatedKubernetes.NO_STATE, Rating.UNKNOWN, "workloads");
   }
 
   private void assertOneCause(Span fault, String id, Rating rating) {

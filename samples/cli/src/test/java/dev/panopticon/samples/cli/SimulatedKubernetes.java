@@ -29,7 +29,7 @@ final class SimulatedKubernetes {
   static final Span NO_STATE = new Span(275, 290);
 
   /** The deployment of the reports has its pod, but Prometheus has no target for it. */
-  static final Span NO_TARGET = new Span(300, 305);
+  static final Span NO_TARGET = new Span(300, 309);
 
   /** The same for the node exporter of a node. */
   static final Span NO_EXPORTER = new Span(320, 340);
