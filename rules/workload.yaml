@@ -37,7 +37,7 @@ checks:
     fault: was removed or scaled to zero
     unit: seconds
     runbook: "First: `kubectl -n ${workload_namespace} get events | grep ${name}`. Bring it back, or change what still uses it."
-    # Only a workload that is gone has this check. It fails only while its removal explains failures that began with it.
+    # Only a workload that was just removed has this check. It fails only while that explains failures which began with it.
     queries:
       since_removal: >-
         time() - max by (namespace) (max_over_time((

@@ -73,7 +73,7 @@ tests:
   Prometheus knows none of the pods:
     steps:
       - { at: 0s, expect: { cart: healthy } }
-      - { at: 1s, answer: { cart/scraped/targets: "" }, expect: { cart: healthy } }
+      - { at: 1s, answer: { cart/scraped/targets: "# no sample" }, expect: { cart: healthy } }
       - { at: 300s, expect: { cart: healthy } }
       - { at: 301s, expect: { cart/scraped: unknown } }
   kube-state-metrics is down:

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -47,6 +48,7 @@ public final class Check {
   private final Optional<Condition> undercount;
   private final String unknownBecause;
   private final Set<Query> trends;
+  private final Function<Row, Rating> worstVote;
   private final Supplier<Boolean> isUp = new Memoized<>(this::readsUp);
   private final Supplier<String> definition = new Memoized<>(this::printDefinition);
 
@@ -71,6 +73,7 @@ public final class Check {
     undercount = builder.undercount;
     unknownBecause = builder.unknownBecause;
     trends = builder.trends;
+    worstVote = builder.worstVote;
   }
 
   /**
@@ -275,6 +278,11 @@ public final class Check {
     return trends;
   }
 
+  /** Returns the rating of a row, after the limit for its voter. */
+  Rating limited(Rating rating, Row row) {
+    return rating.isHealthy() ? rating : Rating.best(rating, worstVote.apply(row));
+  }
+
   /**
    * Returns the queries and thresholds as a string. Trackers store it to notice changed rules, so
    * its form must not change.
@@ -422,6 +430,7 @@ public final class Check {
     private Optional<Condition> undercount = Optional.empty();
     private String unknownBecause = "";
     private Set<Query> trends = Set.of();
+    private Function<Row, Rating> worstVote = row -> Rating.CRITICAL;
 
     private Builder(String id, Question question, Voters voters, Bands bands) {
       this.id = Ids.check("check", id);
@@ -630,6 +639,16 @@ public final class Check {
     }
 
     /**
+     * Sets the worst rating for which each row can vote. Exported rules do not have this limit.
+     *
+     * @hidden
+     */
+    public Builder worstVote(Function<Row, Rating> limit) {
+      worstVote = limit;
+      return this;
+    }
+
+    /**
      * Copies every setting of another check except its id, question, voters and thresholds.
      *
      * @hidden
@@ -650,6 +669,7 @@ public final class Check {
       undercount = other.undercount;
       unknownBecause = other.unknownBecause;
       trends = other.trends;
+      worstVote = other.worstVote;
       return this;
     }
 

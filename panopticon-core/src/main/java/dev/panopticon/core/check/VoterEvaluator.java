@@ -3,6 +3,7 @@ package dev.panopticon.core.check;
 import dev.panopticon.core.check.Condition.Truth;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.pairing.SamplePairing;
+import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleList;
@@ -331,9 +332,9 @@ final class VoterEvaluator {
     private Vote belowHealthy() {
       Condition warning = bands.warning().orElse(null);
       return switch (warning == null ? Truth.FAILS : warning.of(row)) {
-        case HOLDS -> Vote.WARNING;
+        case HOLDS -> Vote.of(check.limited(Rating.WARNING, row));
         case UNDEFINED -> Vote.SILENT;
-        case FAILS -> Vote.of(bands.otherwise());
+        case FAILS -> Vote.of(check.limited(bands.otherwise(), row));
       };
     }
 

@@ -99,7 +99,7 @@ public final class VoterStatus {
     TrafficFormula formula = TrafficFormula.of(check).orElse(null);
     Rating ofIdle = isIdle() ? last : rating();
     Rating byRule = formula == null ? ofIdle : formula.rule().next(last, formula.numbers(row));
-    Rating next = mayRecover ? byRule : Rating.worst(last, byRule);
+    Rating next = check.limited(mayRecover ? byRule : Rating.worst(last, byRule), row);
     Doubt why = next.isHealthy() ? Doubt.IDLE : Doubt.KEPT;
     return next == rating()
         ? this

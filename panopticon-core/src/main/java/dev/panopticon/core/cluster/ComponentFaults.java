@@ -91,7 +91,11 @@ final class ComponentFaults {
   /** Returns the fault that decides the rating. */
   String main() {
     return decidingFault()
-        + status.failingHost().map("; its calls to %s fail"::formatted).orElse("");
+        + status
+            .failingHost()
+            .filter(host -> !host.split("\\.", -1)[0].equals(status.component().id()))
+            .map("; its calls to %s fail"::formatted)
+            .orElse("");
   }
 
   private String decidingFault() {
@@ -215,6 +219,7 @@ final class ComponentFaults {
     List<CheckStatus> checks = new ArrayList<>(failing.subList(0, Math.min(1, failing.size())));
     if (checks.stream().anyMatch(check -> check.measured().isBlind())) {
       return status.component().position().proxies().isEmpty()
+              && status.component().checks().stream().noneMatch(Signs::isReadiness)
           ? "First: read the log of the exporter, and start it if it has stopped."
           : "First: read the error of the scrape on the targets page of Prometheus.";
     }

@@ -2,6 +2,7 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import java.util.Collection;
 import java.util.List;
@@ -105,6 +106,6 @@ final class Symptoms {
   }
 
   private static Stream<CheckStatus> symptoms(List<CheckStatus> checks) {
-    return checks.stream().filter(check -> check.check().isSymptom());
+    return checks.stream().filter(check -> Signs.isOfUsers(check.check()));
   }
 }

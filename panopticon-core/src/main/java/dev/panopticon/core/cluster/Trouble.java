@@ -131,15 +131,16 @@ record Trouble(
    * Returns whether this may be due to nothing but missing series or scrapes of kube-state-metrics.
    */
   boolean lacksStateMetrics() {
-    if (check == null || isCritical() || means(Meaning.WORKLOAD_LIST) || !showsOnlyAbsence()) {
+    if (check == null || isCritical() || means(Meaning.WORKLOAD_LIST)) {
       return false;
     }
     boolean isItsScrape =
         Signs.readsTargets(check.check()) && check.check().bands().otherwise() == Rating.UNKNOWN;
-    return (isItsScrape ? component.checks() : List.of(check.check()))
-        .stream()
-            .filter(one -> !one.isUp() && !one.isSymptom())
-            .flatMap(one -> one.queries().stream())
-            .anyMatch(query -> Conventions.readsWorkloads(query.text()));
+    return (isItsScrape || showsOnlyAbsence())
+        && (isItsScrape ? component.checks() : List.of(check.check()))
+            .stream()
+                .filter(one -> !one.isUp() && !one.isSymptom())
+                .flatMap(one -> one.queries().stream())
+                .anyMatch(query -> Conventions.readsWorkloads(query.text()));
   }
 }

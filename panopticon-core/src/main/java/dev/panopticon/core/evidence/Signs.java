@@ -8,6 +8,7 @@ import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Votes;
+import dev.panopticon.core.text.Conventions;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -18,6 +19,8 @@ public final class Signs {
   public static final Duration HARMLESS_AFTER = Duration.ofMinutes(1);
 
   private static final WeakCache<String, List<Duration>> RANGES = new WeakCache<>();
+
+  private static final WeakCache<Check, Boolean> OF_USERS = new WeakCache<>();
 
   private Signs() {}
 
@@ -49,6 +52,18 @@ public final class Signs {
   public static boolean readsTargets(Check check) {
     return check.isUp()
         || (check.queries().size() == 1 && check.queries().get(0).text().startsWith("up{"));
+  }
+
+  /**
+   * Returns whether a check is a symptom that users would notice. The work of an operator is not.
+   */
+  public static boolean isOfUsers(Check check) {
+    return check.isSymptom()
+        && OF_USERS.get(
+            check,
+            one ->
+                one.queries().stream()
+                    .noneMatch(query -> Conventions.countsReconciles(query.text())));
   }
 
   /** Returns whether a check lets Kubernetes vouch for the pods of its component. */

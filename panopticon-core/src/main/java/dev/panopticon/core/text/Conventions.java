@@ -104,4 +104,9 @@ public final class Conventions {
   public static boolean namesWorkloads(String query) {
     return WORKLOAD_MATCHER.matcher(query).find();
   }
+
+  /** Returns whether a query reads the counters of a Kubernetes operator. */
+  public static boolean countsReconciles(String query) {
+    return query.contains("controller_runtime_") || query.contains("_operator_reconcile");
+  }
 }

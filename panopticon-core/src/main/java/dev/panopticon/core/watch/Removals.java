@@ -53,21 +53,36 @@ final class Removals {
     removals.forEach(
         (subject, check) -> {
           Instant at =
-              status
-                  .at()
-                  .minusSeconds(
-                      check
-                          .voters()
-                          .get(0)
-                          .values()
-                          .getOrDefault(Meaning.SINCE_REMOVAL, 0.0)
-                          .longValue());
+              symptoms.stream()
+                  .flatMap(one -> causes(one, subject))
+                  .map(Fault.Cause::since)
+                  .findFirst()
+                  .orElseGet(
+                      () ->
+                          status
+                              .at()
+                              .minusSeconds(
+                                  check
+                                      .voters()
+                                      .get(0)
+                                      .values()
+                                      .getOrDefault(Meaning.SINCE_REMOVAL, 0.0)
+                                      .longValue()));
+          List<CheckStatus> pods =
+              status.component(subject.component()).orElseThrow().checks().stream()
+                  .filter(one -> Signs.isReadiness(one.check()))
+                  .toList();
+          // A workload that is wanted again stays the cause until its pods are ready.
+          boolean isStarting =
+              pods.stream().anyMatch(one -> one.measured().rating() == Rating.CRITICAL);
           symptoms.stream()
               .filter(
                   one ->
-                      follows(one, at)
-                          || blames(one, subject)
-                          || one.component().equals(subject.component()))
+                      pods.isEmpty()
+                          ? follows(one, at)
+                              || blames(one, subject)
+                              || one.component().equals(subject.component())
+                          : isStarting && blames(one, subject))
               .map(one -> check(one, status).orElseThrow().rating())
               .reduce(Rating::worst)
               .map(rating -> Rating.best(rating, check.check().atMost().orElse(Rating.CRITICAL)))
@@ -109,8 +124,12 @@ final class Removals {
   }
 
   private static boolean blames(Fault fault, Subject removal) {
+    return causes(fault, removal).findAny().isPresent();
+  }
+
+  private static Stream<Fault.Cause> causes(Fault fault, Subject removal) {
     return fault.causes().stream()
-        .anyMatch(cause -> Subject.check(cause.component(), cause.check()).equals(removal));
+        .filter(cause -> Subject.check(cause.component(), cause.check()).equals(removal));
   }
 
   private static boolean isUnexplainedSymptom(

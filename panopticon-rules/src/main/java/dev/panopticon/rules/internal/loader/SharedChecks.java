@@ -1,15 +1,14 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.check.Bands;
 import dev.panopticon.core.check.Check;
-import dev.panopticon.core.check.Condition;
-import dev.panopticon.core.check.Condition.Truth;
 import dev.panopticon.core.check.Row;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.text.Conventions;
+import dev.panopticon.core.traffic.TrafficRule;
+import dev.panopticon.core.traffic.Window;
 import dev.panopticon.rules.internal.workload.ServiceNames;
 import dev.panopticon.rules.internal.workload.WorkloadName;
 import java.util.HashMap;
@@ -17,12 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Adapts the checks that rate many namespaces or backends at once, such as those of an ingress
  * controller. A test namespace is at most a warning there too, and a workload that Kubernetes no
- * longer wants is not expected to have traffic or servers.
+ * longer wants, or that has just returned, is not expected to have traffic or servers.
  */
 record SharedChecks(
     TestNamespaces tests,
@@ -57,42 +57,51 @@ record SharedChecks(
   }
 
   private Check adapt(Check check, Set<Labels> ofProxy) {
-    Bands old = check.bands();
     boolean isByNamespace = check.voters().by().contains(Conventions.NAMESPACE_LABEL);
-    Condition healthy =
-        check.isSymptom() && Meaning.of(check) != Meaning.REQUESTS
-            ? or(
-                old.healthy(),
-                row -> workload(check, row, ofProxy).filter(absent::contains).isPresent())
-            : old.healthy();
-    Optional<Condition> warning =
-        tests.patterns().isEmpty() || old.otherwise() == Rating.WARNING
-            ? old.warning()
-            : Optional.of(
-                or(
-                    old.warning().orElse(old.healthy()),
-                    row ->
-                        tests.contain(
-                            isByNamespace
-                                ? row.label(Conventions.NAMESPACE_LABEL)
-                                : workload(check, row, ofProxy)
-                                    .map(WorkloadName::namespace)
-                                    .orElse(""))));
-    return Check.builder(
-            check.id(),
-            check.question(),
-            check.voters(),
-            new Bands(old.valid(), healthy, warning, old.otherwise(), old.expect()))
-        .settingsOf(check)
-        .build();
+    return limited(
+        check,
+        row -> {
+          Optional<WorkloadName> workload =
+              check.isSymptom() ? workload(check, row, ofProxy) : Optional.empty();
+          if (workload.filter(absent::contains).isPresent() && !hasRequests(check, row)) {
+            return Rating.HEALTHY;
+          }
+          String namespace =
+              isByNamespace
+                  ? row.label(Conventions.NAMESPACE_LABEL)
+                  : workload.map(WorkloadName::namespace).orElse("");
+          return tests.contain(namespace) ? Rating.WARNING : Rating.CRITICAL;
+        });
   }
 
-  private static Condition or(Condition condition, Predicate<Row> exception) {
-    return condition.withTest(
-        row -> {
-          Truth truth = condition.of(row);
-          return truth == Truth.FAILS ? Truth.of(exception.test(row)) : truth;
-        });
+  /**
+   * Returns a symptom of a removed workload. No request will ever succeed there, so it recovers
+   * when the requests stop.
+   */
+  static Check whileCalled(Check check) {
+    return limited(check, row -> hasRequests(check, row) ? Rating.CRITICAL : Rating.HEALTHY);
+  }
+
+  private static boolean hasRequests(Check check, Row row) {
+    List<String> names = check.question().names();
+    return Meaning.of(check) == Meaning.REQUESTS
+        && check
+            .question()
+            .value()
+            .flatMap(value -> TrafficRule.of(value.formula()))
+            .map(
+                rule ->
+                    Stream.of(Window.recent(rule.window()), Window.MEDIUM)
+                        .map(window -> names.indexOf(window.name(Window.REQUESTS)))
+                        .anyMatch(place -> place >= 0 && row.number(place) > 0))
+            .orElse(true);
+  }
+
+  private static Check limited(Check check, Function<Row, Rating> worstVote) {
+    return Check.builder(check.id(), check.question(), check.voters(), check.bands())
+        .settingsOf(check)
+        .worstVote(worstVote)
+        .build();
   }
 
   /**

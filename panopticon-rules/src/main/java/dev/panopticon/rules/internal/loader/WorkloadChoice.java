@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 record WorkloadChoice(
     WorkloadName name,
     String template,
-    boolean isRemoved,
+    FoundWorkload.State state,
     Set<Workload> workloads,
     String job,
     Map<String, Set<String>> where,
@@ -100,7 +100,7 @@ record WorkloadChoice(
         .forEach(
             (scrape, metrics) ->
                 templateFor(found, metrics, rules)
-                    .filter(any -> !scrape.isTaken() && found.state() == FoundWorkload.State.WANTED)
+                    .filter(any -> !scrape.isTaken() && found.state().isWanted())
                     .ifPresent(
                         template ->
                             candidates.add(
@@ -129,7 +129,7 @@ record WorkloadChoice(
     return new WorkloadChoice(
         name,
         template.id(),
-        found.state() != FoundWorkload.State.WANTED,
+        found.state(),
         found.wanted().keySet(),
         "",
         Map.of(Conventions.NAMESPACE_LABEL, Set.of(name.namespace())),
@@ -158,7 +158,7 @@ record WorkloadChoice(
     return new WorkloadChoice(
         found.name(),
         best.template.id(),
-        false,
+        found.state(),
         found.wanted().keySet(),
         scrape.job(),
         where,
@@ -186,7 +186,7 @@ record WorkloadChoice(
     return new WorkloadChoice(
         name,
         template,
-        false,
+        state,
         Stream.concat(workloads.stream(), other.workloads.stream()).collect(Collectors.toSet()),
         job,
         both,
@@ -197,5 +197,16 @@ record WorkloadChoice(
   /** Returns whether it has a deployment, or a stateful set. */
   boolean has(String kind) {
     return workloads.stream().anyMatch(one -> one.is(kind));
+  }
+
+  boolean isRemoved() {
+    return !state.isWanted();
+  }
+
+  /**
+   * Returns whether it is removed or has just returned, so that it need not have its usual traffic.
+   */
+  boolean wasRemoved() {
+    return state != FoundWorkload.State.WANTED;
   }
 }

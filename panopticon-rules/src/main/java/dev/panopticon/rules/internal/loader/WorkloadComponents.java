@@ -102,6 +102,15 @@ final class WorkloadComponents {
                           .formatted(member.id(), read.problem())));
     }
     Map<String, Map<String, Impact>> backends = new HashMap<>();
+    findings
+        .probed()
+        .forEach(
+            (probe, ids) ->
+                ids.forEach(
+                    id ->
+                        backends
+                            .computeIfAbsent(probe, first -> new LinkedHashMap<>())
+                            .put(id, Impact.maybe())));
     for (WorkloadMember member : findings.members()) {
       components.computeIfPresent(
           member.id(),

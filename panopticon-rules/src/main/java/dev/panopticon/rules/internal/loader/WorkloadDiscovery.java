@@ -1,6 +1,5 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.check.Check;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
@@ -28,7 +27,7 @@ record WorkloadDiscovery(
   static Optional<WorkloadDiscovery> of(FamilyRules rules) {
     return rules
         .workloads()
-        .map(any -> WorkloadFindings.of(rules, Census.NONE, one -> true, Optional.empty()))
+        .map(any -> WorkloadFindings.of(rules, Census.NONE, List.of(), Optional.empty()))
         .map(
             nothing ->
                 new WorkloadDiscovery(
@@ -63,9 +62,7 @@ record WorkloadDiscovery(
         WorkloadFindings.of(
             rules,
             now,
-            written ->
-                WorkloadRules.selectors(written, Check::isUp)
-                    .anyMatch(up -> targets.stream().map(Sample::labels).anyMatch(up::matches)),
+            targets.stream().map(Sample::labels).toList(),
             running.map(any -> previous.components.findings()));
     Optional<WorkloadComponents> reusable =
         Optional.of(previous.components).filter(any -> previous.rules == rules);

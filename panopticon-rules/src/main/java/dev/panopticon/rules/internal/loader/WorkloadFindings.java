@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.sample.Labels;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.workload.Census;
 import dev.panopticon.rules.internal.workload.FoundWorkload;
@@ -12,14 +13,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * What a census means for the components of a cluster. Equal findings give equal components.
  *
  * @param retired the written components whose workloads are gone
- * @param absent the workloads that Kubernetes no longer wants, but that a proxy may still miss
+ * @param absent the workloads that Kubernetes no longer wants, or that have just returned
+ * @param probed the ids of the workloads that each probe names, by its id
  * @param count the deployments and stateful sets that want pods
  * @param problem why workloads may be missing, or an empty string
  */
@@ -27,23 +28,21 @@ record WorkloadFindings(
     List<WorkloadMember> members,
     Set<String> retired,
     Set<WorkloadName> absent,
+    Map<String, Set<String>> probed,
     long count,
     String problem,
     boolean isSilent,
     boolean canCompute) {
 
   static WorkloadFindings of(
-      FamilyRules rules,
-      Census census,
-      Predicate<LoadedComponent> hasTargets,
-      Optional<WorkloadFindings> previous) {
+      FamilyRules rules, Census census, List<Labels> targets, Optional<WorkloadFindings> previous) {
     WorkloadRules workloads = rules.workloads().orElseThrow();
     Map<WorkloadName, String> before = new HashMap<>();
     previous.ifPresent(
         last -> last.members.forEach(one -> before.put(one.choice().name(), one.id())));
     Set<String> retired =
         census.isComplete()
-            ? retiredIn(census, rules, hasTargets)
+            ? retiredIn(census, rules, targets)
             : previous.map(last -> last.retired).orElse(Set.of());
     Set<String> templates =
         workloads.templates().stream().map(WorkloadTemplate::id).collect(Collectors.toSet());
@@ -81,6 +80,7 @@ record WorkloadFindings(
             .filter(one -> one.state() != FoundWorkload.State.WANTED)
             .map(FoundWorkload::name)
             .collect(Collectors.toSet()),
+        places.probed(targets),
         census.workloads().stream()
             .filter(FoundWorkload::isListed)
             .flatMap(one -> one.wanted().values().stream())
@@ -94,8 +94,7 @@ record WorkloadFindings(
   /**
    * Nothing would report the outage if a proxy, DNS or the monitoring were removed, so those stay.
    */
-  private static Set<String> retiredIn(
-      Census census, FamilyRules rules, Predicate<LoadedComponent> hasTargets) {
+  private static Set<String> retiredIn(Census census, FamilyRules rules, List<Labels> targets) {
     WorkloadRules workloads = rules.workloads().orElseThrow();
     Set<String> ids = new HashSet<>(workloads.named().keySet());
     ids.removeIf(
@@ -104,10 +103,10 @@ record WorkloadFindings(
           Mapping keys = written.source().map();
           return keys.has(Family.EACH)
               || !List.of("service", "store", "unknown").contains(keys.section("init").text("kind"))
-              || hasTargets.test(written);
+              || !WorkloadRules.targetsOf(written, targets).isEmpty();
         });
     census.workloads().stream()
-        .filter(one -> !ids.isEmpty() && one.state() == FoundWorkload.State.WANTED)
+        .filter(one -> !ids.isEmpty() && one.state().isWanted())
         .forEach(one -> ids.removeAll(workloads.naming(one)));
     return ids;
   }

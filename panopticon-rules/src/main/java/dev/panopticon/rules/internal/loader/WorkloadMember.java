@@ -199,7 +199,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
         name ->
             !Objects.equals(source.with().get(name), template.loaded().source().with().get(name));
     return switch (subject) {
-      case REMOVAL -> choice.isRemoved();
+      case REMOVAL -> choice.wasRemoved();
       case DEPLOYMENT -> !choice.isRemoved() && choice.has(Workload.DEPLOYMENT);
       case STATEFUL_SET -> !choice.isRemoved() && choice.has(Workload.STATEFUL_SET);
       case CALLERS ->
@@ -233,11 +233,14 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
       boolean isUncounted =
           !countsRequests && template.subject(check.id()) == WorkloadTemplate.Subject.REQUESTS;
       boolean expectsLife =
-          read.position().isOfProxy(check) && Meaning.of(check) != Meaning.REQUESTS;
-      if (!isUncounted && !(choice.isRemoved() && expectsLife)) {
+          Meaning.of(check) == Meaning.TRAFFIC
+              || (read.position().isOfProxy(check) && Meaning.of(check) != Meaning.REQUESTS);
+      if (!isUncounted && !(choice.wasRemoved() && expectsLife)) {
+        Check own =
+            choice.isRemoved() && check.isSymptom() ? SharedChecks.whileCalled(check) : check;
         checks.put(
             check.id(),
-            tests.contain(choice.name().namespace()) ? TestNamespaces.limited(check) : check);
+            tests.contain(choice.name().namespace()) ? TestNamespaces.limited(own) : own);
       }
     }
     Component component =

@@ -115,6 +115,34 @@ final class WorkloadPlaces {
     return choice.has(Workload.STATEFUL_SET) ? Kind.UNKNOWN : Kind.SERVICE;
   }
 
+  /**
+   * Returns the workloads that each probe names. Without a proxy, an address that matches nothing
+   * may be that of any service, so the stack goes on guessing.
+   */
+  Map<String, Set<String>> probed(List<Labels> targets) {
+    Map<String, Set<String>> all = new HashMap<>();
+    rules
+        .written()
+        .forEach(
+            (id, written) -> {
+              if (written.source().map().section("init").text("kind").equals("probe")) {
+                List<Optional<String>> named =
+                    WorkloadRules.targetsOf(written, targets).stream()
+                        .map(
+                            target ->
+                                services
+                                    .ofHost(target.value("instance"), "")
+                                    .map(choices::get)
+                                    .map(one -> ids.get(one.name())))
+                        .toList();
+                if (!behind.isEmpty() || named.stream().allMatch(Optional::isPresent)) {
+                  all.put(id, new TreeSet<>(named.stream().flatMap(Optional::stream).toList()));
+                }
+              }
+            });
+    return all;
+  }
+
   private FoundWorkload found(WorkloadChoice choice) {
     return Objects.requireNonNull(found.get(choice.name()));
   }

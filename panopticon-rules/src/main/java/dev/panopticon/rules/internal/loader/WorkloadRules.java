@@ -115,7 +115,7 @@ record WorkloadRules(
   }
 
   /** Returns the first selector of the main queries of some checks. */
-  static Stream<Selector> selectors(LoadedComponent component, Predicate<Check> which) {
+  private static Stream<Selector> selectors(LoadedComponent component, Predicate<Check> which) {
     return component.component().checks().stream()
         .filter(which)
         .flatMap(check -> check.question().inputs().get(0).alternatives().stream())
@@ -184,5 +184,12 @@ record WorkloadRules(
                   .ifPresent(any -> ids.add(id)));
     }
     return ids;
+  }
+
+  /** Returns those of all targets that a written component rates. */
+  static List<Labels> targetsOf(LoadedComponent written, List<Labels> all) {
+    return selectors(written, Signs::readsTargets)
+        .flatMap(up -> all.stream().filter(up::matches))
+        .toList();
   }
 }

@@ -28,10 +28,19 @@ public record FoundWorkload(
   public enum State {
     /** Kubernetes wants pods of it, or has not said otherwise. */
     WANTED,
+    /**
+     * It is wanted again, since less than a quarter of an hour. Its traffic has yet to come back.
+     */
+    RETURNED,
     /** It was deleted or scaled to zero within the last hour. */
     REMOVED,
     /** It was deleted or scaled to zero before that. */
-    GONE
+    GONE;
+
+    /** Returns whether Kubernetes wants pods of it. */
+    public boolean isWanted() {
+      return this == WANTED || this == RETURNED;
+    }
   }
 
   /**

@@ -174,9 +174,10 @@ public final class WorkloadCensus {
     questions
         .scrapes(targets, owners)
         .forEach((name, own) -> Objects.requireNonNull(known.get(name)).isScrapedBy(own, now));
-    return questions
-        .scrapes(targets.stream().filter(one -> one.value() > 0).toList(), owners)
-        .values();
+    Map<WorkloadName, Set<Scrape>> answering =
+        questions.scrapes(targets.stream().filter(one -> one.value() > 0).toList(), owners);
+    answering.keySet().forEach(name -> Objects.requireNonNull(known.get(name)).answers(now));
+    return answering.values();
   }
 
   private void noteChange(Collection<Set<Scrape>> answering, Questions questions, Instant now) {

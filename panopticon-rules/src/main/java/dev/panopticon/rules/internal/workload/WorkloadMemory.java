@@ -25,6 +25,8 @@ final class WorkloadMemory {
   /** How long the removal of a workload can be the cause of an outage. */
   static final Duration REMOVAL = Duration.ofHours(1);
 
+  private static final Duration RETURN = Duration.ofMinutes(15);
+
   private final WorkloadName name;
   private final Map<Scrape, Map<Sign, Instant>> scrapes = new HashMap<>();
   private final Map<String, Instant> calls = new HashMap<>();
@@ -34,6 +36,8 @@ final class WorkloadMemory {
   private double created = Double.POSITIVE_INFINITY;
   private Instant lastWanted = Instant.MIN;
   private Instant lastScraped = Instant.MIN;
+  private Instant lastUnwanted = Instant.MIN;
+  private Instant lastAnswer = Instant.MIN;
 
   WorkloadMemory(WorkloadName name) {
     this.name = name;
@@ -62,6 +66,14 @@ final class WorkloadMemory {
       wanted = Map.of(workload, 0);
     }
     lastWanted = Collections.max(List.of(lastWanted, at));
+  }
+
+  void wasUnwanted(Instant at) {
+    lastUnwanted = at;
+  }
+
+  void answers(Instant at) {
+    lastAnswer = at;
   }
 
   void wasCreated(double seconds) {
@@ -109,6 +121,8 @@ final class WorkloadMemory {
     Instant limit = now.minus(REMEMBERED);
     if (isWanted()) {
       lastWanted = now;
+    } else {
+      lastUnwanted = now;
     }
     if (lastScraped.isBefore(limit)) {
       scrapes.clear();
@@ -136,18 +150,30 @@ final class WorkloadMemory {
           metrics.put(
               scrape, new FoundWorkload.Metrics(current.keySet(), Set.copyOf(signs.keySet())));
         });
-    FoundWorkload.State absent =
-        lastWanted.isAfter(now.minus(REMOVAL))
-            ? FoundWorkload.State.REMOVED
-            : FoundWorkload.State.GONE;
+    FoundWorkload.State state = state(now);
+    // Until its first pod answers, it is rated by Kubernetes alone, which gives it time to start.
+    if (state == FoundWorkload.State.RETURNED && lastAnswer.isBefore(lastUnwanted)) {
+      metrics.keySet().removeIf(scrape -> !scrape.isTaken());
+    }
     return new FoundWorkload(
         name,
-        isWanted() ? FoundWorkload.State.WANTED : absent,
+        state,
         isListed,
         wanted,
         created,
         metrics,
         Set.copyOf(calls.keySet()),
         Set.copyOf(services.keySet()));
+  }
+
+  private FoundWorkload.State state(Instant now) {
+    if (isWanted()) {
+      return lastUnwanted.isAfter(now.minus(RETURN))
+          ? FoundWorkload.State.RETURNED
+          : FoundWorkload.State.WANTED;
+    }
+    return lastWanted.isAfter(now.minus(REMOVAL))
+        ? FoundWorkload.State.REMOVED
+        : FoundWorkload.State.GONE;
   }
 }

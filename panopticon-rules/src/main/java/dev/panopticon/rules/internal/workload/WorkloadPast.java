@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Reads at the start what a census that had been running would remember: removed workloads, and the
@@ -37,10 +38,18 @@ record WorkloadPast(
             .map(pods -> Query.of(lastDay(pods, questions.targets().text())))
             .toList();
     List<Query> asked = new ArrayList<>(ofTargets);
-    asked.addAll(List.of(recent, earlier));
+    Query atZero = ofWorkloads("min_over_time(%s[5m]) == 0"::formatted);
+    asked.addAll(List.of(recent, earlier, atZero));
     replies.ask(asked);
     addWanted(earlier, now.minus(WorkloadMemory.REMOVAL));
     addWanted(recent, now);
+    replies.samples(atZero).stream()
+        .flatMap(sample -> WorkloadCensus.described(sample).stream())
+        .forEach(
+            one ->
+                Optional.ofNullable(known.get(WorkloadName.of(one)))
+                    .filter(own -> own.wanted().size() == 1)
+                    .ifPresent(own -> own.wasUnwanted(now)));
     questions
         .scrapes(
             ofTargets.stream().flatMap(query -> replies.samples(query).stream()).toList(), owners)
@@ -117,10 +126,13 @@ record WorkloadPast(
   }
 
   private Query wantedWithin(Duration period) {
+    return ofWorkloads(series -> "max_over_time(%s[%dh]) > 0".formatted(series, period.toHours()));
+  }
+
+  private Query ofWorkloads(UnaryOperator<String> test) {
     return new Sign(questions.wanted().stream().map(Query::text).toList())
         .grouped(
-            List.of(Conventions.NAMESPACE_LABEL, Workload.DEPLOYMENT, Workload.STATEFUL_SET),
-            series -> "max_over_time(%s[%dh]) > 0".formatted(series, period.toHours()));
+            List.of(Conventions.NAMESPACE_LABEL, Workload.DEPLOYMENT, Workload.STATEFUL_SET), test);
   }
 
   private void addWanted(Query query, Instant at) {
