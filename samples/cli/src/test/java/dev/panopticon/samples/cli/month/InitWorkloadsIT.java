@@ -8,6 +8,7 @@ import static dev.panopticon.samples.cli.month.Program.WITHOUT_METRICS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,6 +64,7 @@ class InitWorkloadsIT {
     Instant at = site.scrapes.now().minus(Scrapes.INTERVAL);
     try (SiteServer server = new SiteServer(site, folder.resolve("site-" + services))) {
       String rules = server.init(at);
+      Files.writeString(Files.createDirectories(Month.REPORTS).resolve(services + ".yaml"), rules);
       Cluster found = server.discover(rules, at);
       assertThat(IntStream.range(0, services))
           .allMatch(i -> found.component("app" + i).isPresent());

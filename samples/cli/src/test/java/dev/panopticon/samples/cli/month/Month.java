@@ -2,6 +2,7 @@ package dev.panopticon.samples.cli.month;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,8 @@ import org.junit.jupiter.api.DynamicTest;
 
 /** The events of a month on a site, one after the other and without the calm days between them. */
 final class Month {
+  static final Path REPORTS = Path.of("target", "months");
+
   private static final int HISTORY_MINUTES = 120;
   private static final int EVENT_MINUTES = 20;
   private static final int MIN_RECOVERY_MINUTES = 6;
@@ -21,6 +24,7 @@ final class Month {
   private final Site site;
   private final Instant start;
   private final List<Event> events = new ArrayList<>();
+  private int nextNumber;
 
   private record Event(String title, Expected expected, Instant from, Instant to) {
     List<Seen> of(List<Seen> rounds) {
@@ -46,13 +50,22 @@ final class Month {
     return site.scrapes.now();
   }
 
+  /** Plays an event that no later one needs. A quick run plays about a quarter of these. */
+  void sampledEvent(String title, Expected expected, Runnable script) {
+    if (TestSize.includes(title, 4)) {
+      event(title, expected, script);
+    } else {
+      nextNumber++;
+    }
+  }
+
   /** Plays an event, and lets the site recover. */
   void event(String title, Expected expected, Runnable script) {
     Instant from = now();
     script.run();
     long minutes = Duration.between(from, now()).toMinutes();
     site.run(Math.max(EVENT_MINUTES - minutes, MIN_RECOVERY_MINUTES));
-    events.add(new Event(events.size() + ". " + title, expected, from, now()));
+    events.add(new Event(nextNumber++ + ". " + title, expected, from, now()));
   }
 
   /**
@@ -71,7 +84,7 @@ final class Month {
       tests.add(
           DynamicTest.dynamicTest(title, () -> assertThat(mistakes).as("%s", story).isEmpty()));
     }
-    Path folder = Files.createDirectories(Path.of("target", "months"));
+    Path folder = Files.createDirectories(REPORTS);
     Files.writeString(folder.resolve(name + ".yaml"), rules);
     Files.write(folder.resolve(name + ".txt"), report);
     return tests.stream();

@@ -109,6 +109,7 @@ class TravelMonthIT {
         QUIET.and(never("still not measured", one -> one.unmeasured().contains("visas"))),
         () -> {});
     month.event("that service fails", outage("visas"), () -> site.fail(visas, 0.4, 8));
+    longOutages(month);
 
     try (SiteServer server = new SiteServer(site, folder)) {
       String rules = server.init(month.start()).replace("\ncomponents:\n", ADDED_LINES);
@@ -121,7 +122,7 @@ class TravelMonthIT {
   }
 
   private void counters(Month month) {
-    month.event(
+    month.sampledEvent(
         "services that start slowly are updated, and the proxy too",
         QUIET,
         () -> {
@@ -131,35 +132,39 @@ class TravelMonthIT {
           site.run(8);
           updated.forEach(one -> one.startSeconds = 30);
         });
-    month.event("a gRPC service fails", outage("pricing"), () -> site.fail(pricing, 0.3, 8));
-    month.event(
+    month.sampledEvent("a gRPC service fails", outage("pricing"), () -> site.fail(pricing, 0.3, 8));
+    month.sampledEvent(
         "a service with its own counter fails",
         outage("tickets"),
         () -> site.fail(tickets, 0.3, 8));
-    month.event("a worker fails all jobs", outage("notifier"), () -> site.fail(notifier, 1, 8));
-    month.event(
+    month.sampledEvent(
+        "a worker fails all jobs", outage("notifier"), () -> site.fail(notifier, 1, 8));
+    month.sampledEvent(
         "a service whose name starts with that of another fails",
         outage("booking-export"),
         () -> site.fail(bookingExport, 1, 8));
-    month.event("a called service fails", outage("reviews"), () -> site.fail(reviews, 1, 8));
-    month.event("a service is slow", reported("vouchers", 10), () -> site.slowDown(vouchers, 10));
-    month.event(
+    month.sampledEvent("a called service fails", outage("reviews"), () -> site.fail(reviews, 1, 8));
+    month.sampledEvent(
+        "a service is slow", reported("vouchers", 10), () -> site.slowDown(vouchers, 10));
+    month.sampledEvent(
         "the database dies, two calls away from the proxy",
         outage("bookings-db"),
         () -> site.crash(database, 8));
   }
 
   private void proxy(Month month) {
-    month.event(
+    month.sampledEvent(
         "a backend without metrics fails 30% of requests",
         outage("blog"), () -> site.fail(blog, 0.3, 8));
-    month.event("a backend without a counter fails", outage("help"), () -> site.fail(help, 1, 8));
-    month.event(
+    month.sampledEvent(
+        "a backend without a counter fails", outage("help"), () -> site.fail(help, 1, 8));
+    month.sampledEvent(
         "a backend whose Service has another name fails",
         outage("guides-ghost"),
         () -> site.fail(guides, 1, 8));
-    month.event("a backend without metrics crashes", outage("blog"), () -> site.crash(blog, 8));
-    month.event(
+    month.sampledEvent(
+        "a backend without metrics crashes", outage("blog"), () -> site.crash(blog, 8));
+    month.sampledEvent(
         "an idle backend sleeps, and needs three minutes to wake",
         QUIET,
         () -> {
@@ -168,7 +173,7 @@ class TravelMonthIT {
           site.run(4);
           maps.rate(10).startSeconds = 30;
         });
-    month.event("the proxy crashes", outage("traefik"), () -> site.crash(traefik, 8));
+    month.sampledEvent("the proxy crashes", outage("traefik"), () -> site.crash(traefik, 8));
   }
 
   private void newWorkloads(Month month) {
@@ -183,12 +188,13 @@ class TravelMonthIT {
           site.run(2);
           routes.add(careers);
         });
-    month.event("the new backend fails", outage("careers"), () -> site.fail(careers, 1, 8));
-    month.event(
+    month.sampledEvent("the new backend fails", outage("careers"), () -> site.fail(careers, 1, 8));
+    month.sampledEvent(
         "the new service, whose pods have shortened names, fails",
         outage(LONG_NAME),
         () -> site.fail(synchronizer, 1, 8));
-    month.event("the new store is full", outage("quote-cache"), () -> site.fail(cache, 1, 8));
+    month.sampledEvent(
+        "the new store is full", outage("quote-cache"), () -> site.fail(cache, 1, 8));
   }
 
   private void removals(Month month) {
@@ -200,26 +206,28 @@ class TravelMonthIT {
           routes.remove(careers);
           site.delete(careers, quotes, cache);
         });
-    month.event(
+    month.sampledEvent(
         "a service is deleted while it is called",
         outage("reviews", 20),
         () -> deleteByMistake(reviews, 20));
-    month.event(
+    month.sampledEvent(
         "a backend is deleted, but not its route", outage("blog"), () -> deleteByMistake(blog, 8));
-    month.event("a probed service is deleted", outage("legal"), () -> deleteByMistake(legal, 8));
-    month.event("a busy backend is scaled to zero", outage("help"), () -> site.scale(help, 0, 8));
-    month.event(
+    month.sampledEvent(
+        "a probed service is deleted", outage("legal"), () -> deleteByMistake(legal, 8));
+    month.sampledEvent(
+        "a busy backend is scaled to zero", outage("help"), () -> site.scale(help, 0, 8));
+    month.sampledEvent(
         "a store is scaled to zero while it is used",
         outage("sessions"),
         () -> site.scale(sessions, 0, 8));
   }
 
   private void monitoring(Month month) {
-    month.event(
+    month.sampledEvent(
         "kube-state-metrics is down",
         reported(".*(kube|workloads).*", 20).and(NO_PAGE).and(USERS_UNAFFECTED),
         () -> site.crash(site.stateMetrics, 20));
-    month.event(
+    month.sampledEvent(
         "a service fails after kube-state-metrics has been down for a while",
         pages("pricing", 18),
         () -> {
@@ -229,22 +237,22 @@ class TravelMonthIT {
           site.stateMetrics.isCrashing = false;
           site.run(6);
         });
-    month.event(
+    month.sampledEvent(
         "the ready pods of a service cannot be scraped",
         reported("tickets", 14).and(NO_PAGE).and(USERS_UNAFFECTED),
         () -> blockScrapes(tickets));
-    month.event(
+    month.sampledEvent(
         "the ready pod of an operator cannot be scraped",
         reported("backup-operator", 14).and(NO_PAGE).and(USERS_UNAFFECTED),
         () -> blockScrapes(operator));
   }
 
   private void withoutUsers(Month month) {
-    month.event(
+    month.sampledEvent(
         "an operator crashes",
         reported("backup-operator", 8).and(USERS_UNAFFECTED),
         () -> site.crash(operator, 8));
-    month.event(
+    month.sampledEvent(
         "a workload of unknown use crashes",
         reported("reloader", 8).and(USERS_UNAFFECTED),
         () -> site.crash(reloader, 8));
@@ -270,6 +278,29 @@ class TravelMonthIT {
           site.run(6);
         });
     month.event("its namesake in production fails", outage("web"), () -> site.fail(web, 0.5, 8));
+  }
+
+  /** These outlast the hold times of all checks, or the memory of a removal. */
+  private void longOutages(Month month) {
+    month.sampledEvent(
+        "the database crashes for 25 minutes",
+        outage("bookings-db", 25),
+        () -> site.crash(database, 25));
+    month.sampledEvent(
+        "a workload without metrics crashes for 25 minutes",
+        reported("reloader", 25),
+        () -> site.crash(reloader, 25));
+    month.sampledEvent(
+        "a worker wakes from zero and crashes",
+        reported("notifier", 20),
+        () -> {
+          site.scale(notifier, 0, 10);
+          site.crash(notifier, 10);
+        });
+    month.sampledEvent(
+        "a called service stays deleted for 90 minutes",
+        outage("reviews", 90),
+        () -> deleteByMistake(reviews, 90));
   }
 
   private Workload travel(String name, Program program) {
