@@ -20,7 +20,12 @@ suppress: { PAN-089: the example clusters of this folder have no families }
 init:
   kind: platform
   adds-to: templates
-  replaces: [kubernetes-workloads/deployments, kubernetes-workloads/missing-pods, kubernetes-workloads/rollouts, kubernetes-workloads/stateful-sets]
+  replaces:
+    - kubernetes-workloads/deployments
+    - kubernetes-workloads/missing-pods
+    - kubernetes-workloads/rollouts
+    - kubernetes-workloads/stateful-sets
+    - kubernetes-nodes-trends/stateful-sets
 needs:
   exporter: kube-state-metrics (scraped with honor_labels), through Prometheus
   versions: kube-state-metrics 2.0 to 2.20
@@ -42,7 +47,10 @@ checks:
       since_removal: >-
         time() - max by (namespace) (max_over_time((
         timestamp(kube_deployment_spec_replicas{deployment=~"${workloads}",namespace="${workload_namespace}"} > 0)
-        or timestamp(kube_statefulset_replicas{statefulset=~"${workloads}",namespace="${workload_namespace}"} > 0))[70m:30s]))
+        or timestamp(kube_statefulset_replicas{statefulset=~"${workloads}",namespace="${workload_namespace}"} > 0))[70m:30s])
+        or max_over_time((
+        timestamp(kube_deployment_spec_replicas{deployment=~"${workloads}",namespace="${workload_namespace}"} > 0)
+        or timestamp(kube_statefulset_replicas{statefulset=~"${workloads}",namespace="${workload_namespace}"} > 0))[27h:10m]))
     by: namespace
     voters: 0
     healthy: since_removal >= 0
@@ -143,6 +151,26 @@ checks:
     else: warning
     combine: worst
     for: 15m              # the mixin; an update that takes longer is a warning
+  crash-loops:
+    title: Crashing pods
+    fault: has pods that crash again and again
+    runbook: "First: `kubectl -n ${workload_namespace} logs POD --previous`, and the exit code in `kubectl describe pod`."
+    # As in kubernetes-workloads-trends.yaml.
+    query: >-
+      max by (namespace, pod) (
+      max_over_time(kube_pod_container_status_waiting_reason{namespace="${workload_namespace}",reason="CrashLoopBackOff"}[5m])
+      and on (namespace, pod, uid, container)
+      max_over_time(kube_pod_container_status_waiting_reason{namespace="${workload_namespace}",reason="CrashLoopBackOff"}[5m] offset 10m)
+      and on (namespace, pod, uid) kube_pod_info{namespace="${workload_namespace}"}
+      unless on (namespace, pod, uid) (min_over_time(kube_pod_status_ready{namespace="${workload_namespace}",condition="true"}[1m]) == 1
+      unless on (namespace, pod, uid)
+      max_over_time(kube_pod_container_status_waiting_reason{namespace="${workload_namespace}",reason="CrashLoopBackOff"}[5m] offset 15m)))
+    where: { pod: "${name}-*" }
+    by: [namespace, pod]
+    voters: 0
+    healthy: value == 0
+    else: warning
+    combine: worst
   scraped:
     title: Pods that Prometheus knows
     fault: has ready pods that Prometheus does not scrape

@@ -13,6 +13,8 @@ samples: |
   up{job="cart",instance="10.0.0.1:80",namespace="shop",pod="cart-7d9f8b6c5d-x2x4b"} 1
 answer:
   cart/scraped/targets: n 4
+  cart/crash-loops: "# no sample"
+  db/crash-loops: "# no sample"
 tests:
   all pods are available:
     expect: { cluster: healthy }
@@ -67,6 +69,18 @@ tests:
   outage, both of a pair are lost:
     set: { kube_statefulset_replicas: 2, kube_statefulset_status_replicas_ready: 0 }
     expect: { db: critical }
+  outage, pods crash again and again:
+    steps:
+      - at: 0s
+        answer:
+          cart/crash-loops: n{namespace="shop",pod="cart-7d9f8b6c5d-x2x4b"} 1
+          db/crash-loops: n{namespace="shop",pod="db-0"} 0
+        expect: { cart/crash-loops: warning, db/crash-loops: healthy }
+      - at: 1m
+        answer:
+          cart/crash-loops: n{namespace="shop",pod="cart-7d9f8b6c5d-x2x4b"} 0
+          db/crash-loops: n{namespace="shop",pod="db-0"} 1
+        expect: { cart/crash-loops: healthy, db/crash-loops: warning }
   Prometheus knows only one of the pods:
     answer: { cart/scraped/targets: n 1 }
     expect: { cart/scraped: warning }

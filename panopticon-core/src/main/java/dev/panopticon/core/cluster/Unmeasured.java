@@ -132,7 +132,13 @@ final class Unmeasured {
         .unrated(
             status.scenario().snapshot(),
             read,
-            id -> cluster.isDisabled(id) || isRatedByCallers(id));
+            id -> cluster.isDisabled(id) || isRatedByCallers(id) || isRemovedOrStarting(id));
+  }
+
+  private boolean isRemovedOrStarting(String id) {
+    return status.cluster().component(id).stream()
+        .flatMap(one -> one.checks().stream())
+        .anyMatch(one -> Meaning.of(one) == Meaning.REMOVAL);
   }
 
   /** A member of a service graph or mesh is rated without reading its job. */

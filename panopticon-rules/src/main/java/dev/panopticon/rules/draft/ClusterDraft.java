@@ -5,6 +5,7 @@ import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.draft.compare.DraftComparison;
 import dev.panopticon.rules.draft.measure.Fitting;
+import dev.panopticon.rules.draft.measure.FoundParts;
 import dev.panopticon.rules.draft.measure.Measure;
 import dev.panopticon.rules.draft.pack.Catalogue;
 import dev.panopticon.rules.draft.pack.Ids;
@@ -79,10 +80,9 @@ public final class ClusterDraft {
    */
   public ClusterDraft fittedTo(Cluster loaded, Snapshot snapshot) throws DraftException {
     try {
-      // The checks of workloads only exist after a discovery.
-      Cluster found = draft.following().isPresent() ? loaded.discover(server.source()) : loaded;
-      Snapshot samples = found.equals(loaded) ? snapshot : server.source().fetch(found.plan());
-      return new ClusterDraft(cluster, server, Fitting.apply(server, draft, found, samples));
+      return draft.following().isPresent()
+          ? fittedToWorkloads(loaded)
+          : new ClusterDraft(cluster, server, Fitting.apply(server, draft, loaded, snapshot));
     } catch (RefusalException refusal) {
       throw new DraftException(refusal);
     }
@@ -120,6 +120,27 @@ public final class ClusterDraft {
     } catch (RefusalException refusal) {
       throw new DraftException(refusal);
     }
+  }
+
+  /**
+   * The checks of workloads only exist after a discovery. A part that it does not rate is written
+   * out instead.
+   */
+  private ClusterDraft fittedToWorkloads(Cluster loaded) throws RefusalException {
+    Cluster found = loaded.discover(server.source());
+    Draft complete = FoundParts.complete(draft, found);
+    String text = DraftText.file(cluster, complete);
+    if (!text.equals(text())) {
+      found =
+          new ClusterLoader(new Problems())
+              .loadText("cluster.yaml", text, Map.of())
+              .map(one -> one.cluster().discover(server.source()))
+              .orElse(found);
+    }
+    return new ClusterDraft(
+        cluster,
+        server,
+        Fitting.apply(server, complete, found, server.source().fetch(found.plan())));
   }
 
   private DraftComparison comparison(Path clusterFile) {

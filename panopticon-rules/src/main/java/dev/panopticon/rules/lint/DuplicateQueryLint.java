@@ -6,6 +6,7 @@ import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Notes;
@@ -25,7 +26,11 @@ import java.util.stream.Collectors;
  */
 final class DuplicateQueryLint implements CheckLint {
   private record Asked(
-      Set<Query> queries, List<String> by, HoldTimes patience, Combination combination) {}
+      Set<Query> queries,
+      List<String> by,
+      HoldTimes patience,
+      Combination combination,
+      String template) {}
 
   private record First(String path, Place place) {
     boolean isIn(String component) {
@@ -44,9 +49,17 @@ final class DuplicateQueryLint implements CheckLint {
     Set<Query> all = queries.stream().map(QueryLocation::query).collect(Collectors.toSet());
     Place place = queries.get(0).place();
     Check rules = check.check();
+    // A workload has only one template, so two of them never report the same fault.
+    Mapping keys = check.owner().source().map();
+    boolean isOfWorkloads = keys.section("parameters").has("workload_job");
     First first =
         asked.putIfAbsent(
-            new Asked(all, rules.voters().by(), rules.holdTimes(), rules.combination()),
+            new Asked(
+                all,
+                rules.voters().by(),
+                rules.holdTimes(),
+                rules.combination(),
+                isOfWorkloads ? check.component().id() : ""),
             new First(check.path(), place));
     if (first != null && !(isUp(all) && !first.isIn(check.component().id()))) {
       // Two service packs of one component both have the check on restarts.

@@ -46,9 +46,6 @@ public final class Fitting {
     LatencyLimits limits = LatencyLimits.measure(server, draft, loaded);
     Draft fitted =
         draft
-            .following()
-            .map(all -> new FoundParts(draft, all, loaded).complete())
-            .orElse(draft)
             .map(
                 one -> {
                   Map<String, Value> reasons =

@@ -3,6 +3,7 @@ package dev.panopticon.rules.draft.measure;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
+import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
@@ -19,10 +20,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Compares the parts that are left to discovery with what discovery makes of them. */
-record FoundParts(Draft draft, Following following, Cluster loaded) {
+public final class FoundParts {
+
+  private FoundParts() {}
 
   /** Returns a draft that writes out the parts and the links which discovery does not find. */
-  Draft complete() {
+  public static Draft complete(Draft draft, Cluster loaded) {
+    Following following = draft.following().orElseThrow();
+    if (!loaded.discovery().map(Discovery::problems).orElse(List.of()).isEmpty()) {
+      return draft; // a missing answer does not show that a workload lacks its metrics
+    }
     Map<String, WorkloadName> kept = new HashMap<>(following.workloads());
     Map<String, Links> unfound = new HashMap<>();
     for (Part part : draft.parts()) {
@@ -31,7 +38,7 @@ record FoundParts(Draft draft, Following following, Cluster loaded) {
           .ifPresent(
               member -> {
                 if (following.isRated(part, loaded, draft.site())) {
-                  unfound.put(part.id(), missing(part, member));
+                  unfound.put(part.id(), missing(part, member, draft));
                 } else {
                   kept.remove(part.id());
                 }
@@ -40,7 +47,7 @@ record FoundParts(Draft draft, Following following, Cluster loaded) {
     return draft.withFollowing(new Following(kept, unfound));
   }
 
-  private Links missing(Part part, Component member) {
+  private static Links missing(Part part, Component member, Draft draft) {
     Map<String, Map<String, List<String>>> proxies = new LinkedHashMap<>(part.links().proxies());
     member.position().proxies().forEach(proxy -> proxies.remove(proxy.id()));
     Map<String, Edge> edges = new LinkedHashMap<>(part.links().edges());
@@ -51,7 +58,7 @@ record FoundParts(Draft draft, Following following, Cluster loaded) {
           edge != null
               && (other.kind() == Kind.MACHINES
                   || edge.impact().equals(Impact.none())
-                  || (part.isApplication() && following.has(other))
+                  || (part.isApplication() && draft.follows(other))
                   || member.dependencies().contains(new Dependency(other.id(), edge.impact())));
       if (isFound) {
         edges.remove(other.id());

@@ -32,11 +32,15 @@ final class PackScopes {
     boolean namesWorkload =
         (uses(query, "deployment") && declared.contains("deployment_job"))
             || (uses(query, "workloads") && declared.contains("workload_namespace"));
-    if (!namesWorkload || !query.text().contains("kube_")) {
+    boolean isOfPods = uses(query, "workload_namespace") && query.text().contains("kube_pod_");
+    if (!(namesWorkload || isOfPods) || !query.text().contains("kube_")) {
       return where;
     }
     return where.stream()
-        .filter(one -> !Workload.lacksLabel(one.label()))
+        .filter(
+            one ->
+                !Workload.lacksLabel(one.label())
+                    || (isOfPods && one.label().equals(Conventions.POD_LABEL)))
         .filter(one -> !(isNamespace(one) && uses(query, "workload_namespace")))
         .map(one -> isNamespace(one) ? new LabelMatcher("namespace", one.values()) : one)
         .toList();

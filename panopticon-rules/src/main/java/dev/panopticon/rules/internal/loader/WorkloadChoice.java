@@ -65,8 +65,7 @@ record WorkloadChoice(
     Map<Object, WorkloadChoice> choices = new LinkedHashMap<>();
     for (FoundWorkload found : all) {
       Optional<Candidate> best = best(found, rules);
-      if (found.state() == FoundWorkload.State.GONE
-          || (best.isEmpty() && !retired.containsAll(rules.naming(found)))) {
+      if (best.isEmpty() && !retired.containsAll(rules.naming(found))) {
         continue;
       }
       best.map(

@@ -60,6 +60,13 @@ record WorkloadFindings(
         WorkloadChoice.of(census.workloads(), workloads, retired).stream()
             .filter(one -> !rules.excludes(one.name().id()) && !rules.excludes(one.name().longId()))
             .toList();
+    WorkloadPlaces places = new WorkloadPlaces(rules, census, choices, ids);
+    Map<String, Set<String>> probed = places.probed(targets);
+    choices =
+        choices.stream()
+            .filter(
+                one -> one.state() != FoundWorkload.State.GONE || places.mayBeMissed(one, probed))
+            .toList();
     String problem = census.failure();
     if (choices.size() > Family.MAX_MEMBERS) {
       problem =
@@ -67,7 +74,6 @@ record WorkloadFindings(
               .formatted(choices.size(), Family.MAX_MEMBERS);
       choices = choices.stream().filter(one -> before.containsKey(one.name())).toList();
     }
-    WorkloadPlaces places = new WorkloadPlaces(rules, census, choices, ids);
     return new WorkloadFindings(
         choices.stream()
             .map(
@@ -80,7 +86,7 @@ record WorkloadFindings(
             .filter(one -> one.state() != FoundWorkload.State.WANTED)
             .map(FoundWorkload::name)
             .collect(Collectors.toSet()),
-        places.probed(targets),
+        probed,
         census.workloads().stream()
             .filter(FoundWorkload::isListed)
             .flatMap(one -> one.wanted().values().stream())

@@ -143,13 +143,27 @@ final class WorkloadPlaces {
     return all;
   }
 
+  /**
+   * Returns whether a workload that is gone may still be the cause of failures: something names it,
+   * or it may have been a store.
+   */
+  boolean mayBeMissed(WorkloadChoice choice, Map<String, Set<String>> probed) {
+    WorkloadName name = choice.name();
+    return !workloads.tests().contain(name.namespace())
+        && (behind.containsKey(name)
+            || hosts.containsKey(name)
+            || choice.has(Workload.STATEFUL_SET)
+            || probed.values().stream().anyMatch(all -> all.contains(ids.get(name))));
+  }
+
   private FoundWorkload found(WorkloadChoice choice) {
     return Objects.requireNonNull(found.get(choice.name()));
   }
 
   private boolean mayHaveUsers(WorkloadChoice choice) {
     String name = choice.name().name();
-    return kind(choice) == Kind.SERVICE
+    return !choice.isRemoved()
+        && kind(choice) == Kind.SERVICE
         && !Words.CONSOLES.matcher(name).find()
         && !name.matches(Words.EXPORTER_DEPLOYMENTS);
   }

@@ -52,6 +52,18 @@ public final class Owners {
 
   Optional<Workload> ofPod(String namespace, String pod) {
     boolean isCut = pod.length() == MAX_PREFIX + 5;
+    Optional<Workload> ofLongName =
+        isCut
+            ? listed.stream()
+                .filter(
+                    one ->
+                        one.namespace().equals(namespace)
+                            && one.name().startsWith(pod.substring(0, MAX_PREFIX)))
+                .min(Comparator.comparing(Workload::name))
+            : Optional.empty();
+    if (ofLongName.isPresent()) {
+      return ofLongName;
+    }
     for (int at = pod.lastIndexOf('-');
         at > 0 && !PodNames.isOfCronJob(pod);
         at = pod.lastIndexOf('-', at - 1)) {
@@ -66,13 +78,6 @@ public final class Owners {
         return Optional.of(deployment);
       }
     }
-    return isCut
-        ? listed.stream()
-            .filter(
-                one ->
-                    one.namespace().equals(namespace)
-                        && one.name().startsWith(pod.substring(0, MAX_PREFIX)))
-            .min(Comparator.comparing(Workload::name))
-        : Optional.empty();
+    return Optional.empty();
   }
 }

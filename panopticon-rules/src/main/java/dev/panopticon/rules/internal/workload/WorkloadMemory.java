@@ -22,7 +22,7 @@ final class WorkloadMemory {
   /** Checks on traffic compare with yesterday. */
   static final Duration REMEMBERED = Duration.ofHours(26);
 
-  /** How long the removal of a workload can be the cause of an outage. */
+  /** How long a removed workload stays, even if nothing is known to use it. */
   static final Duration REMOVAL = Duration.ofHours(1);
 
   private static final Duration RETURN = Duration.ofMinutes(15);

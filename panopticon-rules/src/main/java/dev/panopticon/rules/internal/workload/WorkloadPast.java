@@ -31,8 +31,7 @@ record WorkloadPast(
   /** Adds to the memory, and returns whether all was answered. */
   boolean read(Owners owners, List<Sample> targets) {
     Query recent = wantedWithin(WorkloadMemory.REMOVAL);
-    Query earlier =
-        questions.backends().isEmpty() ? recent : wantedWithin(WorkloadMemory.REMEMBERED);
+    Query earlier = wantedWithin(WorkloadMemory.REMEMBERED);
     List<Query> ofTargets =
         selections(one -> one.scrapes().isEmpty(), targets).stream()
             .map(pods -> Query.of(lastDay(pods, questions.targets().text())))

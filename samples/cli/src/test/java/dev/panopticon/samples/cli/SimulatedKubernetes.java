@@ -307,6 +307,7 @@ final class SimulatedKubernetes {
     state(
         "kube_pod_info", "%s,node=node-%d,created_by_kind=%s".formatted(own, pod.node(), owner), 1);
     state("kube_pod_created", own, now - 60 * pod.age());
+    state("kube_pod_status_ready", own + ",condition=true", pod.isUp() ? 1 : 0);
     state("kube_pod_status_phase", own + ",phase=Running", 1);
     String target = "job=%s,%s,%s".formatted(job, instance, own);
     gauge("up", target, pod.isUp() ? 1 : 0);
