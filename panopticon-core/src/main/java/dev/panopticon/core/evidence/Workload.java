@@ -33,12 +33,12 @@ public record Workload(String namespace, String kind, String name) {
 
   private static final List<String> KINDS = List.of(DEPLOYMENT, STATEFUL_SET, DAEMON_SET);
 
-  /** A group for each kind. A long name is cut after 58 characters. */
+  /** A group for each kind. */
   private static final Pattern POD_NAME =
       Pattern.compile(
           "(?<deployment>.+)-"
               + PodNames.HASH
-              + "(?:-|(?<=.{58}))[a-z0-9]{5}"
+              + "-[a-z0-9]{5}"
               + "|(?<statefulset>.+)-[0-9]{1,4}|(?<daemonset>.+)-[a-z0-9]{5}");
 
   /** Returns the workload that a series of kube-state-metrics describes. */
@@ -46,9 +46,17 @@ public record Workload(String namespace, String kind, String name) {
     return first(series, series::value);
   }
 
-  /** Returns the owner of the pod of a series, as far as the name of the pod shows it. */
+  /**
+   * Returns the owner of the pod of a series, as far as the name of the pod shows it. Compare it with
+   * {@link #asNamedByPods()}, because a long name is cut.
+   */
   public static Optional<Workload> ofPod(Labels series) {
-    Matcher pod = POD_NAME.matcher(Coverage.first(PodNames.LABELS, series));
+    String name = Coverage.first(PodNames.LABELS, series);
+    String owner = PodNames.ownerIfCut(name);
+    if (!owner.isEmpty()) {
+      return first(series, kind -> owner);
+    }
+    Matcher pod = POD_NAME.matcher(name);
     return pod.matches()
         ? first(series, kind -> Objects.toString(pod.group(kind), ""))
         : Optional.empty();
@@ -59,7 +67,7 @@ public record Workload(String namespace, String kind, String name) {
     Map<String, String> values = new HashMap<>();
     selector.matchers().forEach(one -> values.put(one.unquotedLabel(), one.unquotedValue()));
     Labels labels = Labels.of(values);
-    return first(labels, kind -> PodNames.ofPattern(Coverage.first(PodNames.LABELS, labels)));
+    return first(labels, kind -> PodNames.ofPattern(Coverage.first(PodNames.LABELS, labels))).map(Workload::asNamedByPods);
   }
 
   private static Optional<Workload> first(Labels series, UnaryOperator<String> nameByKind) {
@@ -86,6 +94,15 @@ public record Workload(String namespace, String kind, String name) {
    */
   public static boolean limitsCallers(String label) {
     return !selectsPods(label) && !Conventions.NAMESPACE_LABELS.contains(label);
+  }
+
+  /**
+   * Returns what {@link #ofPod} finds for the pods of this workload. From 57 characters on, a daemon
+   * set looks like a deployment, and from 59 on the end of the name is lost.
+   */
+  public Workload asNamedByPods() {
+    String owner = is(STATEFUL_SET) ? "" : PodNames.ownerIfCut(PodNames.generated(name + "-"));
+    return owner.isEmpty() ? this : new Workload(namespace, DEPLOYMENT, owner);
   }
 
   /** Returns whether it is of this kind. */

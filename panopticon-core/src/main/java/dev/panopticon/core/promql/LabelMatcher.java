@@ -60,7 +60,7 @@ public record LabelMatcher(String label, List<String> values) {
         .map(
             value ->
                 hasWildcard(value)
-                    ? PodNames.pattern(literal(value.substring(0, value.lastIndexOf('-'))))
+                    ? PodNames.pattern(value.substring(0, value.lastIndexOf('-')), LabelMatcher::literal)
                     : literal(value))
         .collect(Collectors.joining("|"));
   }

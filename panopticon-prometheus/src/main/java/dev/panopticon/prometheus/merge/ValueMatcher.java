@@ -90,9 +90,7 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
   }
 
   private static boolean isUnambiguous(String value, String suffix) {
-    return suffix.equals(PodNames.SUFFIX)
-        ? PodNames.isStem(value)
-        : suffix.isEmpty() || (isDomain(suffix) && !value.contains("."));
+    return suffix.isEmpty() || PodNames.nameFinder(value, suffix).isPresent() || (isDomain(suffix) && !value.contains("."));
   }
 
   private static boolean hasRareEscape(String quoted) {
@@ -176,9 +174,6 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
 
   /** Returns a pattern whose first group finds the value in the label of a selected series. */
   String valuePattern() {
-    if (suffix.equals(PodNames.SUFFIX)) {
-      return PodNames.PARTS;
-    }
-    return suffix.isEmpty() ? "(.+)" : "(?s)([^.]+).*";
+    return suffix.isEmpty() ? "(.+)" : PodNames.nameFinder(value, suffix).orElse("(?s)([^.]+).*");
   }
 }

@@ -1,5 +1,6 @@
 package dev.panopticon.samples.lab;
 
+import dev.panopticon.testing.GeneratedPods;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
@@ -276,6 +277,24 @@ class MergedQueriesIT {
     assertThat(SERVERS.keySet())
         .allSatisfy(
             server -> assertThat(compare(server, List.of(queries)).withSamples()).isEqualTo(8));
+  }
+
+  @Test
+  void podsOfWorkloads_withNamesThatAreCut_getTheSameSamples() throws Exception {
+    Set<String> pods = new LinkedHashSet<>();
+    Set<Query> queries = new LinkedHashSet<>();
+    List<String> names = GeneratedPods.workloads().stream().filter(one -> one.length() > 42).toList();
+    for (String name : names) {
+      pods.addAll(GeneratedPods.ofDeployment(name));
+      queries.add(Query.of("sum(of_cut_pod{%s})".formatted(new LabelMatcher("pod", List.of(name + "-*")))));
+    }
+    RemoteWrite request = new RemoteWrite(NOW);
+    pods.forEach(pod -> request.add("of_cut_pod", Map.of("pod", pod), AGE, 0, age -> pod.hashCode() % 1000));
+    send(request, "cut_pod_series", SERVERS.keySet());
+
+    long mergeable = names.stream().filter(name -> name.length() <= 58).count();
+    assertThat(SERVERS.keySet())
+        .allSatisfy(server -> assertThat(compare(server, List.of(queries)).withSamples()).isEqualTo(mergeable));
   }
 
   /**
