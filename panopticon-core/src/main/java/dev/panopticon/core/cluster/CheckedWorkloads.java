@@ -63,7 +63,7 @@ record CheckedWorkloads(Snapshot snapshot) {
             labels ->
                 (by.contains(Conventions.POD_LABEL)
                         ? Workload.ofPod(labels)
-                        : Workload.describedBy(labels))
+                        : Workload.describedBy(labels).map(Workload::asNamedByPods))
                     .orElse(UNKNOWN));
   }
 

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.text.PodNames;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.text.Durations;
@@ -173,7 +174,25 @@ final class QueryTemplate {
               .formatted(name, Suggestion.of(name, known)),
           Suggestion.notes(walk.place(start + 2, 1), name, known));
     } else {
+      addCutPodNames(value);
       insert(name, value, start);
+    }
+  }
+
+  /**
+   * Kubernetes cuts long names of pods, which a pattern cannot do with a parameter. So the usual
+   * pattern for the pods of deployments gets an alternative for each long name.
+   */
+  private void addCutPodNames(Object deployments) {
+    boolean isInGroup = query.length() == opened + 1 && query.charAt(opened) == '(';
+    String rest = (isInGroup ? ")" : "") + PodNames.DEPLOYMENT_SUFFIX + quote;
+    if (isPattern && (isInGroup || query.length() == opened) && text.startsWith(rest, at)) {
+      query.setLength(opened);
+      for (Object name : deployments instanceof List<?> all ? all : List.of(deployments)) {
+        PodNames.cutPattern(name.toString(), part -> quoted(part, SPECIAL))
+            .ifPresent(pattern -> append(pattern + "|"));
+      }
+      query.append(isInGroup ? "(" : "");
     }
   }
 
