@@ -1,5 +1,10 @@
 package dev.panopticon.samples.statuspage.summary;
 
+import dev.panopticon.core.traffic.LatencyRule;
+import dev.panopticon.core.check.Unit;
+import java.math.MathContext;
+import java.math.BigDecimal;
+import java.util.stream.Stream;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
@@ -11,15 +16,41 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Describes the requests and failures of a component, which show that it is measured. */
+/** Describes the requests, failures and latency of a component, which show that it is measured. */
 public final class Traffic {
+  private static final String IDLE = "no recent requests";
+  private static final Unit SECONDS = new Unit("seconds");
+
   private Traffic() {}
 
   /**
-   * Returns a string such as {@code 600 requests in 1 min, 2 failed}, preferably for the whole
+   * Returns a string such as {@code 600 requests in 1 min, 2 failed, 45 ms on average}, preferably for the whole
    * service.
    */
   public static Optional<String> of(ComponentStatus status) {
+    return Stream.concat(counts(status).stream(), latency(status).stream())
+        .reduce((counts, latency) -> counts.equals(IDLE) ? counts : counts + ", " + latency);
+  }
+
+  /** Uses the numbers that a check on latency has read anyway, so it needs no query. */
+  private static Optional<String> latency(ComponentStatus status) {
+    return status.checks().stream()
+        .filter(CheckStatus::isAnswered)
+        .sorted(Comparator.comparing(one -> one.check().voters().by().size()))
+        .flatMap(check -> rule(check, LatencyRule.class).flatMap(rule -> mean(check, rule)).stream())
+        .findFirst();
+  }
+
+  private static Optional<String> mean(CheckStatus check, LatencyRule rule) {
+    return Stream.of(Window.recent(rule.window()), Window.MEDIUM)
+        .map(in -> total(check, in.name(Window.SECONDS)) / total(check, in.name(Window.REQUESTS)))
+        .filter(seconds -> Double.isFinite(seconds) && seconds > 0)
+        .findFirst()
+        .map(seconds -> BigDecimal.valueOf(seconds).round(new MathContext(2)).doubleValue())
+        .map(seconds -> SECONDS.text(seconds) + " on average");
+  }
+
+  private static Optional<String> counts(ComponentStatus status) {
     return status.checks().stream()
         .filter(check -> check.isAnswered() && rule(check).isPresent())
         .sorted(
@@ -31,13 +62,17 @@ public final class Traffic {
   }
 
   private static Optional<FailureRule> rule(CheckStatus status) {
+    return rule(status, FailureRule.class);
+  }
+
+  private static <T extends TrafficRule> Optional<T> rule(CheckStatus status, Class<T> kind) {
     return status
         .check()
         .question()
         .value()
         .flatMap(value -> TrafficRule.of(value.formula()))
-        .filter(FailureRule.class::isInstance)
-        .map(FailureRule.class::cast);
+        .filter(kind::isInstance)
+        .map(kind::cast);
   }
 
   private static boolean isIdle(CheckStatus check) {
@@ -47,7 +82,7 @@ public final class Traffic {
   /** Describes the shortest window that has a request. */
   private static Optional<String> describe(CheckStatus check) {
     if (isIdle(check)) {
-      return Optional.of("no recent requests");
+      return Optional.of(IDLE);
     }
     Window recent = Window.recent(rule(check).orElseThrow().window());
     for (Window window : List.of(recent, Window.MEDIUM, Window.LONG)) {
@@ -68,10 +103,14 @@ public final class Traffic {
 
   /** Returns the total of all voters; empty if the value of any of them was not read. */
   private static Optional<Long> sum(CheckStatus check, String name) {
+    return Optional.of(total(check, name)).filter(Double::isFinite).map(Math::round);
+  }
+
+  private static double total(CheckStatus check, String name) {
     double sum = 0;
     for (VoterStatus voter : check.voters()) {
       sum += Math.max(0, voter.values().getOrDefault(name, Double.NaN));
     }
-    return Double.isFinite(sum) ? Optional.of(Math.round(sum)) : Optional.empty();
+    return sum;
   }
 }

@@ -35,6 +35,26 @@ class TrafficTest {
   @TempDir Path folder;
 
   @ParameterizedTest
+  @CsvSource({"13.4999, ', 45 ms on average'", "450, ', 1.5 s on average'", "NaN, ''", ", ''"})
+  void latency_comesFromTheQueriesOfItsCheck(Double seconds, String ending) throws IOException {
+    String rules = RULES + "      latency: { durations: time, healthy: 2s }\n";
+    Cluster cluster = RuleFiles.load(Files.writeString(folder.resolve("c.yaml"), rules));
+    Map<Query, Answer> answers = new HashMap<>();
+    for (Query query : cluster.queries()) {
+      Double count = query.text().contains("broken") ? 0.0 : 300.0;
+      Double value = query.text().contains("time_sum") ? seconds : count;
+      if (value != null) {
+        String samples = "n{instance=\"a\"} %s 0\nn{instance=\"b\"} %s 0\n".formatted(value, value);
+        answers.put(query, new Answer.Samples(SampleText.parse(samples), List.of()));
+      }
+    }
+
+    ClusterStatus status = cluster.evaluate(new Snapshot(Instant.EPOCH, answers));
+
+    assertThat(Traffic.of(status.components().get(0))).contains("600 requests in 90 s, 0 failed" + ending);
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
