@@ -3,7 +3,7 @@
 import { h, named, clipped } from "./dom.js";
 import { folded, sectionWith } from "./parts.js";
 import { glyph, isHealthy } from "./rating.js";
-import { count } from "./words.js";
+import { count, listed } from "./words.js";
 
 /** The number of columns of names. */
 export const COLUMNS = 6;
@@ -50,10 +50,21 @@ function split(groups) {
   );
 }
 
+/**
+ * Tells whether components stand under headings. Such a list must include those that fail, or their stack would
+ * look healthy.
+ *
+ * @param {{ components: { group: string }[] }} status
+ * @returns {boolean}
+ */
+export function hasHeadings({ components }) {
+  return components.some((one) => one.group !== components[0].group);
+}
+
 /** Draws the members of each group with `listOf`. A single group needs no heading. */
 export function underHeadings(components, status, listOf) {
   const titles = [...new Set(status.components.map((one) => one.group))];
-  if (titles.length < 2) return listOf(components);
+  if (!hasHeadings(status)) return listOf(components);
   return titles.map((title) => {
     const members = components.filter((one) => one.group === title);
     return members.length > 0 && [h("h3", { class: "heading" }, named(title || "Others")), listOf(members)];
@@ -81,11 +92,18 @@ export function names(title, components, status, linkTo, stripOf) {
     return sectionWith(count(status.components.length, "component"), finder, "names", byGroup(status, item));
   }
   return sectionWith(
-    title,
+    hasHeadings(status) ? count(status.components.length, "component") : title,
     finder,
     "names",
-    underHeadings(components, status, (members) => h("ul", { class: "names" }, members.map(item))),
+    underHeadings(hasHeadings(status) ? ordered(status) : components, status, (members) => h("ul", { class: "names" }, members.map(item))),
   );
+}
+
+/** Names the members that are not healthy, so that they are in sight while their group is folded. */
+function failing(members) {
+  const all = members.filter((one) => !isHealthy(one));
+  const titles = all.map((one) => one.title);
+  return all.length > 0 && h("span", { class: "failing" }, " ", glyph(all[0].rating), named(listed(titles, 3)));
 }
 
 /** A line for each group, which unfolds to all its names. Both have the worst first. */
@@ -99,7 +117,10 @@ function byGroup(status, item) {
     return h(
       "div",
       { class: "group", "data-key": `group:${group}` },
-      folded([h("b", {}, named(group || "Others")), " ", tally], h("ul", { class: "names" }, members.map(item))),
+      folded(
+        [h("b", {}, named(group || "Others")), " ", tally, status.state === "rated" && failing(members)],
+        h("ul", { class: "names" }, members.map(item)),
+      ),
     );
   });
 }

@@ -1,8 +1,8 @@
-// The rows of the overview: each fault with what it affects, then the rest. A component has one row at most.
+// The rows of the overview: each fault with what it affects, then the rest. Only under headings does a component have a second row.
 
 import { care, controls } from "../acknowledge.js";
 import { clipped, h, named, prose } from "../dom.js";
-import { FEW, ordered, underHeadings } from "../groups.js";
+import { FEW, hasHeadings, ordered, underHeadings } from "../groups.js";
 import { firstRows, folded, quiet, row, rows, section, sectionWith } from "../parts.js";
 import { glyph, isHealthy, voteOf, word, worstFirst } from "../rating.js";
 import { stateOf } from "../say.js";
@@ -43,6 +43,8 @@ export function componentRows(shown, stripOf) {
     ),
   );
   const unexplained = take((one) => !isHealthy(one));
+  const others = hasHeadings(status) ? ordered(status) : [...left];
+  const noun = hasHeadings(status) ? "component" : "healthy component";
   const checks = status.components.reduce((sum, one) => sum + one.checks.length, 0);
   const allWell = `${count(checks, "check")} of ${count(status.components.length, "component")}, all healthy`;
   return [
@@ -52,9 +54,9 @@ export function componentRows(shown, stripOf) {
     isFew
       ? left.size > 0 &&
         section(
-          left.size === status.components.length ? allWell : count(left.size, "healthy component"),
+          left.size === status.components.length ? allWell : count(others.length, noun),
           "others",
-          underHeadings([...left], status, plainRows),
+          underHeadings(others, status, plainRows),
         )
       : isHealthy(status) && section("No faults", "others", quiet(`${allWell}.`)),
   ];

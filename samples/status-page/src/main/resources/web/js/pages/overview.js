@@ -222,7 +222,7 @@ function changes(answer) {
   );
 }
 
-/** Of many components, those without a row. */
+/** Of many components, those without a row, or all of them by stack. */
 function rest(status, stripOf) {
   const all = ordered(status).filter((one) => isBlind(status) || isHealthy(one));
   const title = count(all.length, isBlind(status) ? "component" : "healthy component");

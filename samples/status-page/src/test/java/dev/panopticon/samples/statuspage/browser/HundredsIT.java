@@ -46,7 +46,7 @@ class HundredsIT {
     try (RunningPage served = serve();
         Visit visit = chromium.visit(served.origin())) {
       assertThat(visit.open("/").at("#names summary"))
-          .hasText(
+          .containsText(
               new String[] {
                 "stores 1 not healthy, 9 healthy",
                 "services 180 not healthy, 220 healthy",
@@ -54,7 +54,8 @@ class HundredsIT {
               });
       assertThat(visit.at("#affected-0 summary")).hasText("138 more");
       assertThat(visit.at("#further-faults > details > summary"))
-          .hasText("23 more faults: 23 critical");
+          .containsText("23 more faults: 23 critical");
+      assertThat(visit.at("#names summary .failing").first()).containsText("orders-db");
       visit.at("#names summary").first().click();
       assertThat(visit.at("#names li:visible")).hasCount(10);
       assertThat(visit.at("#names li a").first()).hasText("orders-db");

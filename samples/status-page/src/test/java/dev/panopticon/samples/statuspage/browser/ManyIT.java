@@ -30,7 +30,8 @@ class ManyIT {
       visit.inspect("wall");
 
       assertThat(visit.press("Escape").at(".rows > li")).hasCount(9);
-      assertThat(visit.at("#names li")).hasCount(51);
+      assertThat(visit.at("#names li")).hasCount(60);
+      assertThat(visit.at("#names li > .glyph")).hasCount(9);
       assertThat(visit.at(".lane")).hasCount(2);
       visit.inspect("many");
 
