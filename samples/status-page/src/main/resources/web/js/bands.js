@@ -105,7 +105,7 @@ export function bands(check) {
         viewBox: `0 0 ${width} 96`,
         role: "img",
         "aria-label": marks
-          .map((one) => `${one.voter}: ${shown(check, one.value)}, ${word(one.rating)}`)
+          .map((one) => `${one.name}: ${shown(check, one.value)}, ${word(one.rating)}`)
           .join("; "),
       },
       areas.map((area) => zone(area, scale, width)),

@@ -40,8 +40,8 @@ export function lines(history, check, interval, { room = Infinity, height = HEIG
 }
 
 /** A check of a whole component has one voter, whose name would suggest the whole cluster. */
-function nameOf({ voter }) {
-  return voter === "cluster" ? "overall" : voter;
+function nameOf({ name }) {
+  return name === "cluster" ? "overall" : name;
 }
 
 /** Marks the time of a change. Its label is on the side that has more room. */
@@ -150,7 +150,7 @@ function plot(history, check, interval, { left, right, height, steps }) {
     x,
     y,
     paths,
-    label: all.map((line) => `${line.voter}: ${last(check, line)}`).join("; "),
+    label: all.map((line) => `${line.name}: ${last(check, line)}`).join("; "),
   };
 }
 

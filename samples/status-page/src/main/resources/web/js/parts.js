@@ -89,7 +89,7 @@ export function votes(voters) {
     "ul",
     { class: "votes" },
     (more > 0 ? worstFirst(voters).slice(0, MAX_VOTES) : voters).map((one) =>
-      h("li", {}, glyph(voteOf(one)), named(one.voter), " ", one.text && named(one.text)),
+      h("li", {}, glyph(voteOf(one)), named(one.name), " ", one.text && named(one.text)),
     ),
     more > 0 && h("li", {}, `and ${more} more`),
   );

@@ -335,7 +335,7 @@ public final class Check {
    */
   public static List<CheckStatus> rateAll(
       Collection<Check> checks, Snapshot snapshot, String hostLabel) {
-    HostLabel hosts = new HostLabel(hostLabel);
+    HostLabel hosts = new HostLabel(hostLabel, checks, snapshot);
     FastVoteCounter fastCounter = new FastVoteCounter(snapshot, hosts);
     return checks.stream()
         .map(

@@ -66,7 +66,7 @@ final class CheckExplanation {
             ? List.of()
             : status.voters().stream()
                 .filter(voter -> voter.vote() == Vote.WARNING || voter.vote() == Vote.CRITICAL)
-                .map(voter -> Text.withoutEmptyItems(voter.voter()))
+                .map(voter -> Text.withoutEmptyItems(voter.displayName()))
                 .toList();
     return faulty.isEmpty()
         ? Optional.empty()
@@ -261,7 +261,7 @@ final class CheckExplanation {
 
   /** Lists the voters that reported, so that a reader can work out which are missing. */
   private String reporting() {
-    List<String> reporting = status.voters().stream().map(VoterStatus::voter).toList();
+    List<String> reporting = status.voters().stream().map(VoterStatus::displayName).toList();
     return reporting.isEmpty() || reporting.size() > MAX_NAMED
         ? ""
         : "; reporting: " + String.join(", ", reporting);

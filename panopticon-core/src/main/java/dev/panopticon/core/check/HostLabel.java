@@ -1,5 +1,10 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.machine.PodHosts;
+import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.lazy.Memoized;
+import java.util.Collection;
+import java.util.function.Supplier;
 import dev.panopticon.core.machine.Addresses;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.SampleList;
@@ -12,8 +17,10 @@ import java.util.stream.IntStream;
 /** Derives the label {@code host} from the cluster's host label, by removing the port. */
 final class HostLabel {
   static final String HOST = "host";
+  static final HostLabel NONE = new HostLabel("");
 
   private final String hostLabel;
+  private final Supplier<Map<String, String>> pods;
 
   /** The host of each address: many checks keep the same names. */
   private final Map<String, String> hosts = new ConcurrentHashMap<>();
@@ -25,6 +32,23 @@ final class HostLabel {
 
   HostLabel(String hostLabel) {
     this.hostLabel = hostLabel;
+    this.pods = Map::of;
+  }
+
+  /** Also knows the pods among the targets of these checks, which are read on first use. */
+  HostLabel(String hostLabel, Collection<Check> checks, Snapshot snapshot) {
+    List<Check> all = List.copyOf(checks);
+    this.hostLabel = hostLabel;
+    this.pods = new Memoized<>(() -> PodHosts.in(snapshot, all.stream().flatMap(check -> check.queries().stream()).toList(), hostLabel));
+  }
+
+  /** Returns the value of a label, with the name of a pod in place of its address. */
+  String displayed(String name, String value) {
+    if (!source(name).equals(hostLabel)) {
+      return value;
+    }
+    String host = Addresses.withoutPort(value);
+    return Addresses.isIp(host) ? pods.get().getOrDefault(host, host) + value.substring(host.length()) : value;
   }
 
   String label(Labels labels, String name) {

@@ -24,7 +24,6 @@ public final class Row {
   private static final Labels[] NO_SERIES = {};
 
   /** Shared by the rows that have no labels. */
-  private static final HostLabel NO_HOSTS = new HostLabel("");
 
   /**
    * The largest number that is accepted as a Unix time in seconds, which is in the year 11476. Any
@@ -70,7 +69,7 @@ public final class Row {
    * @param numbers the sample values, in the order of {@link Question#names()}; none may be NaN
    */
   public static Row of(double... numbers) {
-    return new Row(numbers.clone(), NO_SERIES, NO_HOSTS, numbers.length == 1, Double.NaN);
+    return new Row(numbers.clone(), NO_SERIES, HostLabel.NONE, numbers.length == 1, Double.NaN);
   }
 
   /** Returns a row of zeros, to be filled with samples of a snapshot at this time. */

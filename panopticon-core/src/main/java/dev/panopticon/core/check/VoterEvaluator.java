@@ -63,7 +63,7 @@ final class VoterEvaluator {
       ofVoter.groups().values().forEach(group -> rateGroup(group, ofVoter));
     }
     rows.unexpected().ifPresent(row -> remember(name(check, voter), row));
-    return rows.finish(voter, ofVoter);
+    return rows.finish(hosts, voter, ofVoter);
   }
 
   /** Rates the only sample of a voter, in a check that {@link FastVoteCounter} has counted. */
@@ -71,7 +71,7 @@ final class VoterEvaluator {
     rows.start();
     rows.row().sample(samples, index);
     rows.rate();
-    return rows.finish(voter, VoterSamples.OfVoter.NONE);
+    return rows.finish(hosts, voter, VoterSamples.OfVoter.NONE);
   }
 
   private void rateGroup(List<List<Sample>> group, VoterSamples.OfVoter ofVoter) {
@@ -235,7 +235,7 @@ final class VoterEvaluator {
       hasProvedFault = false;
     }
 
-    VoterStatus finish(Object voter, VoterSamples.OfVoter samples) {
+    VoterStatus finish(HostLabel hosts, Object voter, VoterSamples.OfVoter samples) {
       Vote vote = worst == null ? Vote.SILENT : worst;
       VoterStatus.Doubt doubt = VoterStatus.Doubt.NONE;
       if (vote == Vote.HEALTHY && areAllIdle) {
@@ -243,7 +243,7 @@ final class VoterEvaluator {
       } else if (vote != Vote.HEALTHY && !hasProvedFault) {
         doubt = VoterStatus.Doubt.UNSEEN;
       }
-      return new VoterStatus(check, voter, vote, worstRow, problem, samples.ifSeveral(), doubt);
+      return new VoterStatus(check, hosts, voter, vote, worstRow, problem, samples.ifSeveral(), doubt);
     }
 
     /** Returns the first numbers that were not as expected. */

@@ -1,5 +1,6 @@
 package dev.panopticon.core.check;
 
+import java.util.stream.IntStream;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.Labels;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VoterStatus {
   private final Check check;
+  private final HostLabel hosts;
   private final String voter;
 
   /** The value of the label that identifies the voter, or a list with those of several labels. */
@@ -57,17 +59,19 @@ public final class VoterStatus {
    */
   VoterStatus(
       Check check,
+      HostLabel hosts,
       Object voter,
       Vote vote,
       @Nullable Row row,
       String problem,
       VoterSamples.OfVoter samples,
       Doubt doubt) {
-    this(check, voter, vote, row, problem, samples, doubt, Labels.none());
+    this(check, hosts, voter, vote, row, problem, samples, doubt, Labels.none());
   }
 
   private VoterStatus(
       Check check,
+      HostLabel hosts,
       Object voter,
       Vote vote,
       @Nullable Row row,
@@ -77,6 +81,7 @@ public final class VoterStatus {
       Labels replica) {
     this.doubt = doubt;
     this.check = check;
+    this.hosts = hosts;
     this.key = voter;
     this.voter = VoterEvaluator.name(check, voter);
     this.vote = vote;
@@ -88,7 +93,7 @@ public final class VoterStatus {
 
   /** Returns this status with the labels of the server that stored the samples. */
   VoterStatus storedBy(Labels server) {
-    return new VoterStatus(check, key, vote, row, problem, samples, doubt, server);
+    return new VoterStatus(check, hosts, key, vote, row, problem, samples, doubt, server);
   }
 
   /** Returns the status of this voter if its last rating is known. Only evidence changes that. */
@@ -103,7 +108,7 @@ public final class VoterStatus {
     Doubt why = next.isHealthy() ? Doubt.IDLE : Doubt.KEPT;
     return next == rating()
         ? this
-        : new VoterStatus(check, key, Vote.of(next), row, problem, samples, why, replica);
+        : new VoterStatus(check, hosts, key, Vote.of(next), row, problem, samples, why, replica);
   }
 
   /** Returns whether this voter is of a request check whose rule finds something in its numbers. */
@@ -146,17 +151,17 @@ public final class VoterStatus {
 
   static VoterStatus withoutSample(Check check, String voter) {
     Object key = check.voters().by().size() > 1 ? Voters.identity(voter) : voter;
-    return silent(check, key, "no sample");
+    return silent(check, HostLabel.NONE, key, "no sample");
   }
 
   /** Returns this voter as a silent one, because its samples are too old. */
   VoterStatus outdated() {
-    return vote == Vote.SILENT ? this : silent(check, key, "its samples are too old");
+    return vote == Vote.SILENT ? this : silent(check, hosts, key, "its samples are too old");
   }
 
-  private static VoterStatus silent(Check check, Object key, String problem) {
+  private static VoterStatus silent(Check check, HostLabel hosts, Object key, String problem) {
     return new VoterStatus(
-        check, key, Vote.SILENT, null, problem, VoterSamples.OfVoter.NONE, Doubt.UNSEEN);
+        check, hosts, key, Vote.SILENT, null, problem, VoterSamples.OfVoter.NONE, Doubt.UNSEEN);
   }
 
   /**
@@ -188,6 +193,23 @@ public final class VoterStatus {
    */
   public String voter() {
     return voter;
+  }
+
+  /**
+   * Returns the name for people, in which a pod has its name instead of its address. Only {@link
+   * #voter()} identifies the voter.
+   *
+   * @hidden
+   */
+  public String displayName() {
+    List<String> by = check.voters().by();
+    List<String> values = identity();
+    if (by.size() != values.size()) {
+      return voter;
+    }
+    List<String> shown =
+        IntStream.range(0, by.size()).mapToObj(i -> hosts.displayed(by.get(i), values.get(i))).toList();
+    return shown.equals(values) ? voter : String.join(", ", shown);
   }
 
   /**
@@ -277,7 +299,7 @@ public final class VoterStatus {
   String shown(String limit) {
     return row == null || finding().isPresent()
         ? toString()
-        : voter + ": " + CheckExplanation.values(check, row, limit, labels());
+        : displayName() + ": " + CheckExplanation.values(check, row, limit, labels());
   }
 
   /**
@@ -302,6 +324,6 @@ public final class VoterStatus {
 
   @Override
   public String toString() {
-    return voter + ": " + reason();
+    return displayName() + ": " + reason();
   }
 }

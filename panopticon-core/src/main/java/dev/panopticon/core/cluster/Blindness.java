@@ -206,7 +206,7 @@ final class Blindness {
         .flatMap(check -> check.voters().stream())
         .filter(
             one -> signal == ExporterSignal.SCRAPE ? one.vote() != Vote.HEALTHY : one.provesFault())
-        .map(VoterStatus::voter)
+        .map(VoterStatus::displayName)
         .map(Voters::host)
         .distinct()
         .sorted()

@@ -161,7 +161,7 @@ final class ComponentFaults {
         .filter(check -> check.check().isSymptom() && CheckClauses.isOfNodes(check))
         .flatMap(check -> check.voters().stream())
         .filter(voter -> voter.provesFault() || voter.provesWork())
-        .forEach(voter -> (voter.provesFault() ? bad : working).add(voter.voter()));
+        .forEach(voter -> (voter.provesFault() ? bad : working).add(voter.displayName()));
     working.removeAll(bad);
     if (!bad.isEmpty() && !working.isEmpty()) {
       return "; only %s %s, so suspect the service there"

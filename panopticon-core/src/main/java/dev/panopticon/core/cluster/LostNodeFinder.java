@@ -52,6 +52,7 @@ final class LostNodeFinder {
       for (CheckStatus check : component.troubled()) {
         Set<String> missed = new HashSet<>(nodes.missedBy(check));
         missed.addAll(workloads.nodesBehind(check, component));
+        missed.removeIf(node -> nodes.pods().containsKey(node));
         for (String node : missed) {
           byNode
               .computeIfAbsent(node, key -> new LinkedHashMap<>())
@@ -68,7 +69,7 @@ final class LostNodeFinder {
   /** Returns the checks of a component that fail only because of its lost nodes, worst first. */
   private List<CheckStatus> explained(ComponentStatus component) {
     boolean isAllLost =
-        component.checks().stream().allMatch(check -> nodes.lost().containsAll(nodes.of(check)));
+        component.checks().stream().allMatch(check -> nodes.of(check).stream().allMatch(this::isLostMachine));
     // A proxy has its own names for the instances that it misses.
     Rating ofScrapes =
         component.checks().stream()
@@ -91,6 +92,10 @@ final class LostNodeFinder {
         .toList();
   }
 
+  private boolean isLostMachine(String node) {
+    return nodes.lost().contains(node) && !nodes.pods().containsKey(node);
+  }
+
   private boolean isExplained(CheckStatus check) {
     if (check.votes().isEmpty() || nodes.unnamedLost(check).size() < Nodes.unnamed(check)) {
       return false;
@@ -107,7 +112,7 @@ final class LostNodeFinder {
         && (areBadVotesExpected || !nodes.missedBy(check).isEmpty())
         && check.voters().stream()
             .filter(voter -> voter.vote() != Vote.HEALTHY)
-            .filter(voter -> !nodes.lost().contains(nodes.of(voter)))
+            .filter(voter -> !isLostMachine(nodes.of(voter)))
             .allMatch(voter -> areBadVotesExpected && voter.vote() != Vote.SILENT);
   }
 

@@ -107,7 +107,7 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
 
   /** Returns the name of a voter for a sentence, without the labels that it lacks. */
   static String name(VoterStatus voter) {
-    return Text.withoutEmptyItems(voter.voter());
+    return Text.withoutEmptyItems(voter.displayName());
   }
 
   private double excess() {

@@ -1,8 +1,17 @@
 package dev.panopticon.core.machine;
 
+import java.util.regex.Pattern;
+
 /** Separates the host of an address from its port. */
 public final class Addresses {
+  private static final Pattern IP = Pattern.compile("[0-9]+(\\.[0-9]+){3}|\\[[0-9a-fA-F:.]+]");
+
   private Addresses() {}
+
+  /** Returns whether a host is an IPv4 address, or an IPv6 address in brackets. */
+  public static boolean isIp(String host) {
+    return IP.matcher(host).matches();
+  }
 
   /** Returns {@code node1} for {@code node1:9100}. */
   public static String withoutPort(String address) {

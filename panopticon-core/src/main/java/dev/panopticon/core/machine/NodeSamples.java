@@ -1,5 +1,7 @@
 package dev.panopticon.core.machine;
 
+import dev.panopticon.core.lazy.Memoized;
+import java.util.function.Supplier;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -24,6 +26,8 @@ public final class NodeSamples {
   private final Map<String, String> nodeByHost = new HashMap<>();
   private final Map<String, Address> addresses = new HashMap<>();
   private final MachineNames names;
+  private final Supplier<Map<String, String>> podByHost;
+  private final Set<String> scraped = new HashSet<>();
   private final Set<String> answering = new HashSet<>();
   private final Map<String, Integer> downTargets = new HashMap<>();
 
@@ -49,6 +53,7 @@ public final class NodeSamples {
       String hostLabel,
       Set<String> declared,
       UnreadyPods pods) {
+    podByHost = new Memoized<>(() -> PodHosts.in(snapshot, queries, hostLabel));
     for (Labels pod : pods.stranded()) {
       String address = pod.value(Conventions.POD_ADDRESS_LABEL);
       if (!address.isEmpty()) {
@@ -85,6 +90,9 @@ public final class NodeSamples {
     // A computed value, such as a rate, outlives its node by minutes.
     addresses.forEach(
         (text, address) -> {
+          if (address.hasScrapedSample || !address.down.isEmpty()) {
+            scraped.add(name(text));
+          }
           if (address.hasScrapedSample || downTargets(name(text)) == 0) {
             answering.add(name(text));
           }
@@ -155,6 +163,16 @@ public final class NodeSamples {
       String node = names.machine(nodeByHost.getOrDefault(host, host));
       return !machines.contains(machine) && machines.contains(node) ? node : machine;
     };
+  }
+
+  /** Returns the name of each pod by its host. */
+  public Map<String, String> pods() {
+    return podByHost.get();
+  }
+
+  /** Returns whether a node has a target or a scraped sample. */
+  public boolean isScraped(String node) {
+    return scraped.contains(node);
   }
 
   /** Returns the nodes that give a sign of life. */

@@ -169,6 +169,19 @@ public final class Nodes {
     return Collections.unmodifiableSet(samples.answering());
   }
 
+  /**
+   * Returns the name of each pod by its host. A pod whose node is not known takes the place of a node
+   * here, because its targets also fail together. It must not be reported as one.
+   */
+  public Map<String, String> pods() {
+    return samples.pods();
+  }
+
+  /** Returns whether a node has a target or a scraped sample, and not only computed values. */
+  public boolean isScraped(String node) {
+    return samples.isScraped(node);
+  }
+
   /** Returns the lost nodes. */
   public Set<String> lost() {
     return Collections.unmodifiableSet(lost);

@@ -147,7 +147,7 @@ function voter(check, one) {
   return h(
     "li",
     { class: `number ${colour(voteOf(one))}` },
-    h("span", { class: "voter" }, named(one.voter)),
+    h("span", { class: "voter" }, named(one.name)),
     one.value === null && parts.length > 0
       ? h(
           "span",

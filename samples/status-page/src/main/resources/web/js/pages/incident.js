@@ -147,7 +147,7 @@ function lanes({ check, components, actions, ...incident }, write) {
     picture,
     h("span", { class: "end" }, end && write(end)),
   ];
-  const rated = (one) => lane(named(one.voter ?? one.title), strip(one.spans, within), one.recovered);
+  const rated = (one) => lane(named(one.name ?? one.title), strip(one.spans, within), one.recovered);
   const done = (one) =>
     lane(ACTIONS[one.kind], plainStrip({ from: one.from, to: one.to ?? incident.axis.to }, within), one.to);
   const gap = (one) => lane("Source", strip([{ ...one, rating: "unknown" }], within), incident.to && one.to);

@@ -28,18 +28,19 @@ export default {
     const strangers = [...asked.without, ...asked.critical].filter(
       (name) => !off.without.includes(name) && !off.critical.includes(name),
     );
-    return { off, supposed, tolerance, strangers };
+    const pods = new Map(now.pods.map(({ host, name }) => [host, name]));
+    return { off, supposed, tolerance, strangers, pods };
   },
-  view: ({ data: { off, supposed, tolerance, strangers }, status }) => [
-    sentence(off, supposed, status),
+  view: ({ data: { off, supposed, tolerance, strangers, pods }, status }) => [
+    sentence(off, supposed, status, pods),
     strangers.length > 0 &&
       note("ignored", "Ignored, because they have no current samples: ", named(strangers.join(", "))),
-    columns([switches(off, supposed), changes(off, supposed)], points(tolerance)),
+    columns([switches(off, supposed, pods), changes(off, supposed)], points(tolerance, pods)),
   ],
 };
 
-function sentence(off, { actual, hypothetical }, status) {
-  const gone = [...off.without, ...off.critical.map(titleOf)];
+function sentence(off, { actual, hypothetical }, status, pods) {
+  const gone = [...off.without.map((host) => pods.get(host) ?? host), ...off.critical.map(titleOf)];
   const outcome =
     hypothetical.rating === "warning" ? "have a warning" : `be ${word(hypothetical.rating).toLowerCase()}`;
   return say({
@@ -56,19 +57,20 @@ function isIn(names) {
   return (name) => names.includes(name);
 }
 
-function switches(off, supposed) {
+function switches(off, supposed, pods) {
   return h(
     "section",
     { class: "switches" },
-    group("Lost nodes", "without", supposed.nodes ?? [], off),
-    group("Failed components", "critical", supposed.components ?? [], off),
+    group("Lost nodes", "without", (supposed.nodes ?? []).filter((host) => !pods.has(host)), off, String),
+    group("Failed components", "critical", supposed.components ?? [], off, titleOf),
+    pods.size > 0 && group("Lost pods", "without", [...pods.keys()], off, (host) => pods.get(host)),
     off.without.length + off.critical.length > 0
       ? h("p", {}, h("a", { href: address("/what-if"), "data-stays": true }, "Reset"))
       : null,
   );
 }
 
-function group(title, kind, names, off) {
+function group(title, kind, names, off, nameOf) {
   return h(
     "fieldset",
     {},
@@ -81,7 +83,7 @@ function group(title, kind, names, off) {
         "label",
         { "data-key": name, class: isOff ? "is-off" : null },
         h("input", { type: "checkbox", checked: isOff, "data-goes": address("/what-if", next) }),
-        named(kind === "critical" ? titleOf(name) : name),
+        named(nameOf(name)),
       );
     }),
   );
@@ -125,14 +127,15 @@ function change(one) {
   });
 }
 
-function points(tolerance) {
+function points(tolerance, pods) {
   const isCritical = (tolerance.nodeSets ?? []).some((nodes) => nodes.length === 0);
   return section(
     "Single points of failure",
     "points",
     isCritical
       ? h("p", {}, "The cluster is already critical without the loss of a node.")
-      : losses(tolerance),
+      : losses(tolerance, pods),
+    pods.size > 0 && quiet("Each pod is lost by itself here, although pods on one node fail together."),
     tolerance.remarks?.length
       ? h(
           "ul",
@@ -147,9 +150,11 @@ function sum(nodes) {
   return (nodes.length > 9 ? [...nodes.slice(0, 8), `${nodes.length - 8} more`] : nodes).join(" + ");
 }
 
-function losses(tolerance) {
-  const alone = (tolerance.nodeSets ?? []).filter((nodes) => nodes.length === 1).flat();
-  const together = (tolerance.nodeSets ?? []).filter((nodes) => nodes.length > 1);
+function losses(tolerance, pods) {
+  const sets = (tolerance.nodeSets ?? []).map((hosts) => hosts.map((host) => pods.get(host) ?? host));
+  const noun = pods.size > 0 ? "instance" : "node";
+  const alone = sets.filter((nodes) => nodes.length === 1).flat();
+  const together = sets.filter((nodes) => nodes.length > 1);
   const parts = tolerance.components ?? [];
   const isOpen = tolerance.examined === 0 && !tolerance.nodeSets?.length;
   return [
@@ -157,15 +162,15 @@ function losses(tolerance) {
       "p",
       {},
       tolerance.survivedLosses > 0
-        ? `The cluster survives the loss of any ${count(tolerance.survivedLosses, "node")}.`
+        ? `The cluster survives the loss of any ${count(tolerance.survivedLosses, noun)}.`
         : isOpen
-          ? "It is not known whether the cluster survives the loss of one node."
-          : "The loss of one node can be critical.",
+          ? `It is not known whether the cluster survives the loss of one ${noun}.`
+          : `The loss of one ${noun} can be critical.`,
     ),
     h(
       "dl",
       {},
-      h("dt", {}, "Nodes whose loss is critical"),
+      h("dt", {}, `${pods.size > 0 ? "Pods and nodes" : "Nodes"} whose loss is critical`),
       h("dd", {}, alone.length ? prose(alone.join(", ")) : isOpen ? "not known" : "none"),
       h("dt", {}, "Components whose failure is critical"),
       h(

@@ -100,7 +100,7 @@ public final class IncidentRepository {
    * @param subject the check
    * @param needed the number of votes that keep it from being critical, if it counts votes
    * @param expected the number of its voters
-   * @param voters the names of the worst voters
+   * @param voters the worst voters, each as the line of a {@link StoredVoter}
    */
   public record DecidingCheck(
       Subject subject, Optional<Integer> needed, int expected, List<String> voters) {
@@ -267,11 +267,10 @@ public final class IncidentRepository {
     Stream<String> heard =
         check.voters().stream()
             .sorted(Comparator.comparing(VoterStatus::rating).reversed())
-            .map(VoterStatus::voter);
+            .map(StoredVoter::print);
     List<String> voters =
-        Stream.concat(Nodes.missingVoters(round, component, check).stream(), heard)
+        Stream.concat(Nodes.missingVoters(round, component, check).stream().map(VisibleText::of), heard)
             .limit(MAX_VOTERS)
-            .map(VisibleText::of)
             .sorted()
             .toList();
     return check

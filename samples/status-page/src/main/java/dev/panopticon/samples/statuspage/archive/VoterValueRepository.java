@@ -91,7 +91,7 @@ public final class VoterValueRepository {
             voter ->
                 text.append(voter.value().getAsDouble())
                     .append(' ')
-                    .append(VisibleText.of(voter.voter()))
+                    .append(StoredVoter.print(voter))
                     .append('\n'));
     return text.toString();
   }
@@ -113,7 +113,7 @@ public final class VoterValueRepository {
   }
 
   /**
-   * Returns the values of a check by voter, oldest first. It contains the voters that were saved
+   * Returns the values of a check by {@link StoredVoter}, oldest first. It contains the voters that were saved
    * last. Long lines are reduced to the minimum and maximum of each section.
    */
   public Map<String, List<Point>> lines(Subject check, Instant from, Instant to) {

@@ -1,5 +1,6 @@
 package dev.panopticon.samples.statuspage.document;
 
+import dev.panopticon.samples.statuspage.archive.StoredVoter;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.rating.Rating;
@@ -104,7 +105,8 @@ public final class HistoryDocument {
   }
 
   private static JsonObject line(String voter, List<VoterValueRepository.Point> points) {
-    return JsonObject.of("voter", voter)
+    StoredVoter stored = StoredVoter.parse(voter);
+    return JsonObject.of("voter", stored.voter()).with("name", stored.name())
         .with("points", points.stream().map(point -> List.of(point.at(), point.number())).toList());
   }
 

@@ -1,5 +1,6 @@
 package dev.panopticon.samples.statuspage.document;
 
+import dev.panopticon.samples.statuspage.archive.StoredVoter;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Unit;
 import dev.panopticon.core.cluster.Cluster;
@@ -202,11 +203,11 @@ public final class IncidentReport {
         .with("expected", check.expected())
         .with(
             "voters",
-            check.voters().stream()
+            check.voters().stream().map(StoredVoter::parse)
                 .map(
                     voter ->
-                        JsonObject.of("voter", voter)
-                            .withAll(course(archive.troubles().spans(subject, voter, rated))))
+                        JsonObject.of("voter", voter.voter()).with("name", voter.name())
+                            .withAll(course(archive.troubles().spans(subject, voter.voter(), rated))))
                 .toList());
   }
 

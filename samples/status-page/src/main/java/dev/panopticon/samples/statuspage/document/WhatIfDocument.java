@@ -1,5 +1,6 @@
 package dev.panopticon.samples.statuspage.document;
 
+import java.util.Map;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Change;
@@ -48,6 +49,7 @@ public final class WhatIfDocument {
         .with("changes", difference.changes().stream().map(WhatIfDocument::change).toList())
         .with("notSimulated", then.scenario().remarks())
         .with("nodes", nodes(status))
+        .with("pods", pods(status))
         .with("components", components(status));
   }
 
@@ -68,6 +70,13 @@ public final class WhatIfDocument {
     return JsonObject.of("what", change.what())
         .with("before", change.before())
         .with("after", change.after());
+  }
+
+  private static List<JsonObject> pods(ClusterStatus status) {
+    return status.nodes().pods().entrySet().stream()
+        .sorted(Map.Entry.comparingByValue())
+        .map(pod -> JsonObject.of("host", pod.getKey()).with("name", pod.getValue()))
+        .toList();
   }
 
   /** Returns the names of the hosts with samples. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * which a status must not wait for. Thread-safe.
  */
 public final class ToleranceCache {
-  /** Up to this many nodes, the search is quick enough for every round. */
+  /** Up to this many nodes and pods, the search is quick enough for every round. */
   private static final int FEW_NODES = 20;
 
   /** Numbers drift while the votes stay, so a result is renewed, and dropped at twice this age. */
@@ -51,7 +51,7 @@ public final class ToleranceCache {
    * searched for.
    */
   public Optional<FaultTolerance> quick(ClusterStatus status) {
-    if (Nodes.answering(status).size() <= FEW_NODES) {
+    if (Nodes.answering(status).size() + status.nodes().pods().size() <= FEW_NODES) {
       return Optional.of(exact(status));
     }
     Optional<Found> similar =

@@ -43,7 +43,7 @@ public final class CheckText {
     VoterStatus voter = status.voters().get(0);
     boolean isNamed = !check.voters().by().isEmpty();
     if (isNamed && check.exporter().equals(Optional.of(Check.ExporterSignal.CONNECTION))) {
-      return Optional.of(voter.voter() + " does not answer");
+      return Optional.of(voter.displayName() + " does not answer");
     }
     if (!isNamed && voter.finding().isPresent()) {
       return voter.finding().map(text -> Words.capital(text.replaceFirst(" \\(.*\\)$", "")));
@@ -53,7 +53,7 @@ public final class CheckText {
         title(status)
             + ": "
             + (value.isEmpty() ? "the check fails" : value)
-            + (isNamed ? " on " + voter.voter() : ""));
+            + (isNamed ? " on " + voter.displayName() : ""));
   }
 
   /** Returns the title of a check, or its id. */
@@ -78,7 +78,7 @@ public final class CheckText {
         .map(
             voter ->
                 value(check, voter)
-                    + (check.voters().by().isEmpty() ? "" : " on " + voter.voter())
+                    + (check.voters().by().isEmpty() ? "" : " on " + voter.displayName())
                     + (voter.value().getAsDouble() < limit
                         ? ", " + limitText + " needed"
                         : ", the limit is " + limitText));
@@ -111,7 +111,7 @@ public final class CheckText {
     return status.voters().stream()
         .sorted(Comparator.comparing(VoterStatus::rating).reversed())
         .limit(MAX_VOTERS)
-        .sorted(Comparator.comparing(VoterStatus::voter))
+        .sorted(Comparator.comparing(VoterStatus::displayName))
         .toList();
   }
 }

@@ -254,7 +254,9 @@ public record Headline(String verdict, String text) {
   private static String reserve(ClusterStatus status, FaultTolerance tolerance) {
     boolean lacksSamples = Summary.checks(status).anyMatch(CheckStatus::isRecorded);
     int losses = tolerance.survivedLosses();
-    if (lacksSamples || tolerance.nodes() < 2 || losses >= tolerance.nodes()) {
+    // The search takes each pod for a node, and does not know which pods share one.
+    boolean hasPods = !status.nodes().pods().isEmpty();
+    if (lacksSamples || hasPods || tolerance.nodes() < 2 || losses >= tolerance.nodes()) {
       return "";
     }
     if (losses < 1) {

@@ -1,5 +1,6 @@
 package dev.panopticon.samples.statuspage.summary;
 
+import dev.panopticon.core.machine.Addresses;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
@@ -49,7 +50,7 @@ public final class Nodes {
       String id = component.component().id();
       Map<String, Cell> cells = new TreeMap<>();
       component.checks().forEach(check -> add(summary.round(), id, check, cells));
-      cells.keySet().removeIf(Nodes::isUrl);
+      cells.keySet().removeIf(name -> !isNode(status, name));
       summary.lost().stream()
           .filter(lost -> lost.components().contains(id))
           .forEach(
@@ -109,9 +110,14 @@ public final class Nodes {
     return by.size() == 1 && LABELS.contains(by.get(0));
   }
 
-  /** The target of a probe is no node. */
-  private static boolean isUrl(String name) {
-    return name.contains("://");
+  /**
+   * Pods and the targets of probes are no nodes. Where there are pods, an IP address that is no longer
+   * scraped is taken for a pod that has ended.
+   */
+  private static boolean isNode(ClusterStatus status, String name) {
+    Map<String, String> pods = status.nodes().pods();
+    boolean hasEnded = !pods.isEmpty() && Addresses.isIp(name) && !status.nodes().isScraped(name);
+    return !name.contains("://") && !pods.containsKey(name) && !hasEnded;
   }
 
   private void addZone(Labels labels, ClusterStatus status) {
@@ -132,7 +138,7 @@ public final class Nodes {
         .flatMap(check -> check.voters().stream())
         .filter(voter -> voter.vote() == Vote.HEALTHY)
         .map(status::nodeOf)
-        .filter(name -> !isUrl(name))
+        .filter(name -> isNode(status, name))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
