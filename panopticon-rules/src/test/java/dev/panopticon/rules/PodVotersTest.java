@@ -50,7 +50,7 @@ class PodVotersTest {
     ClusterStatus status =
         cluster.evaluate(new Snapshot(Instant.EPOCH, Map.of(cluster.components().get(0).checks().get(0).queries().get(0), up)));
 
-    assertThat(status.explain()).contains(name).doesNotContain("10.244.", "fd00");
+    assertThat(status.explain()).contains(" " + name + ": 0");
     assertThat(LostNode.in(status)).hasSize(lostNodes);
     assertThat(status.components().get(0).checks().get(0).voters())
         .map(VoterStatus::voter)

@@ -46,7 +46,7 @@ public final class PodNames {
 
   /** A pod whose prefix has the full length: with a hash, with its start or none, or cut in the name. */
   private static final Pattern LONGEST =
-      Pattern.compile("(?=.{63}$)(?:(.{46,})-[^aeiou-]{5,}-|(.{47,})-[^aeiou-]*|(.{58}))" + RANDOM);
+      Pattern.compile("(?=.{63}$)(?:(.{46,})-[^aeiou-]{5,}-|(.{47,})-[^aeiou-]*|(.{58}))" + RANDOM + "$");
 
   /** The regular expression for the wildcard, after a name that is never cut. */
   private static final String SUFFIX = VARIANT + "-(?:" + HASH + "-[^-]{5}|[^-]+)";
