@@ -45,10 +45,14 @@ class PodVotersTest {
   void hostWithTwoDeadTargets_isANamedPodOrALostNode(
       String host, String pod, String otherPod, String name, int lostNodes) throws IOException {
     Cluster cluster = RuleFiles.load(Files.writeString(folder.resolve("c.yaml"), RULES));
-    Answer up = new Answer.Samples(SampleText.parse(SAMPLES.formatted(host, pod, otherPod)), List.of());
+    Answer up =
+        new Answer.Samples(SampleText.parse(SAMPLES.formatted(host, pod, otherPod)), List.of());
 
     ClusterStatus status =
-        cluster.evaluate(new Snapshot(Instant.EPOCH, Map.of(cluster.components().get(0).checks().get(0).queries().get(0), up)));
+        cluster.evaluate(
+            new Snapshot(
+                Instant.EPOCH,
+                Map.of(cluster.components().get(0).checks().get(0).queries().get(0), up)));
 
     assertThat(status.explain()).contains(" " + name + ": 0");
     assertThat(LostNode.in(status)).hasSize(lostNodes);

@@ -2,10 +2,10 @@ package dev.panopticon.packs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.testing.GeneratedPods;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.testing.GeneratedPods;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,8 @@ class LongPodNamesTest {
   void patternsOfPacks_nameOfAnyLength_matchItsPods(@TempDir Path folder) throws IOException {
     for (int length = 44; length <= 63; length++) {
       String name = "a.b-" + "o".repeat(length - 4);
-      Cluster cluster = RuleFiles.load(Files.writeString(folder.resolve("c.yaml"), RULES.replace("NAME", name)));
+      Cluster cluster =
+          RuleFiles.load(Files.writeString(folder.resolve("c.yaml"), RULES.replace("NAME", name)));
       List<String> patterns =
           cluster.queries().stream()
               .flatMap(query -> PromqlParser.parse(query.text()).selectors().stream())
@@ -44,7 +45,8 @@ class LongPodNamesTest {
       assertThat(patterns).hasSize(2);
       for (String pattern : patterns) {
         assertThat(GeneratedPods.ofDeployment(name)).allMatch(pod -> pod.matches(pattern));
-        assertThat(GeneratedPods.ofDeployment(name.replace('.', 'x'))).noneMatch(pod -> pod.matches(pattern));
+        assertThat(GeneratedPods.ofDeployment(name.replace('.', 'x')))
+            .noneMatch(pod -> pod.matches(pattern));
       }
     }
   }

@@ -1,17 +1,17 @@
 package dev.panopticon.core.check;
 
-import dev.panopticon.core.machine.PodHosts;
-import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.lazy.Memoized;
-import java.util.Collection;
-import java.util.function.Supplier;
 import dev.panopticon.core.machine.Addresses;
+import dev.panopticon.core.machine.PodHosts;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.SampleList;
+import dev.panopticon.core.sample.Snapshot;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Derives the label {@code host} from the cluster's host label, by removing the port. */
@@ -39,7 +39,13 @@ final class HostLabel {
   HostLabel(String hostLabel, Collection<Check> checks, Snapshot snapshot) {
     List<Check> all = List.copyOf(checks);
     this.hostLabel = hostLabel;
-    this.pods = new Memoized<>(() -> PodHosts.in(snapshot, all.stream().flatMap(check -> check.queries().stream()).toList(), hostLabel));
+    this.pods =
+        new Memoized<>(
+            () ->
+                PodHosts.in(
+                    snapshot,
+                    all.stream().flatMap(check -> check.queries().stream()).toList(),
+                    hostLabel));
   }
 
   /** Returns the value of a label, with the name of a pod in place of its address. */
@@ -48,7 +54,9 @@ final class HostLabel {
       return value;
     }
     String host = Addresses.withoutPort(value);
-    return Addresses.isIp(host) ? pods.get().getOrDefault(host, host) + value.substring(host.length()) : value;
+    return Addresses.isIp(host)
+        ? pods.get().getOrDefault(host, host) + value.substring(host.length())
+        : value;
   }
 
   String label(Labels labels, String name) {

@@ -243,7 +243,8 @@ final class VoterEvaluator {
       } else if (vote != Vote.HEALTHY && !hasProvedFault) {
         doubt = VoterStatus.Doubt.UNSEEN;
       }
-      return new VoterStatus(check, hosts, voter, vote, worstRow, problem, samples.ifSeveral(), doubt);
+      return new VoterStatus(
+          check, hosts, voter, vote, worstRow, problem, samples.ifSeveral(), doubt);
     }
 
     /** Returns the first numbers that were not as expected. */

@@ -1,6 +1,5 @@
 package dev.panopticon.core.check;
 
-import java.util.stream.IntStream;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.Labels;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -208,7 +208,9 @@ public final class VoterStatus {
       return voter;
     }
     List<String> shown =
-        IntStream.range(0, by.size()).mapToObj(i -> hosts.displayed(by.get(i), values.get(i))).toList();
+        IntStream.range(0, by.size())
+            .mapToObj(i -> hosts.displayed(by.get(i), values.get(i)))
+            .toList();
     return shown.equals(values) ? voter : String.join(", ", shown);
   }
 

@@ -254,6 +254,24 @@ public final class ClusterStatus {
     return nodes().of(voter);
   }
 
+  /**
+   * Returns whether a result of {@link #nodeName} is a machine, and not a pod or a URL.
+   *
+   * @hidden
+   */
+  public boolean isNode(String name) {
+    return nodes().isMachine(name);
+  }
+
+  /**
+   * Returns the name of each scraped pod by its host.
+   *
+   * @hidden
+   */
+  public Map<String, String> pods() {
+    return nodes().pods();
+  }
+
   Diagnosis diagnosis() {
     return evaluator.diagnosis();
   }

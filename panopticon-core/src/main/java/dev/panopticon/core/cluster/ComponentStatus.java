@@ -2,6 +2,7 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ClusterExplanation.ComponentReasons;
+import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
@@ -199,6 +200,17 @@ public final class ComponentStatus {
    */
   public List<String> because() {
     return List.copyOf(evaluator.because(component));
+  }
+
+  /**
+   * Returns whether this is a workload that Kubernetes has removed, or wants no pods of.
+   *
+   * @hidden
+   */
+  public boolean isRemoved() {
+    // A workload that is wanted again keeps its check on the removal while its pods start.
+    return component().checks().stream().anyMatch(check -> Meaning.of(check) == Meaning.REMOVAL)
+        && component().checks().stream().noneMatch(Signs::isReadiness);
   }
 
   @Override

@@ -69,7 +69,8 @@ final class LostNodeFinder {
   /** Returns the checks of a component that fail only because of its lost nodes, worst first. */
   private List<CheckStatus> explained(ComponentStatus component) {
     boolean isAllLost =
-        component.checks().stream().allMatch(check -> nodes.of(check).stream().allMatch(this::isLostMachine));
+        component.checks().stream()
+            .allMatch(check -> nodes.of(check).stream().allMatch(this::isLostMachine));
     // A proxy has its own names for the instances that it misses.
     Rating ofScrapes =
         component.checks().stream()

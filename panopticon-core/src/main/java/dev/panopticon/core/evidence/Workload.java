@@ -47,8 +47,8 @@ public record Workload(String namespace, String kind, String name) {
   }
 
   /**
-   * Returns the owner of the pod of a series, as far as the name of the pod shows it. Compare it with
-   * {@link #asNamedByPods()}, because a long name is cut.
+   * Returns the owner of the pod of a series, as far as the name of the pod shows it. Compare it
+   * with {@link #asNamedByPods()}, because a long name is cut.
    */
   public static Optional<Workload> ofPod(Labels series) {
     String name = Coverage.first(PodNames.LABELS, series);
@@ -67,7 +67,8 @@ public record Workload(String namespace, String kind, String name) {
     Map<String, String> values = new HashMap<>();
     selector.matchers().forEach(one -> values.put(one.unquotedLabel(), one.unquotedValue()));
     Labels labels = Labels.of(values);
-    return first(labels, kind -> PodNames.ofPattern(Coverage.first(PodNames.LABELS, labels))).map(Workload::asNamedByPods);
+    return first(labels, kind -> PodNames.ofPattern(Coverage.first(PodNames.LABELS, labels)))
+        .map(Workload::asNamedByPods);
   }
 
   private static Optional<Workload> first(Labels series, UnaryOperator<String> nameByKind) {
@@ -97,8 +98,8 @@ public record Workload(String namespace, String kind, String name) {
   }
 
   /**
-   * Returns what {@link #ofPod} finds for the pods of this workload. From 57 characters on, a daemon
-   * set looks like a deployment, and from 59 on the end of the name is lost.
+   * Returns what {@link #ofPod} finds for the pods of this workload. From 57 characters on, a
+   * daemon set looks like a deployment, and from 59 on the end of the name is lost.
    */
   public Workload asNamedByPods() {
     String owner = is(STATEFUL_SET) ? "" : PodNames.ownerIfCut(PodNames.generated(name + "-"));

@@ -1,7 +1,5 @@
 package dev.panopticon.core.machine;
 
-import dev.panopticon.core.lazy.Memoized;
-import java.util.function.Supplier;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -26,7 +24,7 @@ public final class NodeSamples {
   private final Map<String, String> nodeByHost = new HashMap<>();
   private final Map<String, Address> addresses = new HashMap<>();
   private final MachineNames names;
-  private final Supplier<Map<String, String>> podByHost;
+  private final Map<String, String> podByHost;
   private final Set<String> scraped = new HashSet<>();
   private final Set<String> answering = new HashSet<>();
   private final Map<String, Integer> downTargets = new HashMap<>();
@@ -53,7 +51,7 @@ public final class NodeSamples {
       String hostLabel,
       Set<String> declared,
       UnreadyPods pods) {
-    podByHost = new Memoized<>(() -> PodHosts.in(snapshot, queries, hostLabel));
+    podByHost = PodHosts.in(snapshot, queries, hostLabel);
     for (Labels pod : pods.stranded()) {
       String address = pod.value(Conventions.POD_ADDRESS_LABEL);
       if (!address.isEmpty()) {
@@ -167,7 +165,7 @@ public final class NodeSamples {
 
   /** Returns the name of each pod by its host. */
   public Map<String, String> pods() {
-    return podByHost.get();
+    return podByHost;
   }
 
   /** Returns whether a node has a target or a scraped sample. */

@@ -16,8 +16,8 @@ import java.util.Map;
  * Finds the hosts that are pods rather than machines.
  *
  * <p>A host is a pod if all its targets name the same pod, and it is an IP address or that name. A
- * pod in the network of its node has the address of the node, so a host with a node exporter stays a
- * machine. The target of a probe is not the pod that probes it.
+ * pod in the network of its node has the address of the node, so a host with a node exporter stays
+ * a machine. The target of a probe is not the pod that probes it.
  */
 public final class PodHosts {
   private static final String NO_POD = "";
@@ -25,7 +25,8 @@ public final class PodHosts {
   private PodHosts() {}
 
   /** Returns the name of each pod by its host, from the answers to some queries. */
-  public static Map<String, String> in(Snapshot snapshot, Collection<Query> queries, String hostLabel) {
+  public static Map<String, String> in(
+      Snapshot snapshot, Collection<Query> queries, String hostLabel) {
     Map<String, String> pods = new HashMap<>();
     for (Query query : queries) {
       if (snapshot.answer(query) instanceof Answer.Samples answer) {
@@ -41,7 +42,8 @@ public final class PodHosts {
       String metric = samples.label(i, Labels.NAME);
       if (metric.equals("up")) {
         String host = Addresses.withoutPort(samples.label(i, hostLabel));
-        pods.merge(host, podAt(host, samples.labels(i)), (one, other) -> one.equals(other) ? one : NO_POD);
+        pods.merge(
+            host, podAt(host, samples.labels(i)), (one, other) -> one.equals(other) ? one : NO_POD);
       } else if (metric.startsWith("node_") || metric.equals(Conventions.PROBE_SUCCESS)) {
         pods.put(Addresses.withoutPort(samples.label(i, hostLabel)), NO_POD);
       }

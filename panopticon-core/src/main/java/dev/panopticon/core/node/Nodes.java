@@ -3,6 +3,7 @@ package dev.panopticon.core.node;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.machine.Addresses;
 import dev.panopticon.core.machine.NodeSamples;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;
@@ -170,16 +171,20 @@ public final class Nodes {
   }
 
   /**
-   * Returns the name of each pod by its host. A pod whose node is not known takes the place of a node
-   * here, because its targets also fail together. It must not be reported as one.
+   * Returns the name of each pod by its host. A pod whose node is not known takes the place of a
+   * node here, because its targets also fail together. It must not be reported as one.
    */
   public Map<String, String> pods() {
     return samples.pods();
   }
 
-  /** Returns whether a node has a target or a scraped sample, and not only computed values. */
-  public boolean isScraped(String node) {
-    return samples.isScraped(node);
+  /**
+   * Returns false for a pod and for the URL of a probe. Where there are pods, an IP address that is
+   * no longer scraped is taken for a pod that has ended.
+   */
+  public boolean isMachine(String name) {
+    boolean hasEnded = !pods().isEmpty() && Addresses.isIp(name) && !samples.isScraped(name);
+    return !name.contains("://") && !pods().containsKey(name) && !hasEnded;
   }
 
   /** Returns the lost nodes. */

@@ -60,7 +60,8 @@ public record LabelMatcher(String label, List<String> values) {
         .map(
             value ->
                 hasWildcard(value)
-                    ? PodNames.pattern(value.substring(0, value.lastIndexOf('-')), LabelMatcher::literal)
+                    ? PodNames.pattern(
+                        value.substring(0, value.lastIndexOf('-')), LabelMatcher::literal)
                     : literal(value))
         .collect(Collectors.joining("|"));
   }

@@ -1,22 +1,23 @@
 package dev.panopticon.core.text;
 
-import java.util.function.UnaryOperator;
-import java.util.Optional;
 import java.util.LinkedHashSet;
-import java.util.Set;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * The names that Kubernetes generates for the pods of a workload.
  *
- * <p>The prefix is {@code NAME-HASH-} for a deployment, and {@code NAME-} for a daemon set. It is cut
- * to 58 characters, and 5 random ones are added. The pods of a stateful set are {@code NAME-ORDINAL}.
+ * <p>The prefix is {@code NAME-HASH-} for a deployment, and {@code NAME-} for a daemon set. It is
+ * cut to 58 characters, and 5 random ones are added. The pods of a stateful set are {@code
+ * NAME-ORDINAL}.
  *
- * <p>A cut name can be ambiguous. Workloads that share their first 58 characters select each other's
- * pods. The pods of {@code NAME-WORD} can also pass for those of {@code NAME} if the cut is in that
- * word, and what is left of it has no vowel or more than 10 characters.
+ * <p>A cut name can be ambiguous. Workloads that share their first 58 characters select each
+ * other's pods. The pods of {@code NAME-WORD} can also pass for those of {@code NAME} if the cut is
+ * in that word, and what is left of it has no vowel or more than 10 characters.
  */
 public final class PodNames {
   /** The labels that name the pod of a target. */
@@ -30,7 +31,8 @@ public final class PodNames {
   public static final String HASH = "(?:[a-z]*[0-9][a-z0-9]*|[a-f]{3,}|[^aeiou-]{5,})";
 
   /** The workloads with these endings replace each other in a release. */
-  private static final List<String> VARIANTS = List.of("-canary", "-stable", "-primary", "-blue", "-green");
+  private static final List<String> VARIANTS =
+      List.of("-canary", "-stable", "-primary", "-blue", "-green");
 
   private static final String VARIANT = "(?:" + String.join("|", VARIANTS) + ")?";
 
@@ -44,9 +46,13 @@ public final class PodNames {
   /** What follows the name of a deployment in the patterns of rule files. */
   public static final String DEPLOYMENT_SUFFIX = "-[a-z0-9]+-" + RANDOM;
 
-  /** A pod whose prefix has the full length: with a hash, with its start or none, or cut in the name. */
+  /**
+   * A pod whose prefix has the full length: with a hash, with its start or none, or cut in the
+   * name.
+   */
   private static final Pattern LONGEST =
-      Pattern.compile("(?=.{63}$)(?:(.{46,})-[^aeiou-]{5,}-|(.{47,})-[^aeiou-]*|(.{58}))" + RANDOM + "$");
+      Pattern.compile(
+          "(?=.{63}$)(?:(.{46,})-[^aeiou-]{5,}-|(.{47,})-[^aeiou-]*|(.{58}))" + RANDOM + "$");
 
   /** The regular expression for the wildcard, after a name that is never cut. */
   private static final String SUFFIX = VARIANT + "-(?:" + HASH + "-[^-]{5}|[^-]+)";
@@ -79,7 +85,9 @@ public final class PodNames {
     return parts.matches() ? parts.group(1) : "";
   }
 
-  /** Returns what is left of the workload's name in a pod name of the full length; otherwise empty. */
+  /**
+   * Returns what is left of the workload's name in a pod name of the full length; otherwise empty.
+   */
   public static String ownerIfCut(String pod) {
     Matcher parts = LONGEST.matcher(pod);
     return parts.matches() ? parts.replaceFirst("$1$2$3") : "";
@@ -119,12 +127,14 @@ public final class PodNames {
     String start = cut(deployment + "-");
     return deployment.length() <= MAX_UNCUT
         ? Optional.empty()
-        : Optional.of(escape.apply(start) + "[^aeiou-]{" + (MAX_PREFIX - start.length()) + "}" + RANDOM);
+        : Optional.of(
+            escape.apply(start) + "[^aeiou-]{" + (MAX_PREFIX - start.length()) + "}" + RANDOM);
   }
 
   /**
-   * Returns a regular expression whose first group finds a name in all pods that it selects with this
-   * suffix. It is the same for all names with that suffix, and empty if there is no such expression.
+   * Returns a regular expression whose first group finds a name in all pods that it selects with
+   * this suffix. It is the same for all names with that suffix, and empty if there is no such
+   * expression.
    */
   public static Optional<String> nameFinder(String name, String suffix) {
     if (!suffix.equals(suffix(name.length())) || name.length() > MAX_PREFIX) {

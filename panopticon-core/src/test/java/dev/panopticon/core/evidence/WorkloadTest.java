@@ -1,14 +1,14 @@
 package dev.panopticon.core.evidence;
 
-import org.junit.jupiter.api.Test;
-import dev.panopticon.core.text.PodNames;
-import dev.panopticon.core.promql.LabelMatcher;
-import java.util.Map;
-import java.util.List;
-import dev.panopticon.testing.GeneratedPods;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.text.PodNames;
+import dev.panopticon.testing.GeneratedPods;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,14 +31,19 @@ class WorkloadTest {
   @Test
   void ofPod_nameOfAnyLength_findsTheWorkload() {
     for (String name : GeneratedPods.workloads()) {
-      podsByKind(name).forEach((kind, pods) -> {
-        Workload owner = new Workload("shop", kind, name);
-        Workload expected = name.length() < 57 ? owner : owner.asNamedByPods();
-        assertThat(name).startsWith(expected.name());
-        assertThat(pods)
-            .map(pod -> Workload.ofPod(Labels.of("up", "namespace", "shop", "pod", pod)).orElseThrow())
-            .containsOnly(expected);
-      });
+      podsByKind(name)
+          .forEach(
+              (kind, pods) -> {
+                Workload owner = new Workload("shop", kind, name);
+                Workload expected = name.length() < 57 ? owner : owner.asNamedByPods();
+                assertThat(name).startsWith(expected.name());
+                assertThat(pods)
+                    .map(
+                        pod ->
+                            Workload.ofPod(Labels.of("up", "namespace", "shop", "pod", pod))
+                                .orElseThrow())
+                    .containsOnly(expected);
+              });
     }
   }
 
@@ -56,7 +61,8 @@ class WorkloadTest {
   @Test
   void wildcard_whileThePodsDiffer_selectsNoLongerName() {
     for (String name : GeneratedPods.workloads()) {
-      for (String ending : name.length() < 57 ? List.of("s", "-api", "-exporter") : List.<String>of()) {
+      for (String ending :
+          name.length() < 57 ? List.of("s", "-api", "-exporter") : List.<String>of()) {
         assertThat(pods(name + ending)).as(name).noneMatch(wildcard(name)::allows);
       }
     }

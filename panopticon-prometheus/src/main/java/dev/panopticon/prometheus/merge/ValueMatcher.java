@@ -90,7 +90,9 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
   }
 
   private static boolean isUnambiguous(String value, String suffix) {
-    return suffix.isEmpty() || PodNames.nameFinder(value, suffix).isPresent() || (isDomain(suffix) && !value.contains("."));
+    return suffix.isEmpty()
+        || PodNames.nameFinder(value, suffix).isPresent()
+        || (isDomain(suffix) && !value.contains("."));
   }
 
   private static boolean hasRareEscape(String quoted) {

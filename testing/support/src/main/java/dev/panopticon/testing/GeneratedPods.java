@@ -15,7 +15,8 @@ public final class GeneratedPods {
   public static List<String> workloads() {
     return IntStream.range(0, 5)
         .boxed()
-        .flatMap(from -> IntStream.rangeClosed(1, 70).mapToObj(n -> WORDS.substring(from, from + n)))
+        .flatMap(
+            from -> IntStream.rangeClosed(1, 70).mapToObj(n -> WORDS.substring(from, from + n)))
         .filter(name -> !name.endsWith("-"))
         .toList();
   }

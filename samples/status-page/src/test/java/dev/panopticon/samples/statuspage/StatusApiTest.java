@@ -151,7 +151,7 @@ class StatusApiTest {
                 + "\"expected\":3}");
     assertThat(leader.path("voters").get(0).toString())
         .isEqualTo(
-            "{\"voter\":\"node1\",\"rating\":\"critical\",\"vote\":\"critical\",\"text\":\"\","
+            "{\"voter\":\"node1\",\"name\":\"node1\",\"rating\":\"critical\",\"vote\":\"critical\",\"text\":\"\","
                 + "\"value\":0,"
                 + "\"values\":{\"value\":0},\"labels\":{},\"reason\":\"0, needs value == 1\"}");
     assertThat(leader.path("bands").path("healthy").asString()).isEqualTo("value == 1");

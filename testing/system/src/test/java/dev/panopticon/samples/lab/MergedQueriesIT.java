@@ -1,6 +1,5 @@
 package dev.panopticon.samples.lab;
 
-import dev.panopticon.testing.GeneratedPods;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
@@ -14,6 +13,7 @@ import dev.panopticon.core.text.Names;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.prometheus.merge.MergedQuery;
 import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.testing.GeneratedPods;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Polling;
 import dev.panopticon.testing.RemoteWrite;
@@ -283,18 +283,23 @@ class MergedQueriesIT {
   void podsOfWorkloads_withNamesThatAreCut_getTheSameSamples() throws Exception {
     Set<String> pods = new LinkedHashSet<>();
     Set<Query> queries = new LinkedHashSet<>();
-    List<String> names = GeneratedPods.workloads().stream().filter(one -> one.length() > 42).toList();
+    List<String> names =
+        GeneratedPods.workloads().stream().filter(one -> one.length() > 42).toList();
     for (String name : names) {
       pods.addAll(GeneratedPods.ofDeployment(name));
-      queries.add(Query.of("sum(of_cut_pod{%s})".formatted(new LabelMatcher("pod", List.of(name + "-*")))));
+      queries.add(
+          Query.of("sum(of_cut_pod{%s})".formatted(new LabelMatcher("pod", List.of(name + "-*")))));
     }
     RemoteWrite request = new RemoteWrite(NOW);
-    pods.forEach(pod -> request.add("of_cut_pod", Map.of("pod", pod), AGE, 0, age -> pod.hashCode() % 1000));
+    pods.forEach(
+        pod -> request.add("of_cut_pod", Map.of("pod", pod), AGE, 0, age -> pod.hashCode() % 1000));
     send(request, "cut_pod_series", SERVERS.keySet());
 
     long mergeable = names.stream().filter(name -> name.length() <= 58).count();
     assertThat(SERVERS.keySet())
-        .allSatisfy(server -> assertThat(compare(server, List.of(queries)).withSamples()).isEqualTo(mergeable));
+        .allSatisfy(
+            server ->
+                assertThat(compare(server, List.of(queries)).withSamples()).isEqualTo(mergeable));
   }
 
   /**

@@ -269,7 +269,8 @@ public final class IncidentRepository {
             .sorted(Comparator.comparing(VoterStatus::rating).reversed())
             .map(StoredVoter::print);
     List<String> voters =
-        Stream.concat(Nodes.missingVoters(round, component, check).stream().map(VisibleText::of), heard)
+        Stream.concat(
+                Nodes.missingVoters(round, component, check).stream().map(VisibleText::of), heard)
             .limit(MAX_VOTERS)
             .sorted()
             .toList();

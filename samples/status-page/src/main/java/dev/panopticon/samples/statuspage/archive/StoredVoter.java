@@ -14,7 +14,8 @@ public record StoredVoter(String voter, String name) {
   /** Returns one line: the voter, and after a tab its name if that differs. */
   static String print(VoterStatus status) {
     String name = status.displayName();
-    return VisibleText.of(status.voter()) + (name.equals(status.voter()) ? "" : "\t" + VisibleText.of(name));
+    return VisibleText.of(status.voter())
+        + (name.equals(status.voter()) ? "" : "\t" + VisibleText.of(name));
   }
 
   /** Reads a stored line. */

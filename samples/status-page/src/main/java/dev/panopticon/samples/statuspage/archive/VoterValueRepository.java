@@ -4,7 +4,6 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
-import dev.panopticon.core.sample.VisibleText;
 import dev.panopticon.core.watch.Subject;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -113,8 +112,8 @@ public final class VoterValueRepository {
   }
 
   /**
-   * Returns the values of a check by {@link StoredVoter}, oldest first. It contains the voters that were saved
-   * last. Long lines are reduced to the minimum and maximum of each section.
+   * Returns the values of a check by {@link StoredVoter}, oldest first. It contains the voters that
+   * were saved last. Long lines are reduced to the minimum and maximum of each section.
    */
   public Map<String, List<Point>> lines(Subject check, Instant from, Instant to) {
     List<Map.Entry<Instant, String>> rows =

@@ -183,7 +183,8 @@ final class CheckDocument {
   }
 
   private static JsonObject vote(Check check, VoterStatus voter) {
-    return JsonObject.of("voter", voter.voter()).with("name", voter.displayName())
+    return JsonObject.of("voter", voter.voter())
+        .with("name", voter.displayName())
         .with("rating", voter.rating())
         .with("vote", voter.vote().word())
         .with("text", CheckText.value(check, voter));

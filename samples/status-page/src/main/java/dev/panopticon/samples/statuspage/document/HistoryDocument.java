@@ -1,12 +1,12 @@
 package dev.panopticon.samples.statuspage.document;
 
-import dev.panopticon.samples.statuspage.archive.StoredVoter;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.samples.statuspage.archive.Archive;
 import dev.panopticon.samples.statuspage.archive.RatingRepository;
+import dev.panopticon.samples.statuspage.archive.StoredVoter;
 import dev.panopticon.samples.statuspage.archive.VoterValueRepository;
 import dev.panopticon.samples.statuspage.json.JsonObject;
 import java.time.Duration;
@@ -106,7 +106,8 @@ public final class HistoryDocument {
 
   private static JsonObject line(String voter, List<VoterValueRepository.Point> points) {
     StoredVoter stored = StoredVoter.parse(voter);
-    return JsonObject.of("voter", stored.voter()).with("name", stored.name())
+    return JsonObject.of("voter", stored.voter())
+        .with("name", stored.name())
         .with("points", points.stream().map(point -> List.of(point.at(), point.number())).toList());
   }
 

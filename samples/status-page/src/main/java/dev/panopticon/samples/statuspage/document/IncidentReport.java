@@ -1,6 +1,5 @@
 package dev.panopticon.samples.statuspage.document;
 
-import dev.panopticon.samples.statuspage.archive.StoredVoter;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Unit;
 import dev.panopticon.core.cluster.Cluster;
@@ -15,6 +14,7 @@ import dev.panopticon.samples.statuspage.archive.IncidentRepository.DecidingChec
 import dev.panopticon.samples.statuspage.archive.IncidentRepository.Incident;
 import dev.panopticon.samples.statuspage.archive.RatingRepository;
 import dev.panopticon.samples.statuspage.archive.RatingRepository.Span;
+import dev.panopticon.samples.statuspage.archive.StoredVoter;
 import dev.panopticon.samples.statuspage.archive.Story;
 import dev.panopticon.samples.statuspage.json.JsonObject;
 import dev.panopticon.samples.statuspage.summary.Titles;
@@ -203,11 +203,14 @@ public final class IncidentReport {
         .with("expected", check.expected())
         .with(
             "voters",
-            check.voters().stream().map(StoredVoter::parse)
+            check.voters().stream()
+                .map(StoredVoter::parse)
                 .map(
                     voter ->
-                        JsonObject.of("voter", voter.voter()).with("name", voter.name())
-                            .withAll(course(archive.troubles().spans(subject, voter.voter(), rated))))
+                        JsonObject.of("voter", voter.voter())
+                            .with("name", voter.name())
+                            .withAll(
+                                course(archive.troubles().spans(subject, voter.voter(), rated))))
                 .toList());
   }
 

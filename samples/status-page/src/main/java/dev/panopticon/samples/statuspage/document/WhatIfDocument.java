@@ -1,6 +1,5 @@
 package dev.panopticon.samples.statuspage.document;
 
-import java.util.Map;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Change;
@@ -17,6 +16,7 @@ import dev.panopticon.samples.statuspage.summary.Summary;
 import dev.panopticon.samples.statuspage.summary.Titles;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 
 /** The current status, and that without some nodes or with some components critical, as JSON. */
@@ -73,7 +73,7 @@ public final class WhatIfDocument {
   }
 
   private static List<JsonObject> pods(ClusterStatus status) {
-    return status.nodes().pods().entrySet().stream()
+    return status.pods().entrySet().stream()
         .sorted(Map.Entry.comparingByValue())
         .map(pod -> JsonObject.of("host", pod.getKey()).with("name", pod.getValue()))
         .toList();

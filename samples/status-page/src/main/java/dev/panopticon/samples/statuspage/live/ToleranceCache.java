@@ -51,7 +51,7 @@ public final class ToleranceCache {
    * searched for.
    */
   public Optional<FaultTolerance> quick(ClusterStatus status) {
-    if (Nodes.answering(status).size() + status.nodes().pods().size() <= FEW_NODES) {
+    if (Nodes.answering(status).size() + status.pods().size() <= FEW_NODES) {
       return Optional.of(exact(status));
     }
     Optional<Found> similar =

@@ -255,7 +255,7 @@ public record Headline(String verdict, String text) {
     boolean lacksSamples = Summary.checks(status).anyMatch(CheckStatus::isRecorded);
     int losses = tolerance.survivedLosses();
     // The search takes each pod for a node, and does not know which pods share one.
-    boolean hasPods = !status.nodes().pods().isEmpty();
+    boolean hasPods = !status.pods().isEmpty();
     if (lacksSamples || hasPods || tolerance.nodes() < 2 || losses >= tolerance.nodes()) {
       return "";
     }

@@ -1,6 +1,5 @@
 package dev.panopticon.samples.statuspage.summary;
 
-import dev.panopticon.core.machine.Addresses;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
@@ -50,7 +49,7 @@ public final class Nodes {
       String id = component.component().id();
       Map<String, Cell> cells = new TreeMap<>();
       component.checks().forEach(check -> add(summary.round(), id, check, cells));
-      cells.keySet().removeIf(name -> !isNode(status, name));
+      cells.keySet().removeIf(name -> !status.isNode(name));
       summary.lost().stream()
           .filter(lost -> lost.components().contains(id))
           .forEach(
@@ -110,16 +109,6 @@ public final class Nodes {
     return by.size() == 1 && LABELS.contains(by.get(0));
   }
 
-  /**
-   * Pods and the targets of probes are no nodes. Where there are pods, an IP address that is no longer
-   * scraped is taken for a pod that has ended.
-   */
-  private static boolean isNode(ClusterStatus status, String name) {
-    Map<String, String> pods = status.nodes().pods();
-    boolean hasEnded = !pods.isEmpty() && Addresses.isIp(name) && !status.nodes().isScraped(name);
-    return !name.contains("://") && !pods.containsKey(name) && !hasEnded;
-  }
-
   private void addZone(Labels labels, ClusterStatus status) {
     String address = labels.value(status.cluster().hostLabel());
     if (!labels.value("rack").isEmpty()) {
@@ -138,7 +127,7 @@ public final class Nodes {
         .flatMap(check -> check.voters().stream())
         .filter(voter -> voter.vote() == Vote.HEALTHY)
         .map(status::nodeOf)
-        .filter(name -> isNode(status, name))
+        .filter(status::isNode)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

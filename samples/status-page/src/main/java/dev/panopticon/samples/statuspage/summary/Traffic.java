@@ -1,20 +1,20 @@
 package dev.panopticon.samples.statuspage.summary;
 
-import dev.panopticon.core.traffic.LatencyRule;
-import dev.panopticon.core.check.Unit;
-import java.math.MathContext;
-import java.math.BigDecimal;
-import java.util.stream.Stream;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Unit;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.text.Text;
 import dev.panopticon.core.traffic.FailureRule;
+import dev.panopticon.core.traffic.LatencyRule;
 import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.core.traffic.Window;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Describes the requests, failures and latency of a component, which show that it is measured. */
 public final class Traffic {
@@ -24,8 +24,8 @@ public final class Traffic {
   private Traffic() {}
 
   /**
-   * Returns a string such as {@code 600 requests in 1 min, 2 failed, 45 ms on average}, preferably for the whole
-   * service.
+   * Returns a string such as {@code 600 requests in 1 min, 2 failed, 45 ms on average}, preferably
+   * for the whole service.
    */
   public static Optional<String> of(ComponentStatus status) {
     return Stream.concat(counts(status).stream(), latency(status).stream())
@@ -37,7 +37,8 @@ public final class Traffic {
     return status.checks().stream()
         .filter(CheckStatus::isAnswered)
         .sorted(Comparator.comparing(one -> one.check().voters().by().size()))
-        .flatMap(check -> rule(check, LatencyRule.class).flatMap(rule -> mean(check, rule)).stream())
+        .flatMap(
+            check -> rule(check, LatencyRule.class).flatMap(rule -> mean(check, rule)).stream())
         .findFirst();
   }
 

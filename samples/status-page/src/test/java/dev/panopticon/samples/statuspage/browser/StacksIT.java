@@ -43,7 +43,8 @@ class StacksIT {
       visit.open("/").awaitRating("critical");
       assertThat(visit.at("#others h3"))
           .hasText(new String[] {"shop", "billing", "Money", "Shared"});
-      assertThat(visit.at("#others .rows").first().locator(".name")).hasText(new String[] {"cart", "web", "db"});
+      assertThat(visit.at("#others .rows").first().locator(".name"))
+          .hasText(new String[] {"cart", "web", "db"});
       assertThat(visit.at(".edge.is-maybe")).hasAttribute("data-edge", "web cart");
       assertThat(visit.at(".edge.is-call")).hasAttribute("data-edge", "pay tax");
 

@@ -51,7 +51,8 @@ class TrafficTest {
 
     ClusterStatus status = cluster.evaluate(new Snapshot(Instant.EPOCH, answers));
 
-    assertThat(Traffic.of(status.components().get(0))).contains("600 requests in 90 s, 0 failed" + ending);
+    assertThat(Traffic.of(status.components().get(0)))
+        .contains("600 requests in 90 s, 0 failed" + ending);
   }
 
   @ParameterizedTest
