@@ -145,7 +145,10 @@ record FactSurvey(
           "the last success of batch jobs",
           "the server refuses to search for it, or takes too long");
     }
+    // With very many jobs, the selector also matches the others.
+    Set<String> asked = Set.copyOf(Job.labels(jobs));
     return times.orElse(List.of()).stream()
+        .filter(one -> asked.contains(one.labels().value("job")))
         .filter(one -> Names.isMetric(one.labels().metric()))
         .filter(one -> shapes.matches("last-success", one.labels().metric()))
         .toList();
