@@ -56,16 +56,12 @@ checks:
     fault: have pods that crash again and again
     runbook: "First: `kubectl logs -n NAMESPACE POD --previous`, and the exit code in `kubectl describe pod`."
     # In the last 5 minutes, and 10 minutes before: between two crashes the container runs, and has no such series.
-    # The warning does not begin for a pod that has been ready again for a minute.
     query: >-
       max by (namespace, pod) (
       max_over_time(kube_pod_container_status_waiting_reason{job="${kubernetes_state_job}",namespace!~"${kubernetes_ignored}",pod!~"(${kubernetes_rated_apart})-[a-z0-9]+-[a-z0-9]{5}",reason="CrashLoopBackOff"}[5m])
       and on (namespace, pod, uid, container)
       max_over_time(kube_pod_container_status_waiting_reason{job="${kubernetes_state_job}",reason="CrashLoopBackOff"}[5m] offset 10m)
-      and on (namespace, pod, uid) kube_pod_info{job="${kubernetes_state_job}"}
-      unless on (namespace, pod, uid) (min_over_time(kube_pod_status_ready{job="${kubernetes_state_job}",condition="true"}[1m]) == 1
-      unless on (namespace, pod, uid)
-      max_over_time(kube_pod_container_status_waiting_reason{job="${kubernetes_state_job}",reason="CrashLoopBackOff"}[5m] offset 15m)))
+      and on (namespace, pod, uid) kube_pod_info{job="${kubernetes_state_job}"})
       or 0 * max by (namespace) (max_over_time(kube_namespace_created{job="${kubernetes_state_job}"}[5m]))
     by: [namespace, pod]
     healthy: value == 0

@@ -155,13 +155,13 @@ checks:
     title: Crashing pods
     fault: has pods that crash again and again
     runbook: "First: `kubectl -n ${workload_namespace} logs POD --previous`, and the exit code in `kubectl describe pod`."
-    # As in kubernetes-workloads-trends.yaml.
+    # In the last 5 minutes, and 10 minutes before. The warning does not begin for a pod that has been ready again for a minute.
     query: >-
       max by (namespace, pod) (
       max_over_time(kube_pod_container_status_waiting_reason{namespace="${workload_namespace}",reason="CrashLoopBackOff"}[5m])
       and on (namespace, pod, uid, container)
       max_over_time(kube_pod_container_status_waiting_reason{namespace="${workload_namespace}",reason="CrashLoopBackOff"}[5m] offset 10m)
-      and on (namespace, pod, uid) kube_pod_info{namespace="${workload_namespace}"}
+      and on (namespace, pod, uid) kube_pod_info{namespace="${workload_namespace}",namespace!~"${kubernetes_ignored}"}
       unless on (namespace, pod, uid) (min_over_time(kube_pod_status_ready{namespace="${workload_namespace}",condition="true"}[1m]) == 1
       unless on (namespace, pod, uid)
       max_over_time(kube_pod_container_status_waiting_reason{namespace="${workload_namespace}",reason="CrashLoopBackOff"}[5m] offset 15m)))

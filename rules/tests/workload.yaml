@@ -81,6 +81,11 @@ tests:
           cart/crash-loops: n{namespace="shop",pod="cart-7d9f8b6c5d-x2x4b"} 0
           db/crash-loops: n{namespace="shop",pod="db-0"} 1
         expect: { cart/crash-loops: healthy, db/crash-loops: warning }
+  the count of crashes is no number:
+    answer:
+      cart/crash-loops: n{namespace="shop",pod="cart-7d9f8b6c5d-x2x4b"} NaN
+      db/crash-loops: n{namespace="shop",pod="db-0"} NaN
+    expect: { cart/crash-loops: unknown, db/crash-loops: unknown }
   Prometheus knows only one of the pods:
     answer: { cart/scraped/targets: n 1 }
     expect: { cart/scraped: warning }

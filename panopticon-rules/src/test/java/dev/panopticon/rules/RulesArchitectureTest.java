@@ -41,6 +41,10 @@ class RulesArchitectureTest {
         .definedBy(ROOT + ".explain")
         .layer("live")
         .definedBy(ROOT + ".live")
+        .layer("words")
+        .definedBy(ROOT + ".internal.words")
+        .layer("workload")
+        .definedBy(ROOT + ".internal.workload")
         .layer("suppress")
         .definedBy(ROOT + ".internal.suppress")
         .layer("loader")
@@ -95,9 +99,22 @@ class RulesArchitectureTest {
         .mayNotAccessAnyLayer()
         .whereLayer("probe")
         .mayOnlyAccessLayers("promql")
+        .whereLayer("words")
+        .mayNotAccessAnyLayer()
+        .whereLayer("workload")
+        .mayOnlyAccessLayers("words", "promql")
         .whereLayer("loader")
         .mayOnlyAccessLayers(
-            "problem", "yaml", "expression", "schema", "source", "mapping", "parameter", "promql")
+            "words",
+            "workload",
+            "problem",
+            "yaml",
+            "expression",
+            "schema",
+            "source",
+            "mapping",
+            "parameter",
+            "promql")
         .whereLayer("suppress")
         .mayOnlyAccessLayers("problem", "yaml", "source", "loader")
         .whereLayer("lint")
@@ -137,7 +154,16 @@ class RulesArchitectureTest {
         .whereLayer("export")
         .mayOnlyAccessLayers("problem", "yaml", "expression", "source", "loader", "entry")
         .whereLayer("draft")
-        .mayOnlyAccessLayers("promql", "parameter", "problem", "yaml", "source", "loader", "probe")
+        .mayOnlyAccessLayers(
+            "words",
+            "workload",
+            "promql",
+            "parameter",
+            "problem",
+            "yaml",
+            "source",
+            "loader",
+            "probe")
         .whereLayer("property")
         .mayOnlyAccessLayers("probe", "problem", "yaml", "expression", "promql")
         .ensureAllClassesAreContainedInArchitectureIgnoring(ROOT + ".internal.resource")

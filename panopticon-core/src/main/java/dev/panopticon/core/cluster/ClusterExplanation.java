@@ -185,7 +185,10 @@ final class ClusterExplanation {
     static List<CheckStatus> troubled(List<CheckStatus> checks) {
       return checks.stream()
           .filter(check -> !check.rating().isHealthy())
-          .sorted(Comparator.comparing(CheckStatus::rating).reversed())
+          .sorted(
+              Comparator.comparing(CheckStatus::rating)
+                  .thenComparing(check -> Signs.isReadiness(check.check()))
+                  .reversed())
           .toList();
     }
 

@@ -81,8 +81,12 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
     if (worst.isEmpty()) {
       return "";
     }
+    if (Meaning.of(check) == Meaning.REMOVAL) {
+      return "ago";
+    }
     List<String> parts = new ArrayList<>();
-    String name = name(worst.get());
+    String name =
+        Signs.isReadiness(check) ? String.join("/", worst.get().identity()) : name(worst.get());
     boolean isNamed = (fault + " ").contains(" " + name + " ");
     if (voters.size() == 1 ? !isNamed : !worst.get().labels().isEmpty()) {
       parts.add(place(check, name).strip());

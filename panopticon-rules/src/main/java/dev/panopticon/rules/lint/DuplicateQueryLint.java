@@ -6,7 +6,6 @@ import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
-import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Notes;
@@ -50,8 +49,7 @@ final class DuplicateQueryLint implements CheckLint {
     Place place = queries.get(0).place();
     Check rules = check.check();
     // A workload has only one template, so two of them never report the same fault.
-    Mapping keys = check.owner().source().map();
-    boolean isOfWorkloads = keys.section("parameters").has("workload_job");
+    boolean isOfWorkloads = check.owner().source().map().section("parameters").has("workload_job");
     First first =
         asked.putIfAbsent(
             new Asked(

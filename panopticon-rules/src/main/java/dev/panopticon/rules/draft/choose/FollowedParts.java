@@ -13,6 +13,7 @@ import dev.panopticon.rules.draft.part.Templates;
 import dev.panopticon.rules.draft.site.KnownWorkloads;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
+import dev.panopticon.rules.internal.words.Words;
 import dev.panopticon.rules.internal.workload.Owners;
 import dev.panopticon.rules.internal.workload.WorkloadName;
 import java.util.Comparator;
@@ -76,7 +77,18 @@ record FollowedParts(Site site, Owners owners) {
           ids.put(old, id);
           workloads.put(id, name);
         });
-    Draft renamed = draft.map(part -> part.withId(ids.getOrDefault(part.id(), part.id())));
+    // A workload that is scaled to zero has no targets, but is not left out.
+    Map<String, String> omissions = new LinkedHashMap<>(draft.remarks().omissions());
+    omissions
+        .keySet()
+        .removeIf(
+            job ->
+                namesakes.containsKey(
+                    job.replaceFirst(".*/", "").replaceFirst(Words.SCRAPED_SERVICE_ENDING, "")));
+    Draft renamed =
+        draft
+            .withRemarks(draft.remarks().withOmissions(omissions))
+            .map(part -> part.withId(ids.getOrDefault(part.id(), part.id())));
     return Families.withoutReplacedChecks(
             renamed,
             site.catalogue().named(Following.PACK).orElseThrow(),

@@ -171,7 +171,10 @@ final class StackLabel {
     // These serve other namespaces than the one in which they run.
     boolean isShared =
         label.contains("namespace")
-            && (part.kind() == Kind.PROBE || part.kind() == Kind.MACHINES || part.isUsedByPods());
+            && (part.kind() == Kind.PROBE
+                || part.kind() == Kind.MACHINES
+                || part.isUsedByPods()
+                || part.has("kubernetes-workloads"));
     boolean lacksLabel = !part.isApplication() && own.contains(Links.DEFAULT_STACK);
     if (label.isEmpty()) {
       return List.of(Links.DEFAULT_STACK);

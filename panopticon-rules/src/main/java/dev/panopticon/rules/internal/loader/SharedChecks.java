@@ -11,31 +11,33 @@ import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.core.traffic.Window;
 import dev.panopticon.rules.internal.workload.ServiceNames;
 import dev.panopticon.rules.internal.workload.WorkloadName;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Adapts the checks that rate many namespaces or backends at once, such as those of an ingress
  * controller. A test namespace is at most a warning there too, and a workload that Kubernetes no
  * longer wants, or that has just returned, is not expected to have traffic or servers.
+ *
+ * @param isOfMember whether a pod belongs to a workload that has such a check itself
  */
 record SharedChecks(
     TestNamespaces tests,
     ServiceNames services,
     Map<String, Set<Labels>> backends,
-    Set<WorkloadName> absent) {
+    Set<WorkloadName> absent,
+    BiPredicate<Labels, Check> isOfMember) {
 
   /** Returns a written component with the adapted checks. */
   Component adapt(Component component) {
     boolean isProxy = backends.containsKey(component.id());
-    if (tests.patterns().isEmpty() && (!isProxy || absent.isEmpty())) {
-      return component;
-    }
+
     boolean isInTest =
         !component.stacks().isEmpty() && component.stacks().stream().allMatch(tests::contain);
     return Components.withChecks(
@@ -61,6 +63,10 @@ record SharedChecks(
     return limited(
         check,
         row -> {
+          if (check.voters().by().contains(Conventions.POD_LABEL)
+              && isOfMember.test(voter(check, row), check)) {
+            return Rating.HEALTHY;
+          }
           Optional<WorkloadName> workload =
               check.isSymptom() ? workload(check, row, ofProxy) : Optional.empty();
           if (workload.filter(absent::contains).isPresent() && !hasRequests(check, row)) {
@@ -109,10 +115,7 @@ record SharedChecks(
    * other names for them.
    */
   private Optional<WorkloadName> workload(Check check, Row row, Set<Labels> ofProxy) {
-    Map<String, String> voter = new HashMap<>();
-    check.voters().by().stream()
-        .filter(label -> !row.label(label).isEmpty())
-        .forEach(label -> voter.put(label, row.label(label)));
+    Map<String, String> voter = voter(check, row).asMap();
     List<Optional<WorkloadName>> found =
         ofProxy.stream()
             .filter(one -> !voter.isEmpty() && one.asMap().values().containsAll(voter.values()))
@@ -123,5 +126,12 @@ record SharedChecks(
       return services.ofBackend(Labels.of(voter));
     }
     return found.size() == 1 ? found.get(0) : Optional.empty();
+  }
+
+  private static Labels voter(Check check, Row row) {
+    return Labels.of(
+        check.voters().by().stream()
+            .filter(label -> !row.label(label).isEmpty())
+            .collect(Collectors.toMap(label -> label, row::label)));
   }
 }

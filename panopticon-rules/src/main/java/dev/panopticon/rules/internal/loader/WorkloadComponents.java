@@ -13,13 +13,16 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Meaning;
+import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.workload.Census;
+import dev.panopticon.rules.internal.workload.Owners;
 import dev.panopticon.rules.internal.workload.ServiceNames;
+import dev.panopticon.rules.internal.workload.WorkloadName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -66,12 +69,21 @@ final class WorkloadComponents {
       Optional<WorkloadComponents> previous) {
     this.workloads = rules.workloads().orElseThrow();
     this.findings = findings;
+    Owners owners =
+        new Owners(
+            census.workloads().stream().flatMap(one -> one.wanted().keySet().stream()).toList());
     this.shared =
         new SharedChecks(
             workloads.tests(),
             new ServiceNames(census.workloads()),
             census.backends(),
-            findings.absent());
+            findings.absent(),
+            (pod, check) ->
+                owners
+                    .of(pod)
+                    .map(WorkloadName::of)
+                    .filter(name -> hasCheck(name, check.id()))
+                    .isPresent());
     Optional.of(findings.problem()).filter(one -> !one.isEmpty()).ifPresent(problems::add);
     Map<String, LoadedComponent> written = new LinkedHashMap<>(rules.written());
     written.keySet().removeAll(findings.retired());
@@ -179,6 +191,13 @@ final class WorkloadComponents {
         .orElse(List.of(name));
   }
 
+  private boolean hasCheck(WorkloadName name, String id) {
+    return byName.getOrDefault(name.longId(), List.of()).stream()
+        .map(one -> components.get(one.id()))
+        .flatMap(one -> one.checks().stream())
+        .anyMatch(one -> one.check().id().equals(id));
+  }
+
   WorkloadFindings findings() {
     return findings;
   }
@@ -275,6 +294,7 @@ final class WorkloadComponents {
                 "The discovery of the workloads that Kubernetes runs.",
                 "",
                 Map.of()))
+        .position(new Position(List.of(Position.ALL), List.of()))
         .check(check(String.join("; ", allProblems)))
         .build();
   }

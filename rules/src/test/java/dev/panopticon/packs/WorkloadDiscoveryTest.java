@@ -1,0 +1,248 @@
+package dev.panopticon.packs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Dependency;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.RecordedSamples;
+import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.rules.RuleFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * What discovery makes of templates for workloads. The months in the command's tests show how they
+ * are rated.
+ */
+class WorkloadDiscoveryTest {
+
+  private static final String FILE =
+      """
+    panopticon: 1
+    cluster: site
+    components:
+      tills:
+        extends: [classpath:service.yaml, classpath:workload.yaml]
+        with: { service_requests: till_total }
+      caches: { extends: [classpath:redis.yaml, classpath:workload.yaml] }
+      workloads: { extends: [classpath:service.yaml, classpath:workload.yaml] }
+    """;
+  private static final String CART = deployment("shop", "cart");
+  private static final String WEB = deployment("shop", "web");
+
+  @TempDir private Path folder;
+  private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+  private Cluster rules = load("");
+  private Cluster found = rules;
+
+  private static Cluster load(String rest) {
+    return RuleFiles.parse("site.yaml", FILE + rest, Map.of());
+  }
+
+  private static String deployment(String namespace, String name) {
+    return "kube_deployment_spec_replicas{job='kube-state-metrics',namespace='%s',deployment='%s'} 2\n"
+        .formatted(namespace, name);
+  }
+
+  private static String ofCart(String series) {
+    return series
+            .replace(
+                "{", "{job='pods',instance='a:80',namespace='shop',pod='cart-7d9f8b6c5d-x2x4b',")
+            .replace(",}", "}")
+        + "\n";
+  }
+
+  private void round(int minutesLater, String samples) {
+    now = now.plus(Duration.ofMinutes(minutesLater));
+    try {
+      found =
+          rules.discover(
+              RecordedSamples.read(
+                  Files.writeString(folder.resolve("now.prom"), samples.replace('\'', '"')), now),
+              found);
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException(unwritable);
+    }
+  }
+
+  private List<String> members() {
+    return found.discovery().orElseThrow().members().get("workloads");
+  }
+
+  private List<String> checks(String id) {
+    return found.component(id).orElseThrow().checks().stream().map(Check::id).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    till_total{code="200"} 1                         | requests  | reachable
+    till_total{outcome="ok"} 1                       | up        | requests
+    till_total{code="200",route="/healthz"} 1        | up        | requests
+    redis_instance_info{redis_mode="standalone"} 1   | reachable | requests
+    """)
+  void workload_getsTheTemplateOfItsMetrics(String series, String has, String lacks) {
+    round(0, CART + WEB + ofCart("up{} 1") + ofCart(series));
+
+    assertThat(checks("cart")).contains("pods", has).doesNotContain(lacks, "removed", "ready-pods");
+    assertThat(checks("web")).contains("pods").doesNotContain("up");
+  }
+
+  @Test
+  void deadWorkload_keepsItsTemplate() {
+    round(0, CART + ofCart("up{} 1") + ofCart("till_total{code='200'} 1"));
+    Cluster before = found;
+
+    round(3 * 24 * 60, CART + ofCart("up{} 0"));
+    round(60, CART);
+
+    assertThat(found).isSameAs(before);
+  }
+
+  @Test
+  void deletedWorkload_staysForAnHour_andItsEntryIsNoError() {
+    rules =
+        load("  cart: { with: { redis_memory: 0.5 } }\n  web: { depends-on: { cart: hard } }\n");
+    round(0, CART + WEB);
+    round(1, WEB);
+    assertThat(checks("cart")).containsExactly("removed");
+
+    round(60, WEB);
+
+    assertThat(members()).containsExactly("web");
+    assertThat(found.discovery().orElseThrow().problems()).isEmpty();
+  }
+
+  static Stream<String> listsThatMayLackCart() {
+    return Stream.of(
+        "other 1\n",
+        WEB + "up{job='kube-state-metrics',instance='b:80'} 0\n",
+        WEB + ofCart("up{} 1"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("listsThatMayLackCart")
+  void incompleteList_retiresNothing(String samples) {
+    round(0, CART + WEB);
+
+    round(1, samples);
+    round(3 * 24 * 60, samples);
+
+    assertThat(checks("cart")).contains("pods").doesNotContain("removed");
+  }
+
+  @Test
+  void failedQueries_retireNothing_andAreAProblem() {
+    round(0, CART);
+
+    found =
+        rules.discover(
+            queries ->
+                new Snapshot(
+                    now,
+                    queries.stream()
+                        .collect(
+                            Collectors.toMap(query -> query, query -> Answer.failed("refused")))),
+            found);
+
+    assertThat(checks("cart")).contains("pods");
+    assertThat(found.discovery().orElseThrow().problems())
+        .singleElement()
+        .asString()
+        .endsWith("refused");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 2, '', cart cart-b",
+    "2, 1, '', cart-a cart",
+    "1, 1, '', cart-a cart-b",
+    "1, 2, a, cart-a cart"
+  })
+  void oldestNamesake_outsideTestNamespaces_hasThePlainId(
+      int first, int second, String tests, String ids) {
+    rules = load("test-namespaces: [%s]\n".formatted(tests));
+    String created = "kube_deployment_created{namespace='%s',deployment='cart'} %d\n";
+
+    round(
+        0,
+        deployment("a", "cart")
+            + deployment("b", "cart")
+            + created.formatted("a", first)
+            + created.formatted("b", second));
+
+    assertThat(members()).containsExactly(ids.split(" "));
+  }
+
+  @Test
+  void entry_appliesToAllNamesakes_withinTheirOwnNamespaces() {
+    rules = load("  web: { depends-on: { cart: hard } }\n  web-eu: { labels: { team: abroad } }\n");
+
+    round(0, CART + WEB + deployment("eu", "cart") + deployment("eu", "web"));
+
+    assertThat(
+            Stream.of("web-shop", "web-eu")
+                .map(id -> found.component(id).orElseThrow())
+                .map(
+                    one ->
+                        one.dependencies().stream().map(Dependency::on).toList()
+                            + " "
+                            + one.labels().get("team")))
+        .containsExactly("[cart-shop] shop", "[cart-eu] abroad");
+  }
+
+  @Test
+  void primaryAndReplicas_areOneStore_ofTheSizeThatKubernetesWants() {
+    String set =
+        """
+      kube_statefulset_replicas{namespace='shop',statefulset='%1$s'} %2$d
+      up{job='redis',namespace='shop',pod='%1$s-0'} 1
+      redis_instance_info{job='redis',namespace='shop',pod='%1$s-0',redis_mode='standalone'} 1
+      """;
+
+    round(
+        0,
+        set.formatted("redis-master", 1)
+            + set.formatted("redis-replicas", 3)
+            + set.formatted("sessions", 1));
+
+    assertThat(members()).containsExactly("redis-master", "sessions");
+    assertThat(members())
+        .map(id -> found.component(id).orElseThrow().checks().get(0).voters().expected())
+        .containsExactly(4, 1);
+  }
+
+  @Test
+  void job_thatLooksLikeAParameter_staysText() {
+    round(0, CART + ofCart("up{} 1").replace("pods", "x${short_window}"));
+
+    assertThat(found.component("cart").orElseThrow().checks().get(0).queries().get(0).text())
+        .startsWith("up{job=\"x${short_window}\"");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'*'", "pr-.*", "Staging"})
+  void testNamespaces_thatAreNoNames_areRefused(String name) {
+    assertThatThrownBy(() -> load("test-namespaces: [%s]\n".formatted(name)))
+        .hasMessageContaining("like `test-namespaces: [staging, pr-*]`");
+  }
+}
