@@ -14,11 +14,7 @@ parameters:
     default: [kube-node-lease]
     description: namespaces whose workloads are not rated, such as those of test environments
 suppress: { PAN-089: the example clusters of this folder have no families }
-init:
-  kind: platform
-  id: stateful-sets
-  members: kube_statefulset_replicas > 0
-  replaces: kubernetes-workloads/stateful-sets
+init: { kind: platform }
 needs:
   exporter: kube-state-metrics (scraped with honor_labels), through Prometheus
   versions: kube-state-metrics 2.0 to 2.20

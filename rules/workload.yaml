@@ -74,7 +74,8 @@ checks:
     silent: unknown       # kube-state-metrics is down, which says nothing about the pods
     absent: 0
     value: available
-    healthy: enough == 1 && available > 0 || available >= wanted
+    # Half is enough for now: the pods of a dead node take over five minutes to be replaced.
+    healthy: enough == 1 && available > 0 || 2 * available >= wanted
     warning: available > 0 || spare > 0
     combine: worst
     for: 5m               # as in kubernetes-workloads.yaml; failed requests that this explains end the wait

@@ -81,12 +81,9 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
     if (worst.isEmpty()) {
       return "";
     }
-    if (Meaning.of(check) == Meaning.REMOVAL) {
-      return "ago";
-    }
+
     List<String> parts = new ArrayList<>();
-    String name =
-        Signs.isReadiness(check) ? String.join("/", worst.get().identity()) : name(worst.get());
+    String name = name(worst.get());
     boolean isNamed = (fault + " ").contains(" " + name + " ");
     if (voters.size() == 1 ? !isNamed : !worst.get().labels().isEmpty()) {
       parts.add(place(check, name).strip());
@@ -98,6 +95,12 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
 
   /** Returns {@code " on node1"} or {@code " for orders"}; empty if the voters have no names. */
   static String place(Check check, String names) {
+    if (Meaning.of(check) == Meaning.REMOVAL) {
+      return " ago";
+    }
+    if (Signs.isReadiness(check) && names.matches("[^ ]+, [^ ]+")) {
+      return " of " + names.replace(", ", "/");
+    }
     return check.voters().by().isEmpty() || names.isEmpty()
         ? ""
         : (isOfNodes(check) ? " on " : " for ") + names;

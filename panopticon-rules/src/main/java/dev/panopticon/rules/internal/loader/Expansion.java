@@ -298,13 +298,20 @@ final class Expansion {
 
   List<Component> components() {
     return components.values().stream()
-        .map(
-            one ->
-                workloads
-                    .filter(any -> !workloadIds.contains(one.id()))
-                    .map(all -> all.shared().adapt(one))
-                    .orElse(one))
+        .map(one -> workloads.map(all -> adapted(one, all)).orElse(one))
         .toList();
+  }
+
+  /** A mesh or a service graph remembers a service for a day after Kubernetes has removed it. */
+  private Component adapted(Component component, WorkloadComponents found) {
+    if (ids.isMember(component.id()) && found.isAbsent(component.id())) {
+      return Components.withChecks(
+          component.checks().stream()
+              .map(check -> check.isSymptom() ? SharedChecks.whileCalled(check) : check)
+              .toList(),
+          component);
+    }
+    return workloadIds.contains(component.id()) ? component : found.shared().adapt(component);
   }
 
   /** Returns the written components and the members, with their keys. */

@@ -230,6 +230,12 @@ final class WorkloadComponents {
             .anyMatch(one -> one.id().equals(name) || one.longId().equals(name));
   }
 
+  /** Returns whether Kubernetes has removed all workloads of a name. */
+  boolean isAbsent(String name) {
+    return knows(name)
+        && byName.getOrDefault(name, List.of()).stream().allMatch(one -> one.choice().isRemoved());
+  }
+
   Collection<Member> members() {
     return members.values();
   }

@@ -83,10 +83,6 @@ public final class Words {
   /** The label for the namespace of a member, by the label for its name. */
   public static final Map<String, String> MEMBER_NAMESPACES =
       Map.of(
-          "deployment",
-          "namespace",
-          "statefulset",
-          "namespace",
           "dst_deployment",
           "dst_namespace",
           "destination_workload",

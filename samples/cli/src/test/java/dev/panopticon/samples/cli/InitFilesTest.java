@@ -99,8 +99,17 @@ class InitFilesTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({"shop, shop", "shop test, ''"})
   void member_ofAFamilyByNamespace_hasItsOnlyNamespaceAsItsTeam(String namespaces, String team)
-      throws IOException, DraftException {
-    String text = RecordedSite.read("service-later-namespace-in-a-family").draft().text();
+      throws IOException {
+    String text =
+        """
+        panopticon: 1
+        cluster: site
+        components:
+          all:
+            extends: classpath:kubernetes-deployments.yaml
+            stack: [shop, test]
+            each: { labels: { team: namespace } }
+        """;
     Cluster cluster = RuleFiles.load(Files.writeString(folder.resolve("cluster.yaml"), text));
     Answer rows =
         Answer.of(
