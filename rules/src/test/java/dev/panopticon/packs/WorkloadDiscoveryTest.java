@@ -119,6 +119,16 @@ class WorkloadDiscoveryTest {
   }
 
   @Test
+  void ignoredJob_isForgottenWithTheReload() {
+    round(0, CART + ofCart("up{} 0"));
+    rules = load("ignored-jobs: [pods]\n");
+
+    round(1, CART + ofCart("up{} 0"));
+
+    assertThat(checks("cart")).contains("pods").doesNotContain("up");
+  }
+
+  @Test
   void deletedWorkload_staysForAnHour_andItsEntryIsNoError() {
     rules =
         load("  cart: { with: { redis_memory: 0.5 } }\n  web: { depends-on: { cart: hard } }\n");

@@ -87,8 +87,8 @@ final class WorkloadComponents {
     Optional.of(findings.problem()).filter(one -> !one.isEmpty()).ifPresent(problems::add);
     Map<String, LoadedComponent> written = new LinkedHashMap<>(rules.written());
     written.keySet().removeAll(findings.retired());
-    findings
-        .absent()
+    findings.absent().stream()
+        .filter(name -> !workloads.tests().contain(name.namespace()))
         .forEach(
             name ->
                 written.computeIfPresent(

@@ -92,13 +92,14 @@ public record Questions(
       Labels target = sample.labels();
       owners
           .of(target)
-          .filter(any -> !isIgnored.test(target))
           .map(WorkloadName::of)
           .ifPresent(
-              name ->
-                  found
-                      .computeIfAbsent(name, first -> new HashSet<>())
-                      .add(Scrape.of(target, name, isTaken.test(target))));
+              name -> {
+                Set<Scrape> own = found.computeIfAbsent(name, first -> new HashSet<>());
+                if (!isIgnored.test(target)) {
+                  own.add(Scrape.of(target, name, isTaken.test(target)));
+                }
+              });
     }
     return found;
   }
