@@ -174,6 +174,7 @@ record FactSurvey(
     for (Sample sample : found.isPresent() ? found.get() : likelyConnections(jobs)) {
       inventory
           .jobOf(sample.labels())
+          .filter(jobs::contains)
           .filter(job -> !applications.isBackendHealth(sample.labels().metric()))
           .ifPresent(
               job -> up.merge(job, sample.labels().metric(), (a, b) -> a.equals(b) ? a : ""));
