@@ -5,7 +5,7 @@ import { FEW, ordered } from "./groups.js";
 import { impactWord, isDrawn, lineOf } from "./impact.js";
 import { layout } from "./layout.js";
 import { quiet } from "./parts.js";
-import { colour, shape, word } from "./rating.js";
+import { colour, lookOf, shape, word } from "./rating.js";
 import { count } from "./words.js";
 
 const LINE_HEIGHT = 16;
@@ -135,9 +135,9 @@ function box(one, { left, width, middle }, linkTo) {
       ...linkTo(one.id),
       class: `box ${colour(one.rating)}`,
       "data-key": one.id,
-      "aria-label": `${clipped(one.title, 80)}, ${word(one.rating)}`,
+      "aria-label": `${clipped(one.title, 80)}, ${word(lookOf(one))}`,
     },
     content,
-    svg("use", { href: shape(one.rating), x: left + 8, y: middle - 8, width: 16, height: 16 }),
+    svg("use", { href: shape(lookOf(one)), x: left + 8, y: middle - 8, width: 16, height: 16 }),
   );
 }

@@ -2,7 +2,7 @@
 
 import { h, named, clipped } from "./dom.js";
 import { folded, sectionWith } from "./parts.js";
-import { glyph, isHealthy } from "./rating.js";
+import { glyph, isHealthy, isRemoved, word } from "./rating.js";
 import { count, listed } from "./words.js";
 
 /** The number of columns of names. */
@@ -85,8 +85,9 @@ export function names(title, components, status, linkTo, stripOf) {
       status.state === "rated" && !isHealthy(one) && glyph(one.rating),
       h("a", { ...linkTo(one.id), title: clipped(one.title, 200) }, named(one.title)),
       one.maintenance && " (maintenance)",
-      stripOf?.(one),
-      one.traffic && status.state === "rated" && h("p", { class: "traffic" }, one.traffic),
+      isRemoved(one)
+        ? h("p", { class: "traffic" }, word("removed"))
+        : [stripOf?.(one), one.traffic && status.state === "rated" && h("p", { class: "traffic" }, one.traffic)],
     );
   if (status.components.length > MAX_NAMES) {
     return sectionWith(count(status.components.length, "component"), finder, "names", byGroup(status, item));
@@ -97,6 +98,19 @@ export function names(title, components, status, linkTo, stripOf) {
     "names",
     underHeadings(hasHeadings(status) ? ordered(status) : components, status, (members) => h("ul", { class: "names" }, members.map(item))),
   );
+}
+
+function tallyOf(members) {
+  const healthy = members.filter(isHealthy).length;
+  const removed = members.filter(isRemoved).length;
+  return [
+    [members.length - healthy, "not healthy"],
+    [healthy - removed, "healthy"],
+    [removed, word("removed").toLowerCase()],
+  ]
+    .filter(([number]) => number > 0)
+    .map((part) => part.join(" "))
+    .join(", ");
 }
 
 /** Names the members that are not healthy, so that they are in sight while their group is folded. */
@@ -111,9 +125,7 @@ function byGroup(status, item) {
   const all = ordered(status);
   return [...new Set(all.map((one) => one.group))].map((group) => {
     const members = all.filter((one) => one.group === group);
-    const healthy = members.filter(isHealthy).length;
-    const troubled = members.length > healthy ? `${members.length - healthy} not healthy, ` : "";
-    const tally = status.state === "rated" ? `${troubled}${healthy} healthy` : members.length;
+    const tally = status.state === "rated" ? tallyOf(members) : members.length;
     return h(
       "div",
       { class: "group", "data-key": `group:${group}` },

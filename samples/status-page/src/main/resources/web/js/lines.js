@@ -12,6 +12,7 @@ const SCALE_WIDTH = 60; // .lines in details.css leaves the same room for the sc
 const PLOT_SHARE = 0.8;
 const SMALL = { left: SCALE_WIDTH, right: 250, height: 64, steps: 2 };
 const MAX_LINES = 6;
+const KEPT_END = 5;
 const MISSED = 3; // this many missing points or rounds count as a gap
 
 /** Draws the ratings and values of a check on one axis; rounds are `interval` seconds apart. */
@@ -31,7 +32,7 @@ export function lines(history, check, interval, { room = Infinity, height = HEIG
         Date.parse(changedAt) >= stretch(history).from && change(drawn.x(changedAt), area),
         drawn.paths.map((d, index) => svg("path", { class: `line dash-${index}`, d })),
         ends(drawn.all, drawn.y, height).map(({ line, at }) =>
-          svg("text", { x: area.right + 6, y: at }, clipped(nameOf(line), Math.floor((width - area.right) / 7.5))),
+          svg("text", { x: area.right + 6, y: at }, shortened(nameOf(line), Math.floor((width - area.right) / 7.5))),
         ),
       ),
     axis(stretch(history)),
@@ -42,6 +43,14 @@ export function lines(history, check, interval, { room = Infinity, height = HEIG
 /** A check of a whole component has one voter, whose name would suggest the whole cluster. */
 function nameOf({ name }) {
   return name === "cluster" ? "overall" : name;
+}
+
+/** Keeps the end of a name, because the pods of a workload differ only there. */
+function shortened(name, most) {
+  const letters = [...name];
+  if (letters.length <= most) return clipped(name, most);
+  const start = letters.slice(0, Math.max(0, most - KEPT_END - 1));
+  return clipped([...start, "…", ...letters.slice(-KEPT_END)].join(""), most);
 }
 
 /** Marks the time of a change. Its label is on the side that has more room. */

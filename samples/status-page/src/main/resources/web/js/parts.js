@@ -2,7 +2,7 @@
 
 import { addressOf } from "./address.js";
 import { h, hidden, named, outward, prose } from "./dom.js";
-import { coloured, glyph, voteOf, worstFirst } from "./rating.js";
+import { coloured, glyph, lookOf, voteOf, worstFirst } from "./rating.js";
 import { inLocalTime, moment, time } from "./time.js";
 import { capital } from "./words.js";
 
@@ -60,11 +60,11 @@ export function folded(summary, ...content) {
 }
 
 /** A row of shape, name and text, which is one link: to the component unless `href` is given. */
-export function row({ id, title, rating }, text, { href = addressOf(id), end } = {}) {
+export function row({ id, title, rating, removed }, text, { href = addressOf(id), end } = {}) {
   return h(
     "li",
     { "data-key": id },
-    glyph(rating),
+    glyph(lookOf({ rating, removed })),
     h("a", { class: "name", href }, named(title)),
     h("span", { class: "text" }, text),
     end,

@@ -9,6 +9,7 @@ const WORDS = {
   unknown: "Unknown",
   unseen: "No data",
   silent: "No answer",
+  removed: "Removed or scaled to zero",
 };
 const ORDER = ["healthy", "warning", "unknown", "critical"];
 
@@ -31,6 +32,26 @@ export function isHealthy(part) {
   return part.rating === "healthy";
 }
 
+/**
+ * Tells whether a workload is gone, and that is no fault. It must not look like a working service.
+ *
+ * @param {{ rating: string, removed?: boolean }} part
+ * @returns {boolean}
+ */
+export function isRemoved(part) {
+  return part.removed === true && isHealthy(part);
+}
+
+/**
+ * Returns what decides the shape and the word of a part: its rating, or "removed".
+ *
+ * @param {{ rating: string, removed?: boolean }} part
+ * @returns {string}
+ */
+export function lookOf(part) {
+  return isRemoved(part) ? "removed" : part.rating;
+}
+
 /** Returns a copy of a list of rated parts, sorted with the worst first. */
 export function worstFirst(parts) {
   return [...parts].sort(
@@ -40,7 +61,7 @@ export function worstFirst(parts) {
 
 /** The reference to the shape of a rating. */
 export function shape(rating) {
-  return rating === "silent" ? "#silent" : `#${colour(rating)}`;
+  return ["silent", "removed"].includes(rating) ? `#${rating}` : `#${colour(rating)}`;
 }
 
 /** The shape of a rating, so that colour is not the only cue. A label of null hides it from screen readers. */

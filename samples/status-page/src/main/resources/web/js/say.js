@@ -2,7 +2,7 @@
 
 import { announce, h, outward, prose, redraw } from "./dom.js";
 import { serverTime } from "./live.js";
-import { colour, coloured, glyph } from "./rating.js";
+import { colour, coloured, glyph, lookOf } from "./rating.js";
 import { since } from "./time.js";
 
 const COPIED_MILLIS = 3000;
@@ -10,11 +10,11 @@ const COPIED_MILLIS = 3000;
 let copied = null; // { id, text, outcome }
 
 /** Returns the first sentence with all that belongs to it. Only the headline is required; `detail` may be elements. */
-export function say({ rating, headline, state, detail, more, aside }) {
+export function say({ rating, removed, headline, state, detail, more, aside }) {
   return h(
     "div",
     { class: "say", "data-key": "say", "data-rating": rating && colour(rating) },
-    rating && glyph(rating),
+    rating && glyph(lookOf({ rating, removed })),
     h(
       "div",
       { class: "words" },

@@ -12,7 +12,7 @@ import { chart, hasLimit } from "../lines.js";
 import { serverTime, titleOf } from "../live.js";
 import { answered, columns, further, quiet, row, rows, section, sectionWith, votes } from "../parts.js";
 import { CHART_PERIODS, chooser, chosen } from "../periods.js";
-import { glyph, isHealthy, word, worstFirst } from "../rating.js";
+import { glyph, isHealthy, isRemoved, word, worstFirst } from "../rating.js";
 import { relations } from "../relations.js";
 import { firstStep, say, stateOf } from "../say.js";
 import { axis, period, stretch, strip } from "../strip.js";
@@ -41,6 +41,7 @@ export default {
       ...component,
       ...lastKnown(component, status),
       state: stateOf(component),
+      ...(isRemoved(component) && { state: null, detail: "This raises no alarm unless something still needs it." }),
       more: controls(
         "component",
         component,
@@ -55,8 +56,7 @@ export default {
     columns(
       [blame(component), history(past, place), checks(component, pasts, status)],
       [
-        availability(months),
-        relations(component),
+        !isRemoved(component) && [availability(months), relations(component)],
         links(component),
         component.description && section("About", "about", quiet(prose(component.description))),
       ],

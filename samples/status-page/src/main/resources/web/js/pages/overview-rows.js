@@ -4,7 +4,7 @@ import { care, controls } from "../acknowledge.js";
 import { clipped, h, named, prose } from "../dom.js";
 import { FEW, hasHeadings, ordered, underHeadings } from "../groups.js";
 import { firstRows, folded, quiet, row, rows, section, sectionWith } from "../parts.js";
-import { glyph, isHealthy, voteOf, word, worstFirst } from "../rating.js";
+import { glyph, isHealthy, isRemoved, voteOf, word, worstFirst } from "../rating.js";
 import { stateOf } from "../say.js";
 import { moment } from "../time.js";
 import { count } from "../words.js";
@@ -131,7 +131,7 @@ function plainRows(components) {
 }
 
 function withStrip(component, content, cells) {
-  return row(component, content, { end: [h("span", { class: "history" }, component.strip()), cells] });
+  return row(component, content, { end: [h("span", { class: "history" }, !isRemoved(component) && component.strip()), cells] });
 }
 
 function text(component) {

@@ -7,7 +7,7 @@ import { clipped, h, named, prose } from "../dom.js";
 import { COLUMNS, inColumns, ordered } from "../groups.js";
 import { serverTime, titleOf } from "../live.js";
 import { racks } from "../nodes.js";
-import { colour, glyph, isHealthy, worstFirst } from "../rating.js";
+import { colour, glyph, isHealthy, isRemoved, worstFirst } from "../rating.js";
 import { stateOf } from "../say.js";
 import { age, clock } from "../time.js";
 import { count, listed } from "../words.js";
@@ -39,7 +39,7 @@ export default {
     h(
       "div",
       { class: "groups" },
-      inColumns(cut(ordered(status), COLUMNS * MAX_ROWS), status, MAX_ROWS).map(column),
+      inColumns(cut(present(ordered(status)), COLUMNS * MAX_ROWS), status, MAX_ROWS).map(column),
     ),
     racks(status.nodes, (zones) => (WIDTH + GAP) / zones - GAP),
   ],
@@ -51,10 +51,14 @@ function notice([first, ...others]) {
   return first && h("div", { class: "alarm unknown", "data-key": "notice" }, h("p", {}, prose(first + more)));
 }
 
+function present(components) {
+  return components.filter((one) => !isRemoved(one));
+}
+
 function tally({ components, nodes }) {
   const share = (all, noun) =>
     `${all.filter((one) => isHealthy(one) && !one.lost).length} of ${count(all.length, noun)}`;
-  return `${share(components, "component")}${nodes.length > 0 ? ` and ${share(nodes, "node")}` : ""} are healthy.`;
+  return `${share(present(components), "component")}${nodes.length > 0 ? ` and ${share(nodes, "node")}` : ""} are healthy.`;
 }
 
 function panels(status) {

@@ -60,6 +60,7 @@ final class ComponentRows {
         .with("service", status.service().word())
         .with("recovering", status.isRecovering())
         .with("blind", ComponentText.isBlind(status))
+        .with("removed", status.isRemoved())
         .with("explainedBy", status.explainedBy())
         .with("because", status.because())
         .with("maintenance", stored.maintenance(id))

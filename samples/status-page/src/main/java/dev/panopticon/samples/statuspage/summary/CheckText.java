@@ -22,11 +22,21 @@ public final class CheckText {
     return number(measured)
         .map(number -> title(status) + ": " + number)
         .or(() -> ofOnlyVoter(measured))
+        .or(() -> ofHealthyWorkload(measured))
         .orElseGet(
             () ->
                 title(status)
                     + ": "
                     + measured.summary().replaceFirst(", one more loss is \\w+", ""));
+  }
+
+  /** A workload has one vote, and "1 of 1 healthy" would be read as the number of its pods. */
+  private static Optional<String> ofHealthyWorkload(CheckStatus status) {
+    boolean countsPods = status.check().unit().filter(unit -> unit.name().equals("pods")).isPresent();
+    return status
+        .votes()
+        .filter(votes -> countsPods && status.rating().isHealthy() && votes.expected() == 1)
+        .map(votes -> title(status) + ": the check passes");
   }
 
   /** A count of votes says nothing if there is only one. */

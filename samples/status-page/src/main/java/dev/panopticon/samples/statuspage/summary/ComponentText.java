@@ -41,6 +41,9 @@ public final class ComponentText {
     if (status.isRecovering()) {
       return title(status) + " is recovering";
     }
+    if (isQuietlyRemoved(status)) {
+      return title(status) + " was removed or scaled to zero";
+    }
     if (isBlind(status)) {
       return title(status) + " can’t be seen";
     }
@@ -69,6 +72,11 @@ public final class ComponentText {
     return isDiscovery(check)
         ? "discovery failed for " + title(status)
         : "a query of " + title(status) + " is rejected";
+  }
+
+  /** Returns whether a workload is gone, and that is no fault. It is healthy, but serves nobody. */
+  public static boolean isQuietlyRemoved(ComponentStatus status) {
+    return status.rating().isHealthy() && status.isRemoved();
   }
 
   /** Returns whether only a failed exporter keeps the component from being rated. */
@@ -138,6 +146,9 @@ public final class ComponentText {
     }
     if (status.isRecovering() && status.rating().isHealthy()) {
       return "Recovering: its fault has ended, but its effects have not yet.";
+    }
+    if (isQuietlyRemoved(status)) {
+      return "Removed or scaled to zero.";
     }
     if (component.group().isPresent()) {
       List<String> members = component.group().get().members();

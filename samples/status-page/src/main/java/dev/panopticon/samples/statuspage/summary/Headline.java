@@ -176,6 +176,7 @@ public record Headline(String verdict, String text) {
     List<ComponentStatus> vital =
         status.components().stream()
             .filter(one -> one.component().atMost().orElse(Rating.CRITICAL) == Rating.CRITICAL)
+            .filter(one -> !ComponentText.isQuietlyRemoved(one))
             .toList();
     Set<String> needed = new HashSet<>();
     for (ComponentStatus one : vital) {

@@ -318,6 +318,7 @@ public final class Summary {
             .thenComparing(ComponentStatus::role)
             .thenComparing(one -> reach.getOrDefault(one.component().id(), 0))
             .reversed()
+            .thenComparing(ComponentText::isQuietlyRemoved)
             .thenComparing(
                 one -> one.rating().isHealthy() ? ComponentText.title(one) : "",
                 String.CASE_INSENSITIVE_ORDER);

@@ -21,7 +21,10 @@ class PodsIT {
       panopticon: 1
       cluster: site
       components:
-        cart: { jobs: cart, voters: 2 }
+        cart:
+          jobs: cart
+          voters: 2
+          checks: { ready: { query: ready, by: [], voters: 1, unit: pods, healthy: value > 0 } }
         machines: { jobs: node, voters: 1 }
       """;
   private static final String SAMPLES =
@@ -29,6 +32,7 @@ class PodsIT {
       up{job="cart",instance="10.244.0.1:80",pod="cart-0"} 1
       up{job="cart",instance="10.244.0.2:80",pod="cart-1"} 0
       up{job="cart",instance="10.244.0.2:81",pod="cart-1"} 0
+      ready 2
       up{job="node",instance="10.0.0.1:9100",pod="node-exporter-x2x4b"} 1
       """;
 
@@ -44,7 +48,28 @@ class PodsIT {
       for (String path : new String[] {"/", "/components/cart/up", "/what-if"}) {
         assertNamesPods(visit.open(path));
       }
+      assertThat(visit.open("/components/cart").at("main")).containsText("ready: the check passes");
       assertThat(visit.open("/wall").at(".verdict")).containsText("1 of 1 node ");
+      visit.assertQuiet();
+    }
+  }
+
+  @Test
+  void removedWorkload_doesNotLookLikeAWorkingOne(Chromium chromium, @TempDir Path temp) throws Exception {
+    String removed =
+        """
+          ads:
+            by: []
+            checks: { removed: { queries: { since_removal: gone }, healthy: since_removal >= 0 } }
+        """;
+    Path rules = Files.writeString(temp.resolve("site.yaml"), RULES + removed);
+    Path samples = Files.writeString(temp.resolve("site.prom"), SAMPLES + "gone 60\n");
+    try (RunningPage served = LabPage.serve(temp, rules, "--interval=1s", "--samples", samples);
+        Visit visit = chromium.visit(served.origin())) {
+      assertThat(visit.open("/").at("#others li").last()).containsText("Removed or scaled to zero.");
+      assertThat(visit.at("#others li > .glyph use").last()).hasAttribute("href", "#removed");
+      assertThat(visit.open("/components/ads").at("h1")).hasText("ads was removed or scaled to zero");
+      assertThat(visit.open("/wall").at(".verdict")).containsText("1 of 2 components");
       visit.assertQuiet();
     }
   }
