@@ -120,10 +120,22 @@ function failing(members) {
   return all.length > 0 && h("span", { class: "failing" }, " ", glyph(all[0].rating), named(listed(titles, 3)));
 }
 
+/**
+ * Returns the groups of ordered components: first those with a fault, and then the others by name.
+ *
+ * @param {{ group: string, rating: string }[]} components
+ * @returns {string[]}
+ */
+export function groupsOf(components) {
+  const troubled = components.filter((one) => !isHealthy(one)).map((one) => one.group);
+  const all = components.map((one) => one.group).sort((one, other) => one.localeCompare(other));
+  return [...new Set([...troubled, ...all])];
+}
+
 /** A line for each group, which unfolds to all its names. Both have the worst first. */
 function byGroup(status, item) {
   const all = ordered(status);
-  return [...new Set(all.map((one) => one.group))].map((group) => {
+  return groupsOf(all).map((group) => {
     const members = all.filter((one) => one.group === group);
     const tally = status.state === "rated" ? tallyOf(members) : members.length;
     return h(

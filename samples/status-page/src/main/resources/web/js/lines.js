@@ -49,7 +49,8 @@ function nameOf({ name }) {
 function shortened(name, most) {
   const letters = [...name];
   if (letters.length <= most) return clipped(name, most);
-  const start = letters.slice(0, Math.max(0, most - KEPT_END - 1));
+  // The ellipsis is wider than a letter.
+  const start = letters.slice(0, Math.max(0, most - KEPT_END - 3));
   return clipped([...start, "…", ...letters.slice(-KEPT_END)].join(""), most);
 }
 
@@ -209,7 +210,8 @@ function ends(all, y, height) {
   }));
   placed.sort((one, other) => one.at - other.at);
   for (let i = 1; i < placed.length; i++) placed[i].at = Math.max(placed[i].at, placed[i - 1].at + 15);
-  const over = placed.at(-1).at - (height - 2);
-  if (over > 0) placed.forEach((one) => (one.at -= over));
+  for (let i = placed.length - 1; i >= 0; i--) {
+    placed[i].at = Math.min(placed[i].at, height - 2 - 15 * (placed.length - 1 - i));
+  }
   return placed;
 }

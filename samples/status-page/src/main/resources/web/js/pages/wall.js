@@ -4,7 +4,7 @@ import { care, openFirst } from "../acknowledge.js";
 import { address } from "../address.js";
 import { lastKnownText, was } from "../belief.js";
 import { clipped, h, named, prose } from "../dom.js";
-import { COLUMNS, inColumns, ordered } from "../groups.js";
+import { COLUMNS, groupsOf, inColumns, ordered } from "../groups.js";
 import { serverTime, titleOf } from "../live.js";
 import { racks } from "../nodes.js";
 import { colour, glyph, isHealthy, isRemoved, worstFirst } from "../rating.js";
@@ -39,7 +39,7 @@ export default {
     h(
       "div",
       { class: "groups" },
-      inColumns(cut(present(ordered(status)), COLUMNS * MAX_ROWS), status, MAX_ROWS).map(column),
+      inColumns(cut(entries(status), COLUMNS * MAX_ROWS), status, MAX_ROWS).map(column),
     ),
     racks(status.nodes, (zones) => (WIDTH + GAP) / zones - GAP),
   ],
@@ -49,6 +49,20 @@ export default {
 function notice([first, ...others]) {
   const more = others.length > 0 ? ` (and ${count(others.length, "more notice")})` : "";
   return first && h("div", { class: "alarm unknown", "data-key": "notice" }, h("p", {}, prose(first + more)));
+}
+
+/** If the names have no room and there are many groups, one entry stands for the healthy members of each. */
+function entries(status) {
+  const all = present(ordered(status));
+  const groups = groupsOf(all);
+  if (all.length <= COLUMNS * MAX_ROWS || groups.length <= COLUMNS) return all;
+  const summaries = groups.flatMap((group) => {
+    const members = all.filter((one) => one.group === group);
+    const healthy = members.filter(isHealthy).length;
+    const title = `${group || "Others"}: ${healthy} of ${members.length}`;
+    return healthy > 0 ? [{ group, rating: members[0].rating, title }] : [];
+  });
+  return [...all.filter((one) => !isHealthy(one)), ...summaries];
 }
 
 function present(components) {
@@ -76,7 +90,7 @@ function fault(cause, { order }) {
   const nodes = cause.nodes.length > 1 ? `${listed(cause.nodes, 3)}. ` : "";
   return panel(
     cause,
-    reached.length > 0 ? `Affects ${listed(reached.map(titleOf))}` : cause.detail,
+    reached.length > 0 ? `Affects ${listed(reached.map(titleOf))}` : cause.detail?.replace(`${cause.headline}: `, ""),
     nodes + (care(cause) || "Not acknowledged."),
   );
 }

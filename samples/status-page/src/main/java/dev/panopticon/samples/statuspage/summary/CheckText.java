@@ -1,5 +1,6 @@
 package dev.panopticon.samples.statuspage.summary;
 
+import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
@@ -63,7 +64,18 @@ public final class CheckText {
         title(status)
             + ": "
             + (value.isEmpty() ? "the check fails" : value)
-            + (isNamed ? " on " + voter.displayName() : ""));
+            + place(check, voter));
+  }
+
+  /** An object of Kubernetes is written as {@code namespace/name}. */
+  private static String place(Check check, VoterStatus voter) {
+    List<String> by = check.voters().by();
+    if (by.isEmpty()) {
+      return "";
+    }
+    return by.get(0).equals(Conventions.NAMESPACE_LABEL)
+        ? " in " + String.join("/", voter.identity())
+        : " on " + voter.displayName();
   }
 
   /** Returns the title of a check, or its id. */
@@ -88,7 +100,7 @@ public final class CheckText {
         .map(
             voter ->
                 value(check, voter)
-                    + (check.voters().by().isEmpty() ? "" : " on " + voter.displayName())
+                    + place(check, voter)
                     + (voter.value().getAsDouble() < limit
                         ? ", " + limitText + " needed"
                         : ", the limit is " + limitText));
