@@ -1,11 +1,11 @@
 package dev.panopticon.samples.statuspage.summary;
 
-import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Votes;
+import dev.panopticon.core.text.Conventions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,8 @@ public final class CheckText {
 
   /** A workload has one vote, and "1 of 1 healthy" would be read as the number of its pods. */
   private static Optional<String> ofHealthyWorkload(CheckStatus status) {
-    boolean countsPods = status.check().unit().filter(unit -> unit.name().equals("pods")).isPresent();
+    boolean countsPods =
+        status.check().unit().filter(unit -> unit.name().equals("pods")).isPresent();
     return status
         .votes()
         .filter(votes -> countsPods && status.rating().isHealthy() && votes.expected() == 1)
@@ -61,10 +62,7 @@ public final class CheckText {
     }
     String value = value(check, voter);
     return Optional.of(
-        title(status)
-            + ": "
-            + (value.isEmpty() ? "the check fails" : value)
-            + place(check, voter));
+        title(status) + ": " + (value.isEmpty() ? "the check fails" : value) + place(check, voter));
   }
 
   /** An object of Kubernetes is written as {@code namespace/name}. */

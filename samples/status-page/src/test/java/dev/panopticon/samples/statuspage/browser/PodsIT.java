@@ -55,7 +55,8 @@ class PodsIT {
   }
 
   @Test
-  void removedWorkload_doesNotLookLikeAWorkingOne(Chromium chromium, @TempDir Path temp) throws Exception {
+  void removedWorkload_doesNotLookLikeAWorkingOne(Chromium chromium, @TempDir Path temp)
+      throws Exception {
     String removed =
         """
           ads:
@@ -66,9 +67,11 @@ class PodsIT {
     Path samples = Files.writeString(temp.resolve("site.prom"), SAMPLES + "gone 60\n");
     try (RunningPage served = LabPage.serve(temp, rules, "--interval=1s", "--samples", samples);
         Visit visit = chromium.visit(served.origin())) {
-      assertThat(visit.open("/").at("#others li").last()).containsText("Removed or scaled to zero.");
+      assertThat(visit.open("/").at("#others li").last())
+          .containsText("Removed or scaled to zero.");
       assertThat(visit.at("#others li > .glyph use").last()).hasAttribute("href", "#removed");
-      assertThat(visit.open("/components/ads").at("h1")).hasText("ads was removed or scaled to zero");
+      assertThat(visit.open("/components/ads").at("h1"))
+          .hasText("ads was removed or scaled to zero");
       assertThat(visit.open("/wall").at(".verdict")).containsText("1 of 2 components");
       visit.assertQuiet();
     }

@@ -37,14 +37,18 @@ class StacksIT {
   void manyStacks_showWhichOneFails(Chromium chromium, @TempDir Path temp) throws Exception {
     StringBuilder text = new StringBuilder(RULES);
     for (int i = 0; i < 70; i++) {
-      text.append("  app%d: { stack: team-%d, checks: { c: { query: good, healthy: value == 1 } } }\n".formatted(i, i % 7));
+      text.append(
+          "  app%d: { stack: team-%d, checks: { c: { query: good, healthy: value == 1 } } }\n"
+              .formatted(i, i % 7));
     }
     Path rules = Files.writeString(temp.resolve("site.yaml"), text);
     Path samples = Files.writeString(temp.resolve("site.prom"), "good 1\nbad 0\n");
     try (RunningPage served = LabPage.serve(temp, rules, "--interval=1s", "--samples", samples);
         Visit visit = chromium.visit(served.origin())) {
-      assertThat(visit.open("/").at("#names summary")).containsText(new String[] {"cart and web", "billing", "team-0"});
-      assertThat(visit.open("/wall").at(".groups li.critical")).hasText(new String[] {"cart", "web", "shop: 1 of 3"});
+      assertThat(visit.open("/").at("#names summary"))
+          .containsText(new String[] {"cart and web", "billing", "team-0"});
+      assertThat(visit.open("/wall").at(".groups li.critical"))
+          .hasText(new String[] {"cart", "web", "shop: 1 of 3"});
       assertThat(visit.at(".groups li").last()).hasText("team-6: 10 of 10");
       visit.assertQuiet();
     }
