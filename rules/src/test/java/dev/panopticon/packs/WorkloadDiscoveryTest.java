@@ -129,6 +129,57 @@ class WorkloadDiscoveryTest {
   }
 
   @Test
+  void workload_withTwoKnownCounters_isRatedByBoth() {
+    rules =
+        load(
+            "  rpcs: { extends: [classpath:service.yaml, classpath:workload.yaml], with: { service_requests: rpc_total } }\n");
+
+    round(
+        0,
+        CART
+            + ofCart("up{} 1")
+            + ofCart("till_total{code='200'} 1")
+            + ofCart("rpc_total{code='200'} 1"));
+
+    assertThat(checks("cart")).contains("requests", "rpcs-requests");
+  }
+
+  @Test
+  void startWithoutKubeStateMetrics_ratesScrapedPods_untilItAnswers() {
+    String pods = ofCart("up{} 1") + ofCart("till_total{code='200'} 1");
+    round(0, pods);
+    assertThat(checks("cart")).contains("requests");
+    assertThat(found.discovery().orElseThrow().problems()).hasSize(1);
+
+    round(1, WEB + pods);
+
+    assertThat(members()).containsExactly("web");
+  }
+
+  @Test
+  void dependency_neverLeadsIntoAnotherEnvironment() {
+    rules = load("  web: { depends-on: { cart: hard, ledger: hard } }\n");
+
+    round(
+        0, WEB + deployment("eu", "cart") + deployment("eu", "web") + deployment("bank", "ledger"));
+
+    assertThat(found.component("web-shop").orElseThrow().dependencies())
+        .map(Dependency::on)
+        .containsExactly("ledger");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"orders-db, all", "jenkins, tools"})
+  void statefulSet_withoutMetricsOrNeighbours_isSharedIfNamedLikeAStore(String name, String stack) {
+    round(
+        0,
+        "kube_statefulset_replicas{job='state',namespace='tools',statefulset='%s'} 1\n"
+            .formatted(name));
+
+    assertThat(found.component(name).orElseThrow().stacks()).containsExactly(stack);
+  }
+
+  @Test
   void deletedWorkload_staysForAnHour_andItsEntryIsNoError() {
     rules =
         load("  cart: { with: { redis_memory: 0.5 } }\n  web: { depends-on: { cart: hard } }\n");

@@ -2,6 +2,7 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.evidence.CheckClauses;
+import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.ProbeSteps;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
@@ -223,7 +224,8 @@ final class ComponentFaults {
           ? "First: read the log of the exporter, and start it if it has stopped."
           : "First: read the error of the scrape on the targets page of Prometheus.";
     }
-    if (checks.stream().anyMatch(CheckStatus::isRejected)) {
+    if (checks.stream()
+        .anyMatch(one -> one.isRejected() && Meaning.of(one.check()) != Meaning.WORKLOAD_LIST)) {
       return "First: correct the query in the rule file.";
     }
     if (liveness.isPresent() && checks.stream().noneMatch(check -> rank(check) == 0)) {

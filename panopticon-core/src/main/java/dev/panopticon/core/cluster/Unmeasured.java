@@ -189,7 +189,8 @@ final class Unmeasured {
     boolean isScrapedWorkload =
         component.component().isServiceOfStack()
             && checks.stream().anyMatch(Signs::isReadiness)
-            && checks.stream().anyMatch(Check::isUp);
+            && component.checks().stream()
+                .anyMatch(one -> one.check().isUp() && Signs.votes(one).healthy() > 0);
     return (isAnyRequired(deciding) || isScrapedWorkload)
         && deciding.stream().allMatch(this::isHealthyWithoutData);
   }

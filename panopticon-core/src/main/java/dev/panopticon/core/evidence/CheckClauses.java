@@ -54,6 +54,9 @@ public final class CheckClauses {
       return noAnswer(check);
     }
     Votes votes = Signs.votes(check);
+    if (Meaning.of(check.check()) == Meaning.WORKLOAD_LIST && votes.usable() == 0) {
+      return "no workload is listed, so kube-state-metrics is probably down";
+    }
     boolean isExact = check.check().combination() instanceof Combination.Exactly;
     List<VoterStatus> bad = voters(check, vote -> vote != Vote.HEALTHY && vote != Vote.SILENT);
     if (isExact ? !Signs.provesFault(check) : votes.usable() == votes.healthy()) {

@@ -9,6 +9,7 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
@@ -200,8 +201,20 @@ final class TrackerStep {
         && cluster
             .discovery()
             .filter(found -> !found.problems().isEmpty())
-            .filter(found -> found.members().values().stream().anyMatch(List::isEmpty))
+            .filter(
+                found ->
+                    found.members().entrySet().stream()
+                        .anyMatch(
+                            family ->
+                                family.getValue().isEmpty() || listsWorkloads(family.getKey())))
             .isPresent();
+  }
+
+  /** Without kube-state-metrics, only the workloads that are scraped are found. */
+  private boolean listsWorkloads(String family) {
+    return cluster.component(family).stream()
+        .flatMap(one -> one.checks().stream())
+        .anyMatch(check -> Meaning.of(check) == Meaning.WORKLOAD_LIST);
   }
 
   private void keep(Subject subject, Tracked tracked) {

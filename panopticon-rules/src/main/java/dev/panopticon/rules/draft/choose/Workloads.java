@@ -15,7 +15,6 @@ import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,8 +57,6 @@ final class Workloads {
   private Draft join(Draft draft) {
     List<Part> parts = draft.parts();
 
-    Set<Workload> found = new HashSet<>();
-
     List<Part> changed = new ArrayList<>();
     for (Part part : parts) {
       List<Target> targets = site.targets(part.jobs());
@@ -68,10 +65,7 @@ final class Workloads {
       String name = workload.name();
       List<Workload> all = deployments(name);
       Part own = withoutNodeCount(withoutReplacedChecks(part));
-      if (all.contains(workload)
-          && part.size().scales()
-          && canJoin(part, "deployments")
-          && found.add(workload)) {
+      if (all.contains(workload) && part.size().scales() && canJoin(part, "deployments")) {
 
         own = withDeployment(part, workload);
         if (all.size() > 1) {

@@ -57,7 +57,7 @@ final class Counterparts {
       if (counterpart.isPresent()) {
         counterparts.put(component.id(), counterpart.get());
         ids.put(component.id(), counterpart.get().id());
-      } else if (file.followsWorkloads() && draft.follows(component)) {
+      } else if (isFollowed(component)) {
         followed.add(component);
         ids.put(component.id(), component.id());
       } else if (!isDisabled(component)) {
@@ -66,6 +66,13 @@ final class Counterparts {
         ids.put(component.id(), id);
       }
     }
+  }
+
+  /** While kube-state-metrics does not answer, any pod may belong to a workload. */
+  private boolean isFollowed(Part part) {
+    return file.followsWorkloads()
+        && (draft.follows(part)
+            || (draft.following().isEmpty() && draft.site().arePods(part.jobs())));
   }
 
   private boolean isLeftOut(Part component) {

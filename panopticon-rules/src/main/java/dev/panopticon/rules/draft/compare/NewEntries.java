@@ -1,7 +1,5 @@
 package dev.panopticon.rules.draft.compare;
 
-import dev.panopticon.core.check.Check;
-import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.rules.draft.pack.Ids;
 import dev.panopticon.rules.draft.part.Draft;
@@ -56,15 +54,6 @@ record NewEntries(Draft draft, WrittenFile file, Counterparts counterparts) {
                 one ->
                     following.member(one, file.cluster()).isPresent()
                         && !following.isRated(one, file.cluster(), draft.site()))
-            // A second counter would not be chosen over the one that a workload is rated by
-            // already.
-            .filter(
-                one ->
-                    one.kind() == Kind.STORE
-                        || following.member(one, file.cluster()).stream()
-                            .flatMap(member -> member.checks().stream())
-                            .noneMatch(
-                                check -> check.id().equals("requests") && readsAny(check, one)))
             .map(Part::job)
             .toList();
     return Templates.of(draft).templates().stream()
@@ -72,15 +61,6 @@ record NewEntries(Draft draft, WrittenFile file, Counterparts counterparts) {
             one ->
                 !Collections.disjoint(one.jobs(), unrated) && !file.cluster().isDisabled(one.id()))
         .map(one -> one.withId(Ids.free(one.id(), file.ids())));
-  }
-
-  private boolean readsAny(Check check, Part part) {
-    return draft.site().applications().counters(part.job()).stream()
-        .filter(one -> one.count() > 0)
-        .anyMatch(
-            one ->
-                check.queries().stream()
-                    .anyMatch(query -> query.text().contains(one.metric().name())));
   }
 
   List<String> text(Part part) {

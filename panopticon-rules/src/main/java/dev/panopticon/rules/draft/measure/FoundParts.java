@@ -6,7 +6,6 @@ import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.evidence.Position;
 import dev.panopticon.rules.draft.part.Draft;
 import dev.panopticon.rules.draft.part.Edge;
 import dev.panopticon.rules.draft.part.Following;
@@ -64,11 +63,6 @@ public final class FoundParts {
         edges.remove(other.id());
       }
     }
-    List<String> stacks = part.links().stacks();
-    boolean isShared =
-        part.kind() == Kind.STORE
-            && (stacks.size() > 1 || stacks.contains(Position.ALL))
-            && !member.stacks().contains(Position.ALL);
-    return new Links(isShared ? stacks : List.of(), proxies, edges, Optional.empty());
+    return new Links(List.of(), proxies, edges, Optional.empty());
   }
 }

@@ -11,6 +11,7 @@ import dev.panopticon.rules.internal.workload.WorkloadName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The parts that are left to discovery, because they are Kubernetes workloads. The file has {@link
@@ -52,11 +53,21 @@ public record Following(Map<String, WorkloadName> workloads, Map<String, Links> 
                 id ->
                     part.packs().get(0).checks().contains(id)
                         && !List.of("up", "restarts", "callers").contains(id))
-        && part.counter().stream()
+        && counters(part, site)
             .allMatch(
-                told ->
+                metric ->
                     checks.stream()
                         .flatMap(check -> check.queries().stream())
-                        .anyMatch(query -> query.text().contains(told.metric().name())));
+                        .anyMatch(query -> query.text().contains(metric)));
+  }
+
+  /** Returns the counters that the packs of a part are told. */
+  private static Stream<String> counters(Part part, Site site) {
+    Value second = part.settings().parameters().get("second_requests");
+    return Stream.concat(
+            part.counter().stream(),
+            site.applications().counters(part.job()).stream()
+                .filter(one -> Value.text(one.requests()).equals(second)))
+        .map(one -> one.metric().name());
   }
 }

@@ -27,7 +27,7 @@ public final class Split {
   }
 
   /**
-   * Splits jobs further by workload, namespace and probed port.
+   * Splits jobs further by workload, namespace, container and probed port.
    *
    * @param independent for each job, the selectors of the stores whose servers do not copy each
    *     other
@@ -36,6 +36,7 @@ public final class Split {
       Scrapes scrapes, List<Target> targets, Map<Job, Set<String>> independent) {
     List<Target> split = WorkloadParts.of(scrapes, targets, independent);
     split = SharedJobs.namedApart(SharedJobs.splitEach(split, SharedJobs::byNamespace));
+    split = SharedJobs.splitEach(split, new SidecarStores(scrapes)::split);
     split = ProbedPorts.split(scrapes.catalogue().packs(), split, scrapes::systems);
     return JobParts.withoutSidecars(scrapes.jobsWithSidecars(), split);
   }

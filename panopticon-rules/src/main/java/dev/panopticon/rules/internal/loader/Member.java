@@ -166,7 +166,7 @@ record Member(Optional<LoadedComponent> loaded, String problem, Map<String, Writ
         checks);
   }
 
-  private static LoadedCheck renamed(LoadedCheck loaded, String id) {
+  static LoadedCheck renamed(LoadedCheck loaded, String id) {
     Check check = loaded.check();
     return new LoadedCheck(
         Check.builder(id, check.question(), check.voters(), check.bands())

@@ -1,9 +1,11 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.text.Conventions;
 import dev.panopticon.rules.internal.workload.FoundWorkload;
 import dev.panopticon.rules.internal.workload.Scrape;
+import dev.panopticon.rules.internal.workload.Sign;
 import dev.panopticon.rules.internal.workload.WorkloadName;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
  * How one workload is rated.
  *
  * @param template the id of its template
+ * @param further the ids of the templates for its other counters
  * @param workloads its deployments and stateful sets
  * @param job the job of its targets, or an empty string if it has none
  * @param where the labels that select its targets within the job
@@ -33,6 +36,7 @@ import java.util.stream.Stream;
 record WorkloadChoice(
     WorkloadName name,
     String template,
+    List<String> further,
     FoundWorkload.State state,
     Set<Workload> workloads,
     String job,
@@ -43,7 +47,8 @@ record WorkloadChoice(
   private static final FoundWorkload.Metrics NO_METRICS =
       new FoundWorkload.Metrics(Set.of(), Set.of());
 
-  private record Candidate(Scrape scrape, WorkloadTemplate template, long counters) {}
+  private record Candidate(
+      Scrape scrape, WorkloadTemplate template, List<String> further, long counters) {}
 
   /**
    * Returns a choice for each workload that a template fits, and that no written component rates.
@@ -106,6 +111,7 @@ record WorkloadChoice(
                                 new Candidate(
                                     scrape,
                                     template,
+                                    furtherTemplates(found, metrics, template, rules),
                                     WorkloadTemplate.count(
                                         template.counters(), metrics.recent())))));
     return candidates.stream()
@@ -123,11 +129,33 @@ record WorkloadChoice(
         .reduce(BinaryOperator.maxBy(WorkloadTemplate.byFit(metrics)));
   }
 
+  private static List<String> furtherTemplates(
+      FoundWorkload found,
+      FoundWorkload.Metrics metrics,
+      WorkloadTemplate main,
+      WorkloadRules rules) {
+    List<Sign> read = new ArrayList<>(main.counters());
+    List<String> ids = new ArrayList<>();
+    for (WorkloadTemplate other : rules.templates()) {
+      List<Sign> unread =
+          other.counters().stream()
+              .filter(
+                  sign ->
+                      metrics.recent().contains(sign) && !WorkloadTemplate.shareMetric(sign, read))
+              .toList();
+      if (main.kind() == Kind.SERVICE && other.fits(found.name(), metrics) && read.addAll(unread)) {
+        ids.add(other.id());
+      }
+    }
+    return ids;
+  }
+
   private static WorkloadChoice unscraped(FoundWorkload found, WorkloadTemplate template) {
     WorkloadName name = found.name();
     return new WorkloadChoice(
         name,
         template.id(),
+        List.of(),
         found.state(),
         found.wanted().keySet(),
         "",
@@ -157,6 +185,7 @@ record WorkloadChoice(
     return new WorkloadChoice(
         found.name(),
         best.template.id(),
+        best.further,
         found.state(),
         found.wanted().keySet(),
         scrape.job(),
@@ -185,6 +214,7 @@ record WorkloadChoice(
     return new WorkloadChoice(
         name,
         template,
+        further,
         state,
         Stream.concat(workloads.stream(), other.workloads.stream()).collect(Collectors.toSet()),
         job,

@@ -136,16 +136,18 @@ final class WorkloadComponents {
                             .computeIfAbsent(proxy.id(), first -> new LinkedHashMap<>())
                             .put(id, Impact.soft()));
             return withEdges(
-                one,
-                member.choice().name().namespace(),
-                member.placement().edges(),
-                written.keySet());
+                one, member.choice().name(), member.placement().edges(), written.keySet());
           });
     }
     written.forEach(
         (id, one) ->
             components.put(
-                id, withEdges(one, "", backends.getOrDefault(id, Map.of()), written.keySet())));
+                id,
+                withEdges(
+                    one,
+                    new WorkloadName("", id),
+                    backends.getOrDefault(id, Map.of()),
+                    written.keySet())));
   }
 
   /**
@@ -153,12 +155,12 @@ final class WorkloadComponents {
    * same namespace first.
    */
   private LoadedComponent withEdges(
-      LoadedComponent loaded, String namespace, Map<String, Impact> found, Set<String> written) {
+      LoadedComponent loaded, WorkloadName name, Map<String, Impact> found, Set<String> written) {
     Component component = loaded.component();
     Map<String, Impact> edges = new LinkedHashMap<>();
     for (Dependency edge : component.dependencies()) {
       List<String> ids =
-          written.contains(edge.on()) ? List.of(edge.on()) : resolve(edge.on(), namespace);
+          written.contains(edge.on()) ? List.of(edge.on()) : resolve(edge.on(), name);
       ids.forEach(
           id ->
               edges.putIfAbsent(
@@ -179,8 +181,22 @@ final class WorkloadComponents {
             .build());
   }
 
-  private List<String> resolve(String name, String namespace) {
-    List<WorkloadMember> all = byName.getOrDefault(name, List.of());
+  /** A namespace that has its own namesake of the dependent is another environment. */
+  private List<String> resolve(String name, WorkloadName dependent) {
+    String namespace = dependent.namespace();
+    List<WorkloadMember> all = new ArrayList<>(byName.getOrDefault(name, List.of()));
+    all.removeIf(
+        one -> {
+          WorkloadName other = one.choice().name();
+          return !namespace.isEmpty()
+              && !other.namespace().equals(namespace)
+              && !other.longId().equals(name)
+              && byName
+                  .getOrDefault(
+                      new WorkloadName(other.namespace(), dependent.name()).longId(), List.of())
+                  .stream()
+                  .anyMatch(namesake -> !namesake.choice().isRemoved());
+        });
     return Stream.<Predicate<WorkloadMember>>of(
             one -> one.choice().name().namespace().equals(namespace) && !one.choice().isRemoved(),
             one -> one.id().equals(name),
@@ -188,7 +204,7 @@ final class WorkloadComponents {
         .map(test -> all.stream().filter(test).map(WorkloadMember::id).toList())
         .filter(ids -> !ids.isEmpty())
         .findFirst()
-        .orElse(List.of(name));
+        .orElse(byName.containsKey(name) ? List.of() : List.of(name));
   }
 
   private boolean hasCheck(WorkloadName name, String id) {

@@ -7,6 +7,7 @@ import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
@@ -14,6 +15,7 @@ import dev.panopticon.rules.internal.workload.WorkloadName;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Problems;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,48 +50,59 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
         (written, problems) -> {
           WorkloadTemplate template = rules.workloads().orElseThrow().template(choice);
           MemberReader reader = rules.reader();
-          Optional<LoadedComponent> addition = Optional.ofNullable(rules.written().get(id));
-          ComponentSource source =
-              reader
-                  .changes()
-                  .applyWhatFits(id, names(), withFindings(template, problems), problems);
-          if (addition.isPresent()) {
-            Mapping keys =
-                addition
-                    .get()
-                    .source()
-                    .map()
-                    .without("checks")
-                    .without(WhereReader.KEY)
-                    .without("parameters");
-            source = source.withMap(source.map().overriddenBy(keys));
+          LoadedComponent loaded = readWith(template, rules, written, problems);
+          List<LoadedCheck> added = new ArrayList<>();
+          for (String other : choice.further()) {
+            readWith(rules.workloads().orElseThrow().template(other), rules, written, problems)
+                .checks()
+                .stream()
+                .filter(one -> one.guard().isPresent() && one.check().voters().by().isEmpty())
+                .forEach(one -> added.add(Member.renamed(one, other + "-" + one.check().id())));
           }
-          boolean hasOwnValues =
-              choice.size() > 0 || names().stream().anyMatch(reader.changes()::isChanged);
-          ParameterScope scope =
-              hasOwnValues
-                  ? reader.parameters().ofChanged(source, problems)
-                  : template.loaded().parameters();
-          LoadedComponent loaded =
-              reader.read(
-                  withoutChecks(source, template),
-                  filled(scope, template),
-                  new Dependencies(problems),
-                  written,
-                  problems);
+          Optional.ofNullable(rules.written().get(id))
+              .filter(any -> !choice.isRemoved())
+              .ifPresent(own -> added.addAll(own.checks()));
           Map<String, LoadedComponent> around = new HashMap<>(rules.written());
-          around.put(id, withAddition(loaded, addition));
+          around.put(id, withChecks(loaded, added));
           new BackendChecks(
                   around,
                   reader.defaults(),
                   new Dependencies(problems),
-                  reader.context(scope, written, problems))
+                  reader.context(loaded.parameters(), written, problems))
               .addTo(id, rules.disabled());
           return finished(
               Objects.requireNonNull(around.get(id)),
               template,
               rules.workloads().orElseThrow().tests());
         });
+  }
+
+  private LoadedComponent readWith(
+      WorkloadTemplate template,
+      FamilyRules rules,
+      Map<String, WrittenQuery> written,
+      Problems problems) {
+    MemberReader reader = rules.reader();
+    ComponentSource source =
+        reader.changes().applyWhatFits(id, names(), withFindings(template, problems), problems);
+    LoadedComponent addition = rules.written().get(id);
+    if (addition != null) {
+      Mapping keys =
+          addition.source().map().without("checks").without(WhereReader.KEY).without("parameters");
+      source = source.withMap(source.map().overriddenBy(keys));
+    }
+    boolean hasOwnValues =
+        choice.size() > 0 || names().stream().anyMatch(reader.changes()::isChanged);
+    ParameterScope scope =
+        hasOwnValues
+            ? reader.parameters().ofChanged(source, problems)
+            : template.loaded().parameters();
+    return reader.read(
+        withoutChecks(source, template),
+        filled(scope, template),
+        new Dependencies(problems),
+        written,
+        problems);
   }
 
   /** Adds what discovery has found, unless the template says otherwise. */
@@ -211,10 +224,9 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
     };
   }
 
-  private LoadedComponent withAddition(LoadedComponent loaded, Optional<LoadedComponent> addition) {
+  private static LoadedComponent withChecks(LoadedComponent loaded, List<LoadedCheck> added) {
     Map<String, LoadedCheck> checks = new LinkedHashMap<>();
-    Stream.concat(Stream.of(loaded), addition.filter(any -> !choice.isRemoved()).stream())
-        .flatMap(one -> one.checks().stream())
+    Stream.concat(loaded.checks().stream(), added.stream())
         .forEach(one -> checks.put(one.check().id(), one));
     return new LoadedComponent(
         Components.withChecks(

@@ -84,7 +84,8 @@ final class WorkloadPlaces {
     WorkloadName name = choice.name();
     Kind kind = kind(choice);
     boolean isShared =
-        (kind == Kind.STORE || kind == Kind.UNKNOWN)
+        (kind == Kind.STORE
+                || (kind == Kind.UNKNOWN && Words.STORE_NAMES.matcher(name.name()).find()))
             && !stacks.contains(name.namespace())
             && !workloads.tests().contain(name.namespace());
     return new Placement(

@@ -153,10 +153,11 @@ record WorkloadRules(
   }
 
   WorkloadTemplate template(WorkloadChoice choice) {
-    return templates.stream()
-        .filter(one -> one.id().equals(choice.template()))
-        .findFirst()
-        .orElseThrow();
+    return template(choice.template());
+  }
+
+  WorkloadTemplate template(String id) {
+    return templates.stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
   }
 
   /** Returns the ids of the written components that rate the pods of a workload. */

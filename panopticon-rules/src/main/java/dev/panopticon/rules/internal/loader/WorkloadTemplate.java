@@ -113,11 +113,14 @@ record WorkloadTemplate(
     return templates;
   }
 
-  private static boolean shareMetric(Sign sign, List<Sign> others) {
-    String start = sign.selectors().get(0).replaceFirst("\\{.*", "{");
-    return others.stream()
-        .flatMap(one -> one.selectors().stream())
-        .anyMatch(one -> one.startsWith(start));
+  static boolean shareMetric(Sign sign, List<Sign> others) {
+    return sign.selectors().stream()
+        .map(one -> one.replaceFirst("\\{.*", "{"))
+        .anyMatch(
+            start ->
+                others.stream()
+                    .flatMap(one -> one.selectors().stream())
+                    .anyMatch(one -> one.startsWith(start)));
   }
 
   private static Sign withLabel(Sign sign, String label) {

@@ -125,6 +125,11 @@ public final class Words {
   /** The names of deployments that only export the metrics of something else. */
   public static final String EXPORTER_DEPLOYMENTS = ".*exporter.*|.+-metrics";
 
+  /** Finds the name of a store in that of a workload which has no telling metrics. */
+  public static final Pattern STORE_NAMES =
+      Pattern.compile(
+          "\\b(db|pg|nats|cache)\\b|database|postgres|mysql|mariadb|mongo|redis|valkey|memcached|kafka|rabbit|elastic|opensearch|cassandra|clickhouse|minio");
+
   /** The endings of the workloads that are one store together. */
   public static final String STORE_ROLE_ENDING =
       "-(master|leader|replicas?|read|secondary|slave|follower|arbiter)$";

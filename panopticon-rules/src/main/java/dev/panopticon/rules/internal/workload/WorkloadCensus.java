@@ -1,6 +1,5 @@
 package dev.panopticon.rules.internal.workload;
 
-import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.sample.Labels;
@@ -47,6 +46,7 @@ public final class WorkloadCensus {
 
   private final Map<WorkloadName, WorkloadMemory> known = new TreeMap<>();
   private final Map<String, Map<Labels, Instant>> backends = new HashMap<>();
+  private final Set<WorkloadName> guessed = new HashSet<>();
   private Set<Object> lastShape = Set.of();
   private Instant lastRound = Instant.MIN;
   private Instant lastChange = Instant.MIN;
@@ -75,6 +75,9 @@ public final class WorkloadCensus {
     String failure = "";
     if (replies.failure().isEmpty()) {
       failure = list(listed, targets);
+      if (listed.isEmpty()) {
+        guess(targets, questions);
+      }
       Owners owners = owners();
       noteChange(scrapes(targets, owners, questions, now), questions, now);
       readBackends(questions, replies, targets, now);
@@ -105,12 +108,13 @@ public final class WorkloadCensus {
 
   /** Returns the workload that a series of kube-state-metrics describes, if it has a valid name. */
   static Optional<Workload> described(Sample sample) {
-    return Workload.describedBy(sample.labels())
-        .filter(
-            one ->
-                NAME.matcher(one.name()).matches()
-                    && Ids.isId("n" + one.namespace())
-                    && !one.namespace().isEmpty());
+    return Workload.describedBy(sample.labels()).filter(WorkloadCensus::isValid);
+  }
+
+  private static boolean isValid(Workload workload) {
+    return NAME.matcher(workload.name()).matches()
+        && NAME.matcher(workload.namespace()).matches()
+        && !workload.namespace().contains(".");
   }
 
   /** Notes what Kubernetes lists, and returns why that may not be all, or an empty string. */
@@ -129,6 +133,11 @@ public final class WorkloadCensus {
       }
     }
     current.forEach((name, pods) -> known.computeIfAbsent(name, WorkloadMemory::new).list(pods));
+    if (!listed.isEmpty()) {
+      guessed.removeAll(current.keySet());
+      known.keySet().removeAll(guessed);
+      guessed.clear();
+    }
     Map<WorkloadName, WorkloadMemory> missing = new HashMap<>(known);
     missing.keySet().removeAll(current.keySet());
     Set<String> reporters =
@@ -155,6 +164,39 @@ public final class WorkloadCensus {
       missing.values().forEach(WorkloadMemory::unlist);
     }
     return failure;
+  }
+
+  /**
+   * Until kube-state-metrics answers, the names of scraped pods show the workloads that are not
+   * known yet, so that their outages are still seen.
+   */
+  private void guess(List<Sample> targets, Questions questions) {
+    Owners owners = owners();
+    Map<Workload, Set<String>> pods = new HashMap<>();
+    for (Sample sample : targets) {
+      Labels target = sample.labels();
+      String pod = Coverage.first(PodNames.LABELS, target);
+      Workload.ofPod(target)
+          .filter(
+              one ->
+                  isValid(one)
+                      && !one.is(Workload.DAEMON_SET)
+                      && !PodNames.isOfCronJob(pod)
+                      && owners.of(target).isEmpty()
+                      && !questions.isTaken().test(target))
+          .ifPresent(one -> pods.computeIfAbsent(one, first -> new HashSet<>()).add(pod));
+    }
+    pods.forEach(
+        (workload, own) -> {
+          WorkloadName name = WorkloadName.of(workload);
+          if (!known.containsKey(name)) {
+            guessed.add(name);
+          }
+          WorkloadMemory memory = known.computeIfAbsent(name, WorkloadMemory::new);
+          Map<Workload, Integer> wanted = new HashMap<>(memory.wanted());
+          wanted.put(workload, own.size());
+          memory.list(wanted);
+        });
   }
 
   /** With annotations, the job of kube-state-metrics has other targets too. */
