@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.alerting;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.rating.Rating;
@@ -112,6 +113,9 @@ record AlertEvidence(Map<String, Finding> checks, Optional<Instant> removedSince
         next.put(id, last); // the fault may return with the end of the maintenance
       }
     }
+    if (component.isRemoved()) {
+      removed.clear(); // Kubernetes no longer wants it, so its faults have ended
+    }
     Optional<Instant> since =
         Optional.of(removedSince.orElse(now))
             .filter(start -> !removed.isEmpty() && now.isBefore(start.plus(OUTLIVES_CHECK)));
@@ -127,6 +131,9 @@ record AlertEvidence(Map<String, Finding> checks, Optional<Instant> removedSince
   /** Returns the worst rating among the checks whose recovery could not be seen. */
   Rating unseen(ComponentStatus component, SourceState source) {
     Map<String, Finding> unseen = new HashMap<>(checks);
+    if (component.isRemoved()) {
+      unseen.keySet().retainAll(component.component().checks().stream().map(Check::id).toList());
+    }
     for (CheckStatus check : component.checks()) {
       unseen.computeIfPresent(
           check.check().id(), (id, last) -> isHidden(check, last, source) ? last : null);

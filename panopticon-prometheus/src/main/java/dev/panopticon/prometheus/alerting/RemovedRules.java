@@ -3,7 +3,9 @@ package dev.panopticon.prometheus.alerting;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Subject;
@@ -33,7 +35,8 @@ final class RemovedRules {
       for (ComponentStatus component : before.components()) {
         for (CheckStatus check : component.checks()) {
           Subject subject = Subject.check(component.component().id(), check.check().id());
-          if (disabledMembers.contains(subject.component())) {
+          if (disabledMembers.contains(subject.component())
+              || isFormerWorkload(component.component(), round.status().cluster())) {
             checks.put(subject, new Removed(Rating.HEALTHY, now));
           } else if (then.showsFault(check)
               || (!then.hides(check) && check.maintenance().isEmpty())) {
@@ -70,6 +73,16 @@ final class RemovedRules {
         });
     all.keySet().removeIf(check -> rules.isDisabled(alert.component() + "/" + check));
     return new AlertEvidence(all, evidence.removedSince());
+  }
+
+  /**
+   * A complete discovery lacks a workload only if it is gone, is left out on purpose, or has
+   * another id now.
+   */
+  private static boolean isFormerWorkload(Component component, Cluster now) {
+    return now.component(component.id()).isEmpty()
+        && component.checks().stream().anyMatch(Signs::isReadiness)
+        && now.discovery().filter(found -> found.problems().isEmpty()).isPresent();
   }
 
   /** Returns the former members of the families that are disabled now. */

@@ -9,11 +9,13 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Condition;
 import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.check.NodeMaintenance;
+import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
@@ -35,6 +37,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -151,6 +154,8 @@ class AlertLifecycleTest {
           last check is disabled | web; cut:db cut:web off:web/web . .    | web critical; source unknown
           disabled in a template | discovered leader; cut:leader off:services/leader | db critical; none
           enabled in one member  | discovered leader off:services/leader; gap | db critical; db critical
+          workload is deleted    | discovered leader; cut:leader deleted | db critical; none
+          workload has a new id  | discovered pods leader; cut:db        | db critical; none
           family disabled        | discovered leader; cut:db off:services | db critical; none
           removed in a restart   | leader; restart cut:leader; +1        | db critical; db critical; none
           maintenance elsewhere  | n3; disk@n1; plan:n1; -n3             | db warning n3, web warning n3; db warning n3, web warning n3; db warning n3, web warning n3; none
@@ -419,6 +424,9 @@ class AlertLifecycleTest {
     if (faults.contains("gap") || faults.contains("fail:" + query)) {
       return Answer.failed("no answer");
     }
+    if (query.startsWith("kube_")) {
+      return Answer.of();
+    }
     List<Sample> samples = new ArrayList<>();
     for (String node : faults.contains("empty") ? List.<String>of() : List.of("n1", "n2", "n3")) {
       boolean isBad = faults.contains(query) || faults.contains(query + "@" + node);
@@ -443,6 +451,22 @@ class AlertLifecycleTest {
     }
     if (!faults.contains("cut:leader")) {
       db.check(check("leader").build());
+    }
+    Voters namespaces = new Voters(List.of("namespace"), 0, List.of(), Optional.empty(), true);
+    Bands any = Bands.healthy(Condition.atLeast(0));
+    if (faults.contains("pods")) {
+      db.check(
+          Check.builder("pods", "kube_pods{deployment=\"db\"}", namespaces, any).witness().build());
+    }
+    if (faults.contains("deleted")) {
+      Question since =
+          new Question(
+              List.of(Question.Input.of(Meaning.SINCE_REMOVAL, Query.of("kube_removal"))),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              OptionalDouble.empty());
+      db.check(Check.builder("removed", since, namespaces, any).build());
     }
     Check.Builder servers = check("web");
     if (faults.contains("strict")) {
