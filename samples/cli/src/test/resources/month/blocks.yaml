@@ -148,6 +148,7 @@ components:
     checks:
       certificates: { enabled: unmeasured }   # no series for a day: apiserver_client_certificate_expiration_seconds_count{job="apiserver"}
       relist: { enabled: false }   # no series for a day: kubelet_pleg_relist_duration_seconds_count{job="kubelet"}
+      stateful-sets: { enabled: false }   # the only edit: this count would report a dead store a second time
       latency: { enabled: false }   # no series for a day: apiserver_request_duration_seconds_count{job="apiserver",verb!~"WATCH|CONNECT"}
 
   kubernetes-workloads:

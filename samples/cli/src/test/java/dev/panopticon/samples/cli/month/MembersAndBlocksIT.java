@@ -25,7 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
  * each. Both must name the same cause in each event.
  */
 class MembersAndBlocksIT {
-  /** What the released {@code init} of commit b684e5e6 writes for this site. */
+  /**
+   * What the released {@code init} of commit b684e5e6 writes for this site, with one marked edit.
+   */
   private static final Path BLOCKS = Path.of("src/test/resources/month/blocks.yaml");
 
   @TestFactory
