@@ -9,6 +9,7 @@ links: { logs: https://logs.example.org }
 suppress: { PAN-049: these components stand alone, until: 2027-01-31 }
 labels: { env: prod }
 ignored-jobs: [trial]
+test-namespaces: []
 parameters:
   nodes: 3
   machines: { type: list, default: [one, two], description: the machines }
