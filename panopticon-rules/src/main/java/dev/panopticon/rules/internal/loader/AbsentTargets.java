@@ -9,6 +9,7 @@ import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Code;
@@ -32,7 +33,8 @@ final class AbsentTargets {
   static Optional<Query> read(MappingReader cluster, Context context) {
     WhereReader where = new WhereReader(cluster, context);
     List<Scalar> written = cluster.someScalars(KEY);
-    if (written.size() == 1 && !isPack(written.get(0))) {
+    boolean isList = cluster.node(KEY).orElse(null) instanceof Node.Sequence;
+    if (!isList && written.size() == 1 && !isPack(written.get(0))) {
       return where.query(written.get(0));
     }
     List<String> queries =
