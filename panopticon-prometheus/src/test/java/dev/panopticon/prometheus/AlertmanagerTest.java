@@ -125,8 +125,8 @@ class AlertmanagerTest {
     try (FakeServer server = recording()) {
       try (AlertDelivery alerts = start(List.of(server.base()))) {
         alerts.accept(pair.round("critical", "healthy"));
+        next(arrived);
       }
-      arrived.clear();
       pair.pass(Duration.ofHours(1));
       try (AlertDelivery alerts = start(List.of(server.base()))) {
         alerts.accept(pair.round("critical", "healthy"));

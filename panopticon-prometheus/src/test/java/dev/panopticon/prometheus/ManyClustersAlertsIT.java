@@ -66,19 +66,22 @@ class ManyClustersAlertsIT {
       alerts.accept(other.round("healthy", "healthy"));
       Polling.await().until(() -> isFiring.equals(Map.of("one", true, "other", false)));
 
+      assertThat(lookupsOfOne(server)).isOne();
+
       time.pass(Duration.ofMinutes(5));
       alerts.accept(other.round("healthy", "healthy"));
       alerts.accept(one.round("critical", "healthy"));
 
       // It starts afresh, and looks for the alerts that it has left behind.
-      Polling.await()
-          .untilAsserted(
-              () ->
-                  assertThat(List.copyOf(server.requests()))
-                      .filteredOn(request -> request.target().endsWith("cluster%3D%22one%22"))
-                      .hasSize(2));
+      Polling.await().until(() -> lookupsOfOne(server) > 1);
       assertThat(isFiring).containsEntry("one", true);
     }
+  }
+
+  private static long lookupsOfOne(FakeServer server) {
+    return List.copyOf(server.requests()).stream()
+        .filter(request -> request.target().endsWith("cluster%3D%22one%22"))
+        .count();
   }
 
   private static List<String> threadsSince(Set<Thread> before) {
@@ -96,7 +99,8 @@ class ManyClustersAlertsIT {
           for (Matcher alert = ALERT.matcher(request.form()); alert.find(); ) {
             isFiring.put(alert.group(1), !alert.group(2).equals("12"));
           }
-          return FakeServer.json("[]");
+          // An empty list would mean that the alerts were dropped, and they would be sent again.
+          return FakeServer.json("");
         });
   }
 }

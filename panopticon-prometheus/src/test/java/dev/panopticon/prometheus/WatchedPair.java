@@ -49,7 +49,7 @@ public final class WatchedPair {
 
   private final Cluster cluster;
   private TrackerState state = TrackerState.empty();
-  private Instant now = NOON;
+  private volatile Instant now = NOON;
 
   /** Begins at noon, with nothing known. */
   public WatchedPair() {

@@ -84,7 +84,7 @@ class TenantsTest {
     if (exchange.getRequestMethod().equals("POST")) {
       posted.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
     }
-    reply(exchange, "[]");
+    reply(exchange, "");
   }
 
   private static void reply(HttpExchange exchange, String json) throws IOException {

@@ -28,11 +28,7 @@ class AlertDeliveryTest {
         return;
       }
       received.append(body);
-      boolean isList = exchange.getRequestMethod().equals("GET");
-      exchange.sendResponseHeaders(200, isList ? 2 : -1);
-      if (isList) {
-        exchange.getResponseBody().write("[]".getBytes(UTF_8));
-      }
+      exchange.sendResponseHeaders(200, -1);
     }
   }
 

@@ -45,8 +45,7 @@ class BadReleaseIT {
       if (body.contains("web fails")) {
         alerts.add(body);
       }
-      exchange.sendResponseHeaders(200, 2);
-      exchange.getResponseBody().write("[]".getBytes(UTF_8));
+      exchange.sendResponseHeaders(200, -1);
     }
   }
 
