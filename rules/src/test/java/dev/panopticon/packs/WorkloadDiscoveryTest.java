@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Dependency;
+import dev.panopticon.core.evidence.UnratedProtocols;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.Snapshot;
@@ -142,6 +143,34 @@ class WorkloadDiscoveryTest {
             + ofCart("rpc_total{code='200'} 1"));
 
     assertThat(checks("cart")).contains("requests", "rpcs-requests");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          till_total | grpc_server_handled_total{grpc_service="Till"} 1                  | [gRPC]
+          till_total | grpc_server_handled_total{grpc_service="Till"} 0                  | []
+          till_total | grpc_server_handled_total{grpc_service="grpc.health.v1.Health"} 9 | []
+          till_total | http_requests_total{path="/pay"} 1                                | []
+          rpc_total  | grpc_server_handled_total{grpc_service="Till"} 1                  | []
+          rpc_total  | http_requests_total{path="/pay",endpoint="metrics"} 1             | [HTTP]
+          rpc_total  | http_requests_total{path="/readyz"} 1                             | []
+          """)
+  void protocol_isUnrated_ifItHasUsersAndNoCheck(String known, String series, String unrated) {
+    rules =
+        load(
+            """
+              rpcs:
+                extends: [classpath:service.yaml, classpath:workload.yaml]
+                with: { service_requests: rpc_total, service_failed: code="Internal" }
+            """);
+
+    round(0, CART + ofCart("up{} 1") + ofCart(known + "{code='200'} 1") + ofCart(series));
+
+    assertThat(((UnratedProtocols) found.discovery().orElseThrow()).unratedProtocols().keySet())
+        .hasToString(unrated);
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.SwitchedOff;
+import dev.panopticon.core.evidence.UnratedProtocols;
 import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
@@ -56,6 +57,15 @@ final class Unmeasured {
               + (followsWorkloads()
                   ? " that the rules know (`panopticon init --update` looks for one)"
                   : ""));
+    }
+    if (status.cluster().discovery().orElse(null) instanceof UnratedProtocols found) {
+      found
+          .unratedProtocols()
+          .forEach(
+              (protocol, ids) ->
+                  clauses.add(
+                      "no rule rates the %s requests of %s (run `panopticon init --update`)"
+                          .formatted(protocol, names(ids))));
     }
     if (!guessed.isEmpty()) {
       clauses.add("the failures of " + names(guessed) + " have no counter so far");

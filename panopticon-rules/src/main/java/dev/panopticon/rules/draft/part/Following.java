@@ -57,17 +57,25 @@ public record Following(Map<String, WorkloadName> workloads, Map<String, Links> 
             .allMatch(
                 metric ->
                     checks.stream()
+                        .filter(check -> !check.id().equals("callers"))
                         .flatMap(check -> check.queries().stream())
                         .anyMatch(query -> query.text().contains(metric)));
   }
 
-  /** Returns the counters that the packs of a part are told. */
+  /** Returns the counters that the packs of a part are told, or know by themselves. */
   private static Stream<String> counters(Part part, Site site) {
     Value second = part.settings().parameters().get("second_requests");
     return Stream.concat(
             part.counter().stream(),
             site.applications().counters(part.job()).stream()
-                .filter(one -> Value.text(one.requests()).equals(second)))
+                .filter(one -> Value.text(one.requests()).equals(second) || isKnown(one, part)))
         .map(one -> one.metric().name());
+  }
+
+  private static boolean isKnown(ServiceCounter counter, Part part) {
+    return counter.fit() == ServiceCounter.Fit.REQUESTS
+        && part.packs().stream()
+            .flatMap(pack -> pack.counters().stream())
+            .anyMatch(known -> known.startsWith(counter.metric().name() + "{"));
   }
 }

@@ -2,10 +2,12 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
+import dev.panopticon.core.evidence.UnratedProtocols;
 import dev.panopticon.core.plan.StagedDiscovery;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.text.Text;
+import dev.panopticon.rules.internal.workload.Protocol;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
  * {@link FamilyFindings} judges the answers, and {@link Expansion} builds the components if the
  * findings have changed.
  */
-final class FamilyDiscovery implements Discovery, StagedDiscovery {
+final class FamilyDiscovery implements Discovery, StagedDiscovery, UnratedProtocols {
   private final FamilyRules rules;
   private final Map<String, FamilyFindings> findings;
   private final Optional<WorkloadDiscovery> workloads;
@@ -159,6 +161,18 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery {
   @Override
   public Map<String, List<String>> members() {
     return members;
+  }
+
+  @Override
+  public Map<String, List<String>> unratedProtocols() {
+    Map<String, List<String>> all = new LinkedHashMap<>();
+    for (Protocol protocol : Protocol.values()) {
+      workloads
+          .map(one -> one.components().notRating(protocol))
+          .filter(ids -> !ids.isEmpty())
+          .ifPresent(ids -> all.put(protocol.title(), ids));
+    }
+    return all;
   }
 
   @Override

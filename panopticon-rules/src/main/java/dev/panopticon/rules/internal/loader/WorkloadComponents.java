@@ -12,15 +12,18 @@ import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.traffic.FailureGuard;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.workload.Census;
 import dev.panopticon.rules.internal.workload.Owners;
+import dev.panopticon.rules.internal.workload.Protocol;
 import dev.panopticon.rules.internal.workload.ServiceNames;
 import dev.panopticon.rules.internal.workload.WorkloadName;
 import java.time.Duration;
@@ -250,6 +253,32 @@ final class WorkloadComponents {
   boolean isAbsent(String name) {
     return knows(name)
         && byName.getOrDefault(name, List.of()).stream().allMatch(one -> one.choice().isRemoved());
+  }
+
+  /** Returns the services that serve a protocol, but only count the failures of other requests. */
+  List<String> notRating(Protocol protocol) {
+    return findings.members().stream()
+        .filter(
+            one ->
+                findings.protocols().getOrDefault(one.choice().name(), Set.of()).contains(protocol))
+        .filter(one -> workloads.template(one.choice()).kind() == Kind.SERVICE)
+        .map(WorkloadMember::id)
+        .filter(
+            id -> {
+              List<Query> failures = failures(id);
+              return !failures.isEmpty() && failures.stream().noneMatch(protocol::isCountedBy);
+            })
+        .toList();
+  }
+
+  /** Leaves out the optional checks, such as that on callers. */
+  private List<Query> failures(String id) {
+    return Stream.ofNullable(components.get(id))
+        .flatMap(one -> one.checks().stream())
+        .filter(one -> one.check().voters().expected() > 0)
+        .flatMap(one -> one.guard().stream())
+        .map(FailureGuard::failures)
+        .toList();
   }
 
   Collection<Member> members() {

@@ -4,6 +4,7 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.workload.Census;
 import dev.panopticon.rules.internal.workload.FoundWorkload;
+import dev.panopticon.rules.internal.workload.Protocol;
 import dev.panopticon.rules.internal.workload.WorkloadName;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
  * @param retired the written components whose workloads are gone
  * @param absent the workloads that Kubernetes no longer wants, or that have just returned
  * @param probed the ids of the workloads that each probe names, by its id
+ * @param protocols those that each wanted workload serves
  * @param count the deployments and stateful sets that want pods
  * @param problem why workloads may be missing, or an empty string
  */
@@ -29,6 +31,7 @@ record WorkloadFindings(
     Set<String> retired,
     Set<WorkloadName> absent,
     Map<String, Set<String>> probed,
+    Map<WorkloadName, Set<Protocol>> protocols,
     long count,
     String problem,
     boolean isSilent,
@@ -87,6 +90,9 @@ record WorkloadFindings(
             .map(FoundWorkload::name)
             .collect(Collectors.toSet()),
         probed,
+        census.workloads().stream()
+            .filter(one -> one.state().isWanted())
+            .collect(Collectors.toMap(FoundWorkload::name, FoundWorkload::protocols)),
         census.workloads().stream()
             .filter(FoundWorkload::isListed)
             .flatMap(one -> one.wanted().values().stream())

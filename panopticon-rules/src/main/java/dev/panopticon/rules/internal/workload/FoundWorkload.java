@@ -13,6 +13,7 @@ import java.util.Set;
  * @param scrapes how it is scraped, or was when it last had targets
  * @param calls the hosts and services that its client metrics name
  * @param services the Services in front of its pods
+ * @param protocols those in which it has served requests in the last day
  */
 public record FoundWorkload(
     WorkloadName name,
@@ -22,7 +23,8 @@ public record FoundWorkload(
     double created,
     Map<Scrape, Metrics> scrapes,
     Set<String> calls,
-    Set<String> services) {
+    Set<String> services,
+    Set<Protocol> protocols) {
 
   /** Whether a workload should run. */
   public enum State {

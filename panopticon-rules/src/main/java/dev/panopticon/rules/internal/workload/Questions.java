@@ -50,6 +50,10 @@ public record Questions(
     return query("up{job!=\"\",endpoint!=\"reloader-web\"}");
   }
 
+  Query serving(Protocol protocol) {
+    return protocol.sign().within(where).grouped(Scrape.LABELS);
+  }
+
   Query calls() {
     return new Sign(Words.CLIENT_METRICS).within(where).grouped(CALL_LABELS);
   }
@@ -76,6 +80,7 @@ public record Questions(
   public Set<Query> occasional() {
     Set<Query> all = new LinkedHashSet<>(created());
     signs.forEach(sign -> all.add(sign.grouped(Scrape.LABELS)));
+    Stream.of(Protocol.values()).map(this::serving).forEach(all::add);
     all.add(calls());
     all.add(endpoints());
     return all;

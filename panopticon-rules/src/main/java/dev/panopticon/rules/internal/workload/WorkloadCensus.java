@@ -279,6 +279,11 @@ public final class WorkloadCensus {
     for (Sample sample : replies.samples(questions.calls())) {
       memory(owners.of(sample.labels())).ifPresent(one -> one.addCalls(sample.labels(), now));
     }
+    for (Protocol protocol : Protocol.values()) {
+      for (Sample sample : replies.samples(questions.serving(protocol))) {
+        memory(owners.of(sample.labels())).ifPresent(one -> one.addProtocol(protocol, sample, now));
+      }
+    }
     canCompute = replies.canCompute();
     for (Sample sample : canCompute ? replies.samples(questions.endpoints()) : List.<Sample>of()) {
       memory(owners.of(sample.labels()))

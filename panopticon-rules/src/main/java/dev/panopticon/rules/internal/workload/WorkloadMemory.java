@@ -2,11 +2,13 @@ package dev.panopticon.rules.internal.workload;
 
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.words.Words;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,7 @@ final class WorkloadMemory {
   private final Map<Scrape, Map<Sign, Instant>> scrapes = new HashMap<>();
   private final Map<String, Instant> calls = new HashMap<>();
   private final Map<String, Instant> services = new HashMap<>();
+  private final Map<Protocol, Instant> protocols = new EnumMap<>(Protocol.class);
   private Map<Workload, Integer> wanted = Map.of();
   private boolean isListed;
   private double created = Double.POSITIVE_INFINITY;
@@ -112,6 +115,13 @@ final class WorkloadMemory {
         .forEach(host -> calls.put(host, at));
   }
 
+  void addProtocol(Protocol protocol, Sample requests, Instant at) {
+    if (requests.value() > 0
+        && scrapes().stream().anyMatch(own -> !own.isTaken() && own.has(requests.labels()))) {
+      protocols.put(protocol, at);
+    }
+  }
+
   void addService(String service, Instant at) {
     services.put(service, at);
   }
@@ -134,6 +144,7 @@ final class WorkloadMemory {
     }
     calls.values().removeIf(limit::isAfter);
     services.values().removeIf(limit::isAfter);
+    protocols.values().removeIf(limit::isAfter);
     return !isListed && lastWanted.isBefore(limit);
   }
 
@@ -163,7 +174,8 @@ final class WorkloadMemory {
         created,
         metrics,
         Set.copyOf(calls.keySet()),
-        Set.copyOf(services.keySet()));
+        Set.copyOf(services.keySet()),
+        Set.copyOf(protocols.keySet()));
   }
 
   private FoundWorkload.State state(Instant now) {

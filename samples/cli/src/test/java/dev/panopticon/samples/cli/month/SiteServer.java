@@ -60,6 +60,12 @@ final class SiteServer implements AutoCloseable {
     return load(rules).discover(sourceAt(at));
   }
 
+  /** Returns what a status says that it does not measure. */
+  String unmeasured(String rules, Instant at) throws IOException {
+    Cluster found = discover(rules, at);
+    return found.evaluate(sourceAt(at).fetch(found.queries())).unmeasured();
+  }
+
   /** Rates each scrape as {@code replay} does. The end is exclusive. */
   List<Seen> replay(String rules, Instant from, Instant to) throws IOException {
     List<Seen> rounds = new ArrayList<>();
