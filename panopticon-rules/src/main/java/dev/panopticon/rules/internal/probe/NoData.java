@@ -47,6 +47,9 @@ public final class NoData {
   /** The label that OpenTelemetry gives only to requests that fail. */
   private static final String OF_FAILURES = "error[._]type";
 
+  /** Kubernetes has these series only while a container has a fault. */
+  private static final String OF_FAULTS = "kube_pod_(init_)?container_status_\\w+_reason";
+
   /**
    * A dead selector.
    *
@@ -249,8 +252,10 @@ public final class NoData {
     if (isFallback(part) || (expression instanceof Call call && call.name().startsWith("absent"))) {
       return List.of();
     }
-    if (expression instanceof Selector) {
-      return unseen.contains(probe(part)) ? List.of(part) : List.of();
+    if (expression instanceof Selector selector) {
+      return unseen.contains(probe(part)) && !selector.name().orElse("").matches(OF_FAULTS)
+          ? List.of(part)
+          : List.of();
     }
     List<Part> operands = expression.operands().stream().map(part::to).toList();
     String operator = expression instanceof Binary binary ? binary.operator() : "";
