@@ -4,6 +4,7 @@ import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Group;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.rules.internal.loader.Components;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.loader.source.ExtendedFile;
@@ -14,10 +15,10 @@ import dev.panopticon.rules.lint.QuorumLint.Electorate;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds components that check nothing, lack {@code jobs}, or stand alone. */
 record ComponentLint(LintedCluster cluster) {
@@ -119,14 +120,11 @@ record ComponentLint(LintedCluster cluster) {
         continue;
       }
       String job = jobName(written, component);
-      List<QueryLocation> queries =
-          component.checks().stream()
-              .flatMap(check -> QueryLocation.of(check).stream())
-              .filter(query -> query.query().text().contains("job=\"" + job + "\""))
-              .toList();
-      if (!queries.isEmpty()
-          && queries.stream().noneMatch(query -> query.metric().equals("up"))
-          && queries.stream().noneMatch(query -> query.query().text().startsWith("up{"))) {
+      // A request check only counts the targets, whether they are up or down.
+      if (queriesOf(job, component.checks().stream()).findAny().isPresent()
+          && queriesOf(job, component.checks().stream().filter(check -> !check.isRequestCheck()))
+              .noneMatch(
+                  query -> query.metric().equals("up") || query.query().text().startsWith("up{"))) {
         cluster.report(
             component,
             Code.NO_JOBS,
@@ -135,6 +133,12 @@ record ComponentLint(LintedCluster cluster) {
                 .formatted(component.component().id(), job));
       }
     }
+  }
+
+  private static Stream<QueryLocation> queriesOf(String job, Stream<LoadedCheck> checks) {
+    return checks
+        .flatMap(check -> QueryLocation.of(check).stream())
+        .filter(query -> query.query().text().contains("job=\"" + job + "\""));
   }
 
   private static String jobName(Node.Scalar written, LoadedComponent component) {

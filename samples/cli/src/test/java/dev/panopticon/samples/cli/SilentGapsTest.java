@@ -153,6 +153,21 @@ class SilentGapsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"shop, 0", "worker, 1"})
+  void secondPack_whoseJobIsNotCheckedForScrapes_isReported(String job, int warnings)
+      throws IOException {
+    Path file =
+        file(
+            "shop:",
+            "  extends: [classpath:http-service.yaml, classpath:service.yaml]",
+            "  with: { http_job: shop, http_instances: 1, service_job: %s }".formatted(job));
+
+    assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH))
+        .filteredOn(problem -> problem.code() == Code.NO_JOBS)
+        .hasSize(warnings);
+  }
+
+  @ParameterizedTest
   @CsvSource({"shop, 0", "shpo, 1"})
   void behind_thatMatchesNoBackend_isReported(String backend, int warnings) throws IOException {
     Path file =
