@@ -133,16 +133,18 @@ public final class PodNames {
 
   /**
    * Returns a regular expression whose first group finds a name in all pods that it selects with
-   * this suffix. It is the same for all names with that suffix, and empty if there is no such
-   * expression.
+   * this suffix. Names with the same expression select different pods. It is empty if there is no
+   * such expression.
    */
   public static Optional<String> nameFinder(String name, String suffix) {
     if (!suffix.equals(suffix(name.length())) || name.length() > MAX_PREFIX) {
       return Optional.empty();
     }
-    return name.length() > MAX_UNCUT
-        ? Optional.of("(.{" + name.length() + "}).+")
-        : Optional.of(PARTS).filter(parts -> isStem(name));
+    // The end of a name such as api-v2 could pass for a hash, so it is found by its length.
+    return Optional.of(
+        name.length() <= MAX_UNCUT && isStem(name)
+            ? PARTS
+            : "(.{" + name.codePointCount(0, name.length()) + "}).+");
   }
 
   /** Returns the name in a result of {@link #pattern}; empty for any other string. */

@@ -89,6 +89,7 @@ record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean i
       text.add(query.text().substring(copied, matcher.written().start()));
       text.add(matcher.label());
       text.add(matcher.suffix());
+      text.add(matcher.valuePattern());
       copied = matcher.written().end();
     }
     // A copy, because the whole text would keep its own entry in the cache alive.

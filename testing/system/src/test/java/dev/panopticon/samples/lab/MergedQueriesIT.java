@@ -264,7 +264,15 @@ class MergedQueriesIT {
     RemoteWrite request = new RemoteWrite(NOW);
     Set<Query> queries = new LinkedHashSet<>();
     for (String name :
-        List.of("cart", "cart-api", "cart-db", "cart-v2", "cart-blue", "cart-v2-api")) {
+        List.of(
+            "cart",
+            "cart-api",
+            "cart-db",
+            "cart-v2",
+            "cart-v3",
+            "cart-blue",
+            "cart-2024",
+            "cart-v2-api")) {
       for (String ending : List.of("-0", "-x2x4b", "-7d9f8b6c5-x2x4b")) {
         request.add("of_pod", Map.of("pod", name + ending), AGE, 0, age -> name.length());
       }
@@ -273,10 +281,11 @@ class MergedQueriesIT {
     }
     send(request, "pod_series", SERVERS.keySet());
 
-    // The pattern for cart also selects pods of cart-v2 and cart-blue, so those two are sent alone.
+    // The pattern for cart also selects pods of cart-v2 and cart-blue, so those are only merged
+    // with names of their own length.
     assertThat(SERVERS.keySet())
         .allSatisfy(
-            server -> assertThat(compare(server, List.of(queries)).withSamples()).isEqualTo(8));
+            server -> assertThat(compare(server, List.of(queries)).withSamples()).isEqualTo(16));
   }
 
   @Test
