@@ -84,8 +84,7 @@ record Counters(Site site) {
   }
 
   private static List<Selector> selectors(Pack known, ServiceCounter counter) {
-    return known.counters().stream()
-        .filter(text -> text.startsWith(counter.metric().name() + "{"))
+    return known.countersOf(counter.metric().name()).stream()
         .flatMap(text -> Queries.plain(Query.of(text)).stream())
         .toList();
   }

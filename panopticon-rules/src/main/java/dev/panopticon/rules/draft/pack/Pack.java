@@ -156,4 +156,9 @@ public record Pack(
   public boolean suitsAnyJob() {
     return hints.addsTo().equals("jobs");
   }
+
+  /** Returns those of its request counters that select a metric. */
+  public List<String> countersOf(String metric) {
+    return counters().stream().filter(text -> text.startsWith(metric + "{")).toList();
+  }
 }

@@ -62,7 +62,7 @@ public record Following(Map<String, WorkloadName> workloads, Map<String, Links> 
                         .anyMatch(query -> query.text().contains(metric)));
   }
 
-  /** Returns the counters that the packs of a part are told, or know by themselves. */
+  /** Returns the counters that a part reads: those in its parameters, and those in its packs. */
   private static Stream<String> counters(Part part, Site site) {
     Value second = part.settings().parameters().get("second_requests");
     return Stream.concat(
@@ -75,7 +75,6 @@ public record Following(Map<String, WorkloadName> workloads, Map<String, Links> 
   private static boolean isKnown(ServiceCounter counter, Part part) {
     return counter.fit() == ServiceCounter.Fit.REQUESTS
         && part.packs().stream()
-            .flatMap(pack -> pack.counters().stream())
-            .anyMatch(known -> known.startsWith(counter.metric().name() + "{"));
+            .anyMatch(pack -> !pack.countersOf(counter.metric().name()).isEmpty());
   }
 }
