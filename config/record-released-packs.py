@@ -44,7 +44,8 @@ def queries(pack):
     """Yields (check, query). The check is '-' for the discovery of a family."""
     for key in ("each", "calls"):
         for part in listed(pack.get(key, [])):
-            yield from (("-", query) for query in listed(part.get("query", [])))
+            if isinstance(part, dict):  # `each: workload` has no query
+                yield from (("-", query) for query in listed(part.get("query", [])))
     jobs = listed(pack.get("jobs", []))
     for job in jobs:
         yield "up" if len(jobs) == 1 else "up-" + job, "up{${jobs}}"
