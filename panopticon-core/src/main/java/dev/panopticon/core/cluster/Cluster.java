@@ -7,6 +7,7 @@ import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.ProbeSteps;
 import dev.panopticon.core.plan.PlannedQueries;
+import dev.panopticon.core.plan.QuerySet;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -443,11 +443,12 @@ public final class Cluster {
   }
 
   /**
-   * Returns the queries of all checks, without duplicates. A source reads all of them anew, so they
-   * can be joined with those of other clusters. Fetching the {@link #plan()} costs a server less.
+   * Returns the queries of all checks, without duplicates. While the set is unchanged, fetching it
+   * is the same as fetching the {@link #plan()}. To rate several clusters with one snapshot, join
+   * their queries: a source then reads all of them.
    */
   public Set<Query> queries() {
-    return new LinkedHashSet<>(plan());
+    return new QuerySet(plan());
   }
 
   /**

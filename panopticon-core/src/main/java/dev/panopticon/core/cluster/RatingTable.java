@@ -140,17 +140,16 @@ final class RatingTable {
         Impact impact = dependency.impact();
         if (!impact.equals(Impact.none()) && !of(dependency.on()).isHealthy()) {
           // On a cycle, the other component may be the way by which users reach this one.
-
           boolean isOptional =
               (impact.equals(Impact.soft())
                       || impact.equals(Impact.maybe())
                       || (isOnlyUnseen(dependency.on()) && isInStack(component, dependency)))
                   && !isIdleBackend(dependency.on(), component)
                   && !cluster.topology().areOnCycle(component.id(), dependency.on());
-          isUnneeded.merge(
-              dependency.on(),
-              isOptional && service.apply(component) == ServiceState.WORKING,
-              Boolean::logicalAnd);
+          boolean worksWithout = isOptional && service.apply(component) == ServiceState.WORKING;
+          if (!worksWithout || !component.position().doubtful().contains(dependency.on())) {
+            isUnneeded.merge(dependency.on(), worksWithout, Boolean::logicalAnd);
+          }
         } else if (impact.equals(Impact.none()) && isInStack(component, dependency)) {
           isUnneeded.putIfAbsent(dependency.on(), true); // it has ruled out a guess
         }

@@ -112,7 +112,8 @@ final class Topology {
       }
       Position own = component.position();
       Position shared =
-          new Position(own.stacks(), own.kind(), own.distance(), own.guessesCalls(), List.of());
+          new Position(
+              own.stacks(), own.kind(), own.distance(), own.guessesCalls(), Set.of(), List.of());
       peers.computeIfAbsent(shared, key -> new BitSet()).set(i);
     }
     cycles = cycles(Topology::isPossible);

@@ -56,6 +56,7 @@ final class Witnesses {
     return topology
         .components(users)
         .filter(user -> counts.test(topology.impact(user, used)))
+        .filter(user -> !user.position().doubtful().contains(component))
         .min(Comparator.comparing(Component::id));
   }
 

@@ -14,10 +14,17 @@ import java.util.stream.Stream;
  * @param kind the part that it plays in them
  * @param distance orders the services of a stack: it is higher for those further from users
  * @param guessesCalls whether it may call services that it does not list
+ * @param doubtful the dependencies that are guessed from a kind which is itself in doubt. That the
+ *     component works shows nothing about them
  * @param proxies what proxies measure of it
  */
 public record Position(
-    List<String> stacks, Kind kind, int distance, boolean guessesCalls, List<Proxy> proxies) {
+    List<String> stacks,
+    Kind kind,
+    int distance,
+    boolean guessesCalls,
+    Set<String> doubtful,
+    List<Proxy> proxies) {
   /** The stack of what all stacks share. */
   public static final String ALL = "all";
 
@@ -26,7 +33,7 @@ public record Position(
 
   /** Creates the position of a component whose kind has not been derived yet. */
   public Position(List<String> stacks, List<Proxy> proxies) {
-    this(stacks, Kind.PLATFORM, 0, false, proxies);
+    this(stacks, Kind.PLATFORM, 0, false, Set.of(), proxies);
   }
 
   /**

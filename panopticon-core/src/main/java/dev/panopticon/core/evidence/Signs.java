@@ -5,9 +5,11 @@ import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.lazy.WeakCache;
+import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Votes;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Conventions;
 import java.time.Duration;
 import java.util.Comparator;
@@ -74,6 +76,27 @@ public final class Signs {
   /** Returns whether a check is a symptom that does not count the requests of users. */
   public static boolean isProbe(Check check) {
     return Meaning.of(check) == Meaning.PROBE;
+  }
+
+  /**
+   * Returns whether a check shows if something answers: probes, requests, scrapes, ready pods, and
+   * the members and the leader of a cluster. Any other check rates a value.
+   */
+  public static boolean isOfAvailability(Check check) {
+    return check.isSymptom()
+        || isLiveness(check)
+        || readsTargets(check)
+        || Meaning.of(check).isOfWorkloads()
+        || check.isWitness()
+        || check.countsNodes().isPresent()
+        || check.combination() instanceof Combination.Exactly
+        || check.queries().stream().anyMatch(Signs::readsProbes);
+  }
+
+  private static boolean readsProbes(Query query) {
+    return PromqlParser.tryParse(query.text()).stream()
+        .flatMap(whole -> whole.selectors().stream())
+        .anyMatch(selector -> selector.name().orElse("").equals(Conventions.PROBE_SUCCESS));
   }
 
   /** Returns the shortest range in a check's queries, for which it sees a fault that has ended. */

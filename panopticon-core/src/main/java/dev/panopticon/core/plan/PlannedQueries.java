@@ -1,6 +1,7 @@
 package dev.panopticon.core.plan;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.traffic.RequestDefinition;
@@ -21,7 +22,7 @@ import java.util.function.Function;
  * Immutable.
  *
  * <p>The plan belongs to this collection, not to its elements. A copy is an ordinary collection, of
- * which a source reads every query anew.
+ * which a source reads every query.
  */
 public final class PlannedQueries extends AbstractCollection<Query> {
   private final Set<Query> all = new LinkedHashSet<>();
@@ -55,9 +56,21 @@ public final class PlannedQueries extends AbstractCollection<Query> {
     return planned;
   }
 
-  /** Returns the plan of a collection. If it has none, every query is read now. */
+  /**
+   * Returns the plan of a collection. If it has none, every query is read in each fetch, and only
+   * one that reads nothing but the past may be answered a round late.
+   */
   static PlannedQueries from(Collection<Query> queries) {
-    return queries instanceof PlannedQueries planned ? planned : of(List.of(), queries);
+    Collection<Query> original =
+        queries instanceof QuerySet set ? set.planned().orElse(queries) : queries;
+    return original instanceof PlannedQueries planned
+        ? planned
+        : of(queries, query -> readsOnlyThePast(query) ? Age.LATEST : Age.NOW);
+  }
+
+  private static boolean readsOnlyThePast(Query query) {
+    return RangeDurations.hasLongRange(query.text())
+        && RangeDurations.endsBefore(Age.LATEST.limit(), query.text());
   }
 
   /** Returns how old the answer to a query may be when its check needs it. */

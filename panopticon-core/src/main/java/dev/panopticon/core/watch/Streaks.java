@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
 
 /**
  * Lets a check that fails most of the time take effect, although it never fails for its whole
- * {@code for}. This applies to checks without {@code recover-for}; {@link Waits} handles the
- * others.
+ * {@code for}. This applies to {@linkplain Signs#isOfAvailability checks of availability}, because
+ * for a value such as the length of a queue, {@code for} is meant to ignore peaks. {@link Waits}
+ * handles the checks with {@code recover-for}.
  *
  * <p>A streak begins with a failure. Its <em>lead</em> is the time for which the check has failed
  * since then, minus the time for which it has not. The streak ends when the lead is used up, when
@@ -49,7 +50,8 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
     HoldTimes hold = raw.check().holdTimes();
     if (hold.worse().isZero()
         || !hold.better().isZero()
-        || (raw.rating().isHealthy() && before.streaks().isEmpty())) {
+        || (raw.rating().isHealthy() && before.streaks().isEmpty())
+        || !Signs.isOfAvailability(raw.check())) {
       return NONE;
     }
     Duration maxPause = Collections.min(List.of(hold.worse().multipliedBy(2), MAX_PAUSE));
@@ -86,7 +88,10 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
     return raw.voters().stream().map(VoterStatus::voter).collect(Collectors.toSet());
   }
 
-  /** Other warnings are about values such as the load, which often lie on both sides of a limit. */
+  /**
+   * Other warnings are about shares such as that of errors, which often lie on both sides of a
+   * limit.
+   */
   private static List<Rating> ratings(Check check) {
     return Signs.isLiveness(check) || Signs.isProbe(check)
         ? List.of(Rating.WARNING, Rating.CRITICAL)

@@ -6,6 +6,7 @@ import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +67,7 @@ class TopologyTest {
                     random.nextInt(3) > 0 ? Kind.SERVICE : Kind.STORE,
                     random.nextInt(3),
                     random.nextInt(4) > 0,
+                    Set.of(),
                     List.of()));
     for (int other = 0; other < SIZE; other++) {
       if (other != index && random.nextInt(6) == 0) {

@@ -54,6 +54,16 @@ final class Given {
         .build();
   }
 
+  /** Returns such a check that measures how the requests of users fare. */
+  static Check requests(String component, String id, HoldTimes times) {
+    Check plain = check(component, id, times);
+    return Check.builder(id, plain.question(), plain.voters(), plain.bands())
+        .settingsOf(plain)
+        .symptom()
+        .idle(Condition.of("never", row -> false))
+        .build();
+  }
+
   /**
    * Returns a check {@code c} of the hosts n1 ... of a component, the query {@code COMPONENT_c}.
    */

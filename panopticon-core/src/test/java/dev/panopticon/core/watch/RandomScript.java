@@ -50,13 +50,21 @@ final class RandomScript {
     return SECONDS[random.nextInt(SECONDS.length)];
   }
 
+  /** One check counts requests, and the others rate values. */
+  static boolean isOfRequests(Subject check) {
+    return check.check().equals("d");
+  }
+
   Cluster cluster() {
     Map<String, Component.Builder> components = new LinkedHashMap<>();
     times.forEach(
         (check, hold) ->
             components
                 .computeIfAbsent(check.component(), Component::builder)
-                .check(Given.check(check.component(), check.check(), hold)));
+                .check(
+                    isOfRequests(check)
+                        ? Given.requests(check.component(), check.check(), hold)
+                        : Given.check(check.component(), check.check(), hold)));
     List<Component.Builder> builders = new ArrayList<>(components.values());
     builders.get(1).dependsOn("a", Impact.soft());
     return Given.cluster(builders.toArray(Component.Builder[]::new));

@@ -20,7 +20,10 @@ final class ReferenceTracker {
   private final List<Rating> measured = new ArrayList<>();
   private final List<Rating> inEffect = new ArrayList<>();
 
-  ReferenceTracker(HoldTimes times) {
+  private final boolean isOfRequests;
+
+  ReferenceTracker(HoldTimes times, boolean isOfRequests) {
+    this.isOfRequests = isOfRequests;
     this.times = times;
   }
 
@@ -91,7 +94,8 @@ final class ReferenceTracker {
       }
       failed = fails;
     }
-    return hold > 0
+    return isOfRequests
+        && hold > 0
         && times.better().isZero()
         && failures >= 3
         && age(ends.get(failures - 3), last(at)).toMillis() < 10 * hold

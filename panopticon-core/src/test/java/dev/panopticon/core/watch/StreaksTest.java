@@ -34,7 +34,25 @@ class StreaksTest {
     "every fourth round fails, .ccc?ccc?ccc?ccc,           .....uuuucccuccc"
   })
   void ratingInEffect(String name, String measured, String expected) {
-    Cluster cluster = Given.single(Given.times(60, 0, 0, 0));
+    Cluster cluster =
+        Given.cluster(
+            Component.builder("a").check(Given.requests("a", "c", Given.times(60, 0, 0, 0))));
+    assertThat(play(cluster, measured, letter -> Given.answer(WORDS.get(letter))))
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "queue_length,            .ccc.ccc.ccc, ............",
+    "queue_length,            .cccccc.,     .....cc.",
+    "min(probe_success),      .ccc.ccc.ccc, .........ccc",
+    "probe_successes_pending, .ccc.ccc.ccc, ............"
+  })
+  void peaksOfAValueAreIgnored(String query, String measured, String expected) {
+    Check plain = Given.check("a", "c", Given.times(60, 0, 0, 0));
+    Check check =
+        Check.builder("c", query, plain.voters(), plain.bands()).settingsOf(plain).build();
+    Cluster cluster = Given.cluster(Component.builder("a").check(check));
     assertThat(play(cluster, measured, letter -> Given.answer(WORDS.get(letter))))
         .isEqualTo(expected);
   }
@@ -49,6 +67,7 @@ class StreaksTest {
     Check check =
         Check.builder("c", plain.question(), plain.voters(), plain.bands())
             .combine(Combination.worst())
+            .symptom()
             .holdTimes(Given.times(60, 0, 0, 0))
             .build();
     Cluster cluster = Given.cluster(Component.builder("a").check(check));
@@ -74,7 +93,8 @@ class StreaksTest {
     for (int i = 0; i < rounds.length(); i++) {
       Snapshot snapshot =
           Given.snapshot(
-              Given.at(15L * i), Map.of(Given.query("a", "c"), answers.apply(rounds.charAt(i))));
+              Given.at(15L * i),
+              Map.of(cluster.queries().iterator().next(), answers.apply(rounds.charAt(i))));
       shown.append(
           tracker.track(cluster, snapshot).orElseThrow().status().ratingOf("a").word().charAt(0));
     }

@@ -26,7 +26,9 @@ class TrackerPropertiesTest {
     private final Map<String, Instant> since = new LinkedHashMap<>();
 
     Reference(RandomScript script) {
-      script.times.forEach((check, times) -> checks.put(check, new ReferenceTracker(times)));
+      script.times.forEach(
+          (check, times) ->
+              checks.put(check, new ReferenceTracker(times, RandomScript.isOfRequests(check))));
     }
 
     /** Returns the transitions as text. */

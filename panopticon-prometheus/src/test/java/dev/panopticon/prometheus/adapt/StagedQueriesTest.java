@@ -132,21 +132,43 @@ class StagedQueriesTest {
         .containsOnly(Age.NOW);
   }
 
+  private Cluster site() {
+    return Cluster.of(
+        "site",
+        Component.builder("web")
+            .check(errors)
+            .check(counter("traffic").steady(0.2).build())
+            .build());
+  }
+
   @Test
-  void queries_withoutTheirPlan_areAllReadNow() {
-    Cluster cluster =
-        Cluster.of(
-            "site",
-            Component.builder("web")
-                .check(errors)
-                .check(counter("traffic").steady(0.2).build())
-                .build());
+  void queries_ofACluster_areFetchedLikeItsPlan() {
+    Cluster cluster = site();
+
+    assertThat(cluster.queries())
+        .anyMatch(query -> ages(query, List.of(cluster.queries())).isEmpty())
+        .allSatisfy(
+            query ->
+                assertThat(ages(query, List.of(cluster.queries())))
+                    .isEqualTo(ages(query, List.of(cluster.plan()))));
+  }
+
+  @Test
+  void queries_withoutTheirPlan_areAllRead_andOnlyThePastMayBeLate() {
+    Cluster cluster = site();
+    Set<Query> joined = cluster.queries();
+    joined.addAll(site().queries());
+    Set<Query> reduced = cluster.queries();
+    reduced.remove(reduced.iterator().next());
 
     for (Collection<Query> plain :
-        List.of(cluster.queries(), Set.copyOf(cluster.plan()), List.copyOf(cluster.plan()))) {
+        List.of(joined, reduced, Set.copyOf(cluster.plan()), List.copyOf(cluster.queries()))) {
       assertThat(plain)
-          .isNotEmpty()
-          .allSatisfy(query -> assertThat(ages(query, List.of(plain))).containsExactly(Age.NOW));
+          .anyMatch(query -> query.text().contains("offset"))
+          .allSatisfy(
+              query ->
+                  assertThat(ages(query, List.of(plain)))
+                      .containsExactly(query.text().contains("offset") ? Age.LATEST : Age.NOW));
     }
   }
 
@@ -160,7 +182,8 @@ class StagedQueriesTest {
         .allSatisfy(
             query -> {
               Query own = Query.of(query.text());
-              assertThat(ages(own, List.of(generated, Set.of(own)))).containsOnly(Age.NOW);
+              assertThat(ages(own, List.of(generated, PlannedQueries.of(List.of(), Set.of(own)))))
+                  .containsOnly(Age.NOW);
               assertThat(ages(own, List.of(PlannedQueries.of(checks, List.of(own)))))
                   .containsOnly(Age.NOW);
             });
@@ -177,7 +200,7 @@ class StagedQueriesTest {
               return AnswerMaps.of(all, StagedQueriesTest::answer);
             },
             all -> new Snapshot(now, all));
-    assertThat(answers).containsKey(query);
+    assertThat(answers.containsKey(query)).isEqualTo(!ages.isEmpty());
     return ages;
   }
 

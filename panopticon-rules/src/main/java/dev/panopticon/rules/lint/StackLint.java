@@ -1,6 +1,8 @@
 package dev.panopticon.rules.lint;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.text.Text;
+import dev.panopticon.rules.internal.loader.ComponentKind;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -13,11 +15,38 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Finds a component that is alone in its stack because the name is mistyped. */
+/** Finds components whose place in a stack is wrong or unclear: a mistyped name, or no kind. */
 record StackLint(LintedCluster cluster) {
   private static final int MAX_SHORT_WORD = 5;
 
   void inspect() {
+    findMistypedNames();
+    if (cluster.cluster().downgradesUnneeded()) {
+      cluster.components().forEach(this::findMissingKind);
+    }
+  }
+
+  private void findMissingKind(LoadedComponent component) {
+    if (ComponentKind.of(component).isInDoubt()) {
+      stacks(component)
+          .findFirst()
+          .ifPresent(
+              stack ->
+                  cluster.report(
+                      component,
+                      Code.MISSING_KIND,
+                      stack.place(),
+                      ("'%s' states no kind, so its outage counts in full even while the services of its stack work;"
+                              + " write `init: { kind: platform }` to keep that, or `init: { kind: %s }` if requests pass through it")
+                          .formatted(
+                              component.component().id(),
+                              component.component().checks().stream().anyMatch(Check::isSymptom)
+                                  ? "service"
+                                  : "store")));
+    }
+  }
+
+  private void findMistypedNames() {
     Map<String, Integer> sizes = new TreeMap<>(Map.of("all", 0));
     cluster.components().stream()
         .flatMap(StackLint::stacks)

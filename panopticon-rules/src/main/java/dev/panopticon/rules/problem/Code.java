@@ -285,7 +285,10 @@ public enum Code {
   RELEASED_FORMULA(103, Severity.WARNING),
 
   /** A query is valid, but seems to measure something else than was meant. */
-  WRONG_QUANTITY(104, Severity.WARNING);
+  WRONG_QUANTITY(104, Severity.WARNING),
+
+  /** A component of a stack states no kind, although that decides how much its outage counts. */
+  MISSING_KIND(105, Severity.WARNING);
 
   private static final Set<Code> OF_SOURCE =
       EnumSet.of(

@@ -1,6 +1,5 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Impact;
@@ -8,14 +7,12 @@ import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.text.Conventions;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
-import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
-import dev.panopticon.rules.internal.loader.source.ExtendedFile;
-import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Problems;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +41,7 @@ final class Stacks {
   private record Part(
       Component component,
       Kind kind,
+      boolean mayBePlatform,
       boolean isUsedByPods,
       List<String> stacks,
       boolean isMember,
@@ -116,11 +114,11 @@ final class Stacks {
         family
             .filter(one -> one.family().template().source().map().get(KEY).equals(keys.get(KEY)))
             .isPresent();
+    ComponentKind kind = ComponentKind.of(loaded);
     return new Part(
         component,
-        hints
-            .oneOf("kind", List.of(Kind.values()))
-            .orElseGet(() -> defaultKind(component, loaded.source())),
+        kind.kind(),
+        kind.mayBePlatform(),
         hints.flag("used-by-pods", false),
         isInherited && !stacks.isEmpty() ? ofMember(component, stacks) : stacks,
         family.isPresent(),
@@ -143,38 +141,17 @@ final class Stacks {
     return isShared ? List.of(Position.ALL) : named.isEmpty() ? listed : List.copyOf(named);
   }
 
-  /**
-   * A pack that finds its job by a metric describes a whole system. If it states no kind, nothing
-   * shows that users can do without that system. The shipped packs stated none for a platform, and
-   * their older copies still do not.
-   */
-  private static Kind defaultKind(Component component, ComponentSource source) {
-    boolean isOfSystem =
-        source.map().section("parameters").stream()
-            .anyMatch(
-                parameter -> parameter.value() instanceof Mapping keys && keys.has("found-by"));
-    boolean isOlderCopy =
-        isOfSystem
-            && Stream.concat(
-                    Stream.of(source.map()), source.bases().stream().map(ExtendedFile::keys))
-                .anyMatch(keys -> ShippedPacks.hasId(keys.text("component")));
-    if (component.representsMachines() || isOlderCopy) {
-      return Kind.PLATFORM;
-    }
-    if (component.checks().stream().anyMatch(Check::isSymptom)) {
-      return Kind.SERVICE;
-    }
-    return isOfSystem ? Kind.UNKNOWN : Kind.STORE;
-  }
-
   private Component complete(Part part) {
     Component component = part.component();
     Map<String, Dependency> edges = new LinkedHashMap<>();
     component.dependencies().forEach(edge -> edges.put(edge.on(), edge));
-    Stream.concat(guesses(part), platform(part))
-        .filter(part::meets)
-        .forEach(
-            other -> edges.putIfAbsent(other.id(), new Dependency(other.id(), Impact.maybe())));
+    Set<String> doubtful = new HashSet<>();
+    for (Part other : Stream.concat(guesses(part), platform(part)).filter(part::meets).toList()) {
+      if (edges.putIfAbsent(other.id(), new Dependency(other.id(), Impact.maybe())) == null
+          && (part.mayBePlatform() || other.mayBePlatform())) {
+        doubtful.add(other.id());
+      }
+    }
     return Components.copy(component, component.checks(), edges.values())
         .position(
             new Position(
@@ -182,6 +159,7 @@ final class Stacks {
                 part.kind(),
                 distance(part),
                 guessesCalls(part),
+                Set.copyOf(doubtful),
                 component.position().proxies()))
         .build();
   }
