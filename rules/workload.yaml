@@ -152,6 +152,29 @@ checks:
     else: warning
     combine: worst
     for: 15m              # the mixin; an update that takes longer is a warning
+  owned-pods:             # of an Argo Rollout, a daemon set, or a cluster of CloudNativePG or Strimzi
+    title: Ready pods of its controller
+    fault: has too few ready pods
+    unit: pods
+    witness: true
+    queries:
+      wanted:             # without replica sets, the pods that exist
+        - >-
+          label_replace(sum by (namespace) (max by (namespace, replicaset) (kube_replicaset_spec_replicas{replicaset=~"(${workloads})-[a-z0-9]+",namespace="${workload_namespace}"})),
+          "owner_name", "${name}", "", "")
+        - label_replace(count by (namespace) (max by (namespace, pod) (kube_pod_status_ready{namespace="${workload_namespace}",condition="true"})), "owner_name", "${name}", "", "")
+      ready: >-
+        label_replace(sum by (namespace) (max by (namespace, pod) (kube_pod_status_ready{namespace="${workload_namespace}",condition="true"})), "owner_name", "${name}", "", "")
+    where: { pod: "${name}-*" }
+    by: [namespace, owner_name]
+    join-on: [namespace, owner_name]
+    voters: 0
+    absent: 0
+    value: ready
+    healthy: 2 * ready >= wanted    # as `pods`; a blue-green release doubles the wanted pods
+    warning: ready > 0
+    combine: worst
+    for: 5m
   crash-loops:
     title: Crashing pods
     fault: has pods that crash again and again

@@ -43,8 +43,8 @@ class RulesArchitectureTest {
         .definedBy(ROOT + ".live")
         .layer("words")
         .definedBy(ROOT + ".internal.words")
-        .layer("workload")
-        .definedBy(ROOT + ".internal.workload")
+        .layer("inventory")
+        .definedBy(ROOT + ".internal.inventory")
         .layer("suppress")
         .definedBy(ROOT + ".internal.suppress")
         .layer("loader")
@@ -101,12 +101,12 @@ class RulesArchitectureTest {
         .mayOnlyAccessLayers("promql")
         .whereLayer("words")
         .mayNotAccessAnyLayer()
-        .whereLayer("workload")
+        .whereLayer("inventory")
         .mayOnlyAccessLayers("words", "promql")
         .whereLayer("loader")
         .mayOnlyAccessLayers(
             "words",
-            "workload",
+            "inventory",
             "problem",
             "yaml",
             "expression",
@@ -156,7 +156,7 @@ class RulesArchitectureTest {
         .whereLayer("draft")
         .mayOnlyAccessLayers(
             "words",
-            "workload",
+            "inventory",
             "promql",
             "parameter",
             "problem",

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.evidence.UnratedProtocols;
+import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.Snapshot;
@@ -106,6 +108,167 @@ class WorkloadDiscoveryTest {
 
     assertThat(checks("cart")).contains("pods", has).doesNotContain(lacks, "removed", "ready-pods");
     assertThat(checks("web")).contains("pods").doesNotContain("up");
+  }
+
+  private static String owner(String owned, String kind, String name) {
+    return "kube_%s_owner{namespace='shop',%s,owner_kind='%s',owner_name='%s'} 1\n"
+        .formatted(owned.replaceFirst("=.*", ""), owned, kind, name);
+  }
+
+  static Stream<String> controllersOfCart() {
+    String rollout = owner("replicaset='cart-7d9f8b6c5d'", "Rollout", "cart");
+    String idle = CART.replace("} 2", "} 0");
+    return Stream.of(
+        rollout, rollout + idle, idle, owner("pod='cart-7d9f8b6c5d-x2x4b'", "CloneSet", "cart"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("controllersOfCart")
+  void pods_ofAnotherController_areRated(String controller) {
+    round(0, WEB + controller + ofCart("up{} 1") + ofCart("till_total{code='200'} 1"));
+
+    assertThat(checks("cart")).contains("up", "requests").doesNotContain("removed");
+    assertThat(checks("cart").contains("owned-pods")).isEqualTo(controller.contains("owner"));
+  }
+
+  @Test
+  void controller_thatAWrittenComponentRates_getsNoSecondOne() {
+    rules = load("  own: { jobs: pods, voters: 1 }\n");
+    String known = WEB + owner("replicaset='cart-7d9f8b6c5d'", "Rollout", "cart");
+
+    round(0, known + ofCart("up{} 1"));
+    round(10, known);
+
+    assertThat(members()).containsExactly("web");
+  }
+
+  @Test
+  void ownerOfAPod_comesBeforeItsName() {
+    round(
+        0,
+        CART
+            + owner("pod='cart-7d9f8b6c5d-x2x4b'", "DaemonSet", "cart-7d9f8b6c5d")
+            + ofCart("up{} 1"));
+
+    assertThat(checks("cart")).doesNotContain("up");
+    assertThat(checks("cart-7d9f8b6c5d")).contains("up");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          service.yaml | where: { namespace: shops }, with: { service_requests: till_total } | workloads-requests
+          service.yaml | init: { kind: platform }, with: { service_requests: till_total }    | requests
+          service.yaml | where: { namespace: shops }                                         | up
+          redis.yaml   | at-most: warning                                                    | up
+          """)
+  void workload_forWhichNoTemplateIsMeant_isStillRated(String pack, String keys, String check) {
+    String file =
+        "panopticon: 1\ncluster: site\ncomponents:\n  workloads: { extends: [classpath:%s, classpath:workload.yaml], %s }\n";
+    rules = RuleFiles.parse("site.yaml", file.formatted(pack, keys), Map.of());
+
+    round(0, CART + WEB + ofCart("up{} 1") + ofCart("till_total{code='200'} 1"));
+
+    assertThat(checks("cart")).contains("pods", "up", check).doesNotContain("reachable");
+    assertThat(checks("web")).contains("pods");
+    assertThat(found.component("cart").orElseThrow().atMost()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          cart: { where: { namespace: eu }, enabled: false }                       | cart-shop
+          cart: { where: { namespace: [shop, us] }, enabled: false }               | cart-eu
+          cart: { jobs: old, voters: 1, where: { namespace: eu }, enabled: false } | cart-shop
+          cart: { enabled: false }; cart-shop: { enabled: true }                   | cart-shop
+          """)
+  void entry_switchesOffOnlyWhatItNames(String entries, String left) {
+    rules = load("  " + entries.replace("; ", "\n  ") + "\n");
+
+    round(0, CART + deployment("eu", "cart"));
+
+    assertThat(members()).containsExactly(left);
+  }
+
+  @Test
+  void entry_forOneNamespace_leavesTheOthersAlone() {
+    rules = load("  cart: { where: { namespace: eu }, at-most: warning }\n");
+
+    round(0, CART + deployment("eu", "cart") + ofCart("up{} 1"));
+
+    assertThat(found.component("cart-eu").orElseThrow().atMost()).isPresent();
+    assertThat(found.component("cart-shop").orElseThrow().atMost()).isEmpty();
+    assertThat(found.component("cart-shop").orElseThrow().checks().get(0).queries().get(0).text())
+        .contains("namespace=\"shop\"");
+  }
+
+  @Test
+  void entry_thatCannotLimitWhatItSwitchesOff_isRefused() {
+    assertThatThrownBy(() -> load("  cart: { where: { env: test }, enabled: false }\n"))
+        .hasMessageContaining("write `where: { namespace: NAME }`");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cart-canary, cart-stable, cart-stable",
+    "cart-blue, cart-green, cart-blue cart-green"
+  })
+  void variants_withJobsOfTheirOwn_areRatedByThoseThatServeUsers(
+      String one, String other, String rated) {
+    String pod = ofCart("up{} 1") + ofCart("till_total{code='200'} 1");
+
+    round(
+        0, CART + pod.replace("pods", one) + pod.replace("pods", other).replace("x2x4b", "x2x4c"));
+
+    assertThat(found.component("cart").orElseThrow().checks())
+        .filteredOn(check -> check.id().endsWith("requests"))
+        .map(check -> check.queries().toString().replaceFirst("(?s).*?job=\"([^\"]+).*", "$1"))
+        .containsExactly(rated.split(" "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cart-primary, WARNING", "cart-blue, CRITICAL"})
+  void plainName_besideAPrimary_isACanary(String working, Rating rating) throws IOException {
+    String available =
+        deployment("shop", working).replace("spec_replicas", "status_replicas_available");
+    round(
+        0, (CART + deployment("shop", working) + available).replace("{", "{instance='state:80',"));
+
+    Check pods = found.component("cart").orElseThrow().checks().get(checks("cart").indexOf("pods"));
+
+    Snapshot samples = RecordedSamples.read(folder.resolve("now.prom"), now).fetch(pods.queries());
+    CheckStatus status = pods.rate(samples, "instance");
+    assertThat(status.rating()).as("%s", status.voters()).isEqualTo(rating);
+  }
+
+  @Test
+  void stateMetrics_withoutHonorLabels_areAProblem() {
+    round(0, CART.replace("namespace=", "namespace='monitoring',exported_namespace="));
+
+    assertThat(found.discovery().orElseThrow().problems())
+        .singleElement()
+        .asString()
+        .contains("honorLabels: true");
+  }
+
+  @Test
+  void explain_showsEachOwner_andWhatDecided() throws IOException {
+    round(0, WEB + owner("replicaset='cart-7d9f8b6c5d'", "Rollout", "cart") + ofCart("up{} 1"));
+    Path file =
+        Files.writeString(folder.resolve("site.yaml"), FILE + "  web: { enabled: false }\n");
+
+    String text =
+        RuleFiles.explain(file, Map.of(), RecordedSamples.read(folder.resolve("now.prom"), now))
+            .text();
+
+    assertThat(text)
+        .containsPattern("workload shop/cart: cart +# the template 'workloads' fits best")
+        .containsPattern("workload shop/web: ignored +# fact: the file says so")
+        .containsPattern("job pods on shop/cart: cart +# fact: Kubernetes names it as the owner");
   }
 
   @Test

@@ -31,7 +31,7 @@ public final class PodNames {
   public static final String HASH = "(?:[a-z]*[0-9][a-z0-9]*|[a-f]{3,}|[^aeiou-]{5,})";
 
   /** The workloads with these endings replace each other in a release. */
-  private static final List<String> VARIANTS =
+  public static final List<String> VARIANTS =
       List.of("-canary", "-stable", "-primary", "-blue", "-green");
 
   private static final String VARIANT = "(?:" + String.join("|", VARIANTS) + ")?";

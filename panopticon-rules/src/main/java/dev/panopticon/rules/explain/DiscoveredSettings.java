@@ -54,6 +54,13 @@ final class DiscoveredSettings {
     if (!discovery.get().problems().isEmpty()) {
       result.add(Setting.of("problems", String.join("; ", discovery.get().problems()), ""));
     }
+    List<Setting> owners =
+        found.ownerships().stream()
+            .map(one -> Setting.of(one.thing(), one.owner(), one.reason()))
+            .toList();
+    if (!owners.isEmpty()) {
+      result.add(Setting.group("owners", owners));
+    }
     settings.add(Setting.group("discovery", result));
     return settings;
   }

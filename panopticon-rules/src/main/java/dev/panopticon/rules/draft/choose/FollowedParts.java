@@ -13,9 +13,9 @@ import dev.panopticon.rules.draft.part.Templates;
 import dev.panopticon.rules.draft.site.KnownWorkloads;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
-import dev.panopticon.rules.internal.words.Words;
-import dev.panopticon.rules.internal.workload.Owners;
-import dev.panopticon.rules.internal.workload.WorkloadName;
+import dev.panopticon.rules.internal.inventory.Ending;
+import dev.panopticon.rules.internal.inventory.Owners;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -81,10 +81,7 @@ record FollowedParts(Site site, Owners owners) {
     Map<String, String> omissions = new LinkedHashMap<>(draft.remarks().omissions());
     omissions
         .keySet()
-        .removeIf(
-            job ->
-                namesakes.containsKey(
-                    job.replaceFirst(".*/", "").replaceFirst(Words.SCRAPED_SERVICE_ENDING, "")));
+        .removeIf(job -> namesakes.containsKey(Ending.SERVICE.strip(job.replaceFirst(".*/", ""))));
     Draft renamed =
         draft
             .withRemarks(draft.remarks().withOmissions(omissions))

@@ -4,6 +4,8 @@ import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.machine.Addresses;
 import dev.panopticon.rules.draft.site.KnownWorkloads;
 import dev.panopticon.rules.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Address;
+import dev.panopticon.rules.internal.inventory.Ending;
 import dev.panopticon.rules.internal.words.Words;
 import java.util.List;
 import java.util.Optional;
@@ -28,15 +30,15 @@ record MeasuredWorkloads(KnownWorkloads known) {
             .filter(one -> one.contains(":"))
             .findFirst()
             .orElse(target.instance().contains("://") ? target.instance() : "");
-    String host = Addresses.withoutPort(Target.addressOf(address));
-    if (Words.DOTTED_HOST.matcher(host).matches() && !Words.SERVICE_HOST.matcher(host).matches()) {
+    String host = Addresses.withoutPort(Address.of(address).text());
+    if (Address.of(host).isOutsideKubernetes()) {
       return Optional.empty();
     }
     String[] parts = host.split("\\.", -1);
     String namespace =
         parts.length > 1 && !host.matches("[0-9.]+") ? parts[1] : exporter.namespace();
     Predicate<Workload> isThere = one -> one.namespace().equals(namespace);
-    return known.named(parts[0].replaceFirst(Words.SERVICE_ENDING, "")).stream()
+    return known.named(Ending.SERVICE.strip(parts[0])).stream()
         .filter(isThere)
         .findFirst()
         .or(() -> byName(exporter, isThere))

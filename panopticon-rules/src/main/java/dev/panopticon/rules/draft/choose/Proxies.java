@@ -21,7 +21,7 @@ final class Proxies {
   static Draft mark(Draft draft) {
     Site site = draft.site();
     List<Part> parts = draft.parts();
-    Resolver resolver = new Resolver(site);
+    Resolver resolver = new Resolver(site, parts);
     List<Part> marked = new ArrayList<>();
     for (Part one : parts) {
       boolean isProxy =
@@ -55,7 +55,7 @@ final class Proxies {
 
   /** Returns the components that are clearly a backend of a proxy among them. */
   static List<Part> backendsAmong(List<Part> all, Site site) {
-    Resolver resolver = new Resolver(site);
+    Resolver resolver = new Resolver(site, all);
     List<Part> services = all.stream().filter(Part::isApplication).toList();
     List<Part> found = new ArrayList<>();
     for (Part proxy : all.stream().filter(one -> one.kind() == Kind.PROXY).toList()) {

@@ -7,6 +7,7 @@ import dev.panopticon.rules.draft.part.Value;
 import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Address;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +26,7 @@ record Callers(Site site) {
 
   /** Returns the components, where each service knows the other host names that its callers use. */
   List<Part> withHostNames(List<Part> parts) {
-    Resolver resolver = new Resolver(site);
+    Resolver resolver = new Resolver(site, parts);
     List<Part> services = parts.stream().filter(Part::isApplication).toList();
     Map<String, Set<String>> hosts = new HashMap<>();
     Map<String, Set<Job>> callers = new HashMap<>();
@@ -40,8 +41,7 @@ record Callers(Site site) {
         if (found.size() == 1) {
           String id = found.get(0).id();
           callers.computeIfAbsent(id, key -> new TreeSet<>()).addAll(caller.jobs());
-          if (!Job.labels(found.get(0).jobs())
-              .contains(name.replaceFirst("\\.[^.]+\\.svc(\\..+)?$", ""))) {
+          if (!Job.labels(found.get(0).jobs()).contains(Address.withoutClusterDomain(name))) {
             hosts.computeIfAbsent(id, key -> new TreeSet<>()).add(name);
           }
         }

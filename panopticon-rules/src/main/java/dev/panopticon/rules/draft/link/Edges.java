@@ -11,10 +11,11 @@ import dev.panopticon.rules.draft.part.Links;
 import dev.panopticon.rules.draft.part.Part;
 import dev.panopticon.rules.draft.part.Resolver;
 import dev.panopticon.rules.draft.part.Value;
-import dev.panopticon.rules.draft.site.Backend;
 import dev.panopticon.rules.draft.site.Copies;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Address;
+import dev.panopticon.rules.internal.inventory.Backend;
 import dev.panopticon.rules.internal.words.Words;
 import java.util.Collection;
 import java.util.HashMap;
@@ -61,7 +62,7 @@ final class Edges {
 
   Edges(Site site, StackLabel stacks, List<Part> parts, Set<String> busy) {
     this.site = site;
-    this.resolver = new Resolver(site);
+    this.resolver = new Resolver(site, parts);
     this.stacks = stacks;
     this.parts = parts;
     this.services = parts.stream().filter(Part::isApplication).toList();
@@ -205,7 +206,8 @@ final class Edges {
     Map<Target, List<Part>> found = new LinkedHashMap<>();
     for (Target target : targets) {
       List<String> names = List.of(target.instance());
-      found.put(target, nearest(probe, resolver.resolve(names, withSystems(usual, names))));
+      found.put(
+          target, nearest(probe, resolver.resolve(target.instance(), withSystems(usual, names))));
     }
     if (found.entrySet().stream()
         .allMatch(
@@ -231,10 +233,10 @@ final class Edges {
 
   /** Only the same host and port prove what a probe reaches. */
   private boolean runsAt(Target probed, Part part) {
-    String address = Target.addressOf(probed.instance());
+    String address = Address.of(probed.instance()).text();
     String usualPort = probed.instance().startsWith("https:") ? ":443" : ":80";
-    return resolver.hasTarget(
-        part, own -> List.of(address, address + usualPort).contains(own.instance()));
+    return site.targets(part.jobs()).stream()
+        .anyMatch(own -> List.of(address, address + usualPort).contains(own.instance()));
   }
 
   /** A port is taken for that of a proxy on its machine, or of a service with its host's name. */

@@ -1,7 +1,6 @@
 package dev.panopticon.rules.draft.link;
 
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.draft.part.Draft;
@@ -13,6 +12,7 @@ import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.Members;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.StackChoice;
 import dev.panopticon.rules.internal.words.Words;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -181,9 +181,13 @@ final class StackLabel {
     }
     boolean isEverywhere =
         own.addAll(guests.getOrDefault(part.id(), Set.of())) && own.equals(stacks);
-    return isShared || isEverywhere || lacksLabel || own.isEmpty() || !stacks.containsAll(own)
-        ? List.of(Position.ALL)
-        : List.copyOf(own);
+    return new StackChoice(
+            own,
+            isShared || isEverywhere || lacksLabel || own.isEmpty(),
+            /* mayBeShared= */ true,
+            stacks)
+        .decide()
+        .found();
   }
 
   /** Returns the team that all targets of a component name, or else its only stack. */

@@ -11,7 +11,8 @@ import dev.panopticon.rules.draft.part.Edge;
 import dev.panopticon.rules.draft.part.Following;
 import dev.panopticon.rules.draft.part.Links;
 import dev.panopticon.rules.draft.part.Part;
-import dev.panopticon.rules.internal.workload.WorkloadName;
+import dev.panopticon.rules.internal.inventory.Census;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +27,11 @@ public final class FoundParts {
   /** Returns a draft that writes out the parts and the links which discovery does not find. */
   public static Draft complete(Draft draft, Cluster loaded) {
     Following following = draft.following().orElseThrow();
-    if (!loaded.discovery().map(Discovery::problems).orElse(List.of()).isEmpty()) {
+    List<String> problems = loaded.discovery().map(Discovery::problems).orElse(List.of());
+    if (problems.stream().anyMatch(one -> one.endsWith(Census.NO_HONOR_LABELS))) {
+      return draft.noting(Census.NO_HONOR_LABELS + ", and run init --force");
+    }
+    if (!problems.isEmpty()) {
       return draft; // a missing answer does not show that a workload lacks its metrics
     }
     Map<String, WorkloadName> kept = new HashMap<>(following.workloads());

@@ -7,7 +7,7 @@ import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.draft.site.ServiceCounter;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
-import dev.panopticon.rules.internal.workload.WorkloadName;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

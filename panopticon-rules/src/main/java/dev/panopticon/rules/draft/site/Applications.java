@@ -3,6 +3,7 @@ package dev.panopticon.rules.draft.site;
 import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.pack.Shapes;
 import dev.panopticon.rules.draft.site.ServiceCounter.Fit;
+import dev.panopticon.rules.internal.inventory.Address;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,7 +80,8 @@ public record Applications(
       boolean isOfBackends = labels.stream().anyMatch(metric.name()::contains);
       for (String label : metric.labels()) {
         for (String value : metric.values(label)) {
-          boolean isAddress = Target.addressOf(value).matches("[^/ ]+:[0-9]+|[0-9]+([.][0-9]+){3}");
+          boolean isAddress =
+              Address.of(value).text().matches("[^/ ]+:[0-9]+|[0-9]+([.][0-9]+){3}");
           // The host of a request is the address that the caller used.
           boolean isServed = counter.equals(Optional.of(metric)) && !label.contains("host");
           if (!metric.name().contains("client")

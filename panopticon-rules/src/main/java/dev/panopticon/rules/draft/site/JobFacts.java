@@ -1,5 +1,6 @@
 package dev.panopticon.rules.draft.site;
 
+import dev.panopticon.rules.internal.inventory.Backend;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -15,6 +15,8 @@ import java.util.Set;
  * @param catalogue the packs
  * @param targets the targets, each in its whole job
  * @param systemsByInstance the selectors of systems that find series of a job and instance
+ * @param strangers the jobs and instances that answer, but have no metric of the systems in their
+ *     job
  * @param clusterLabels the series that a pack names under {@code labels-of}, by the name of the
  *     pack
  * @param batchPods the pods of Kubernetes Jobs
@@ -24,6 +26,7 @@ public record Scrapes(
     Catalogue catalogue,
     List<Target> targets,
     Map<List<String>, Set<String>> systemsByInstance,
+    Set<List<String>> strangers,
     Map<String, List<Labels>> clusterLabels,
     Set<String> batchPods,
     Set<String> jobsWithSidecars) {
@@ -32,6 +35,7 @@ public record Scrapes(
   public Scrapes {
     targets = List.copyOf(targets);
     systemsByInstance = Copies.ofSets(systemsByInstance);
+    strangers = Set.copyOf(strangers);
     clusterLabels = Copies.ofLists(clusterLabels);
     batchPods = Collections.unmodifiableSet(new LinkedHashSet<>(batchPods));
     jobsWithSidecars = Collections.unmodifiableSet(new LinkedHashSet<>(jobsWithSidecars));
@@ -42,6 +46,11 @@ public record Scrapes(
    */
   public Set<String> systems(Target target) {
     return systemsByInstance.getOrDefault(Target.key(target.labels()), Set.of());
+  }
+
+  /** Returns whether a target is known to be another program than the systems in its job. */
+  public boolean isStranger(Target target) {
+    return strangers.contains(Target.key(target.labels()));
   }
 
   /** Returns whether a target has the metrics of a system's pack. */

@@ -117,16 +117,6 @@ public record Target(Job job, Labels labels, String host, State state) {
     return instance().contains("://") ? instance() : MachineNames.shortName(name());
   }
 
-  /** Returns whether the target is on the host of an address, including its domain. */
-  public boolean isOn(String address) {
-    return MachineNames.host(name()).equals(MachineNames.host(address));
-  }
-
-  /** Returns the host and port of a URL. Other strings are returned unchanged. */
-  public static String addressOf(String url) {
-    return url.replaceFirst("^[a-z]+://(?:[^/@]*@)?([^/?#]*).*", "$1");
-  }
-
   /** Returns the job and the instance of a series. */
   public static List<String> key(Labels labels) {
     return List.of(labels.value("job"), labels.value("instance"));

@@ -22,12 +22,13 @@ import java.util.stream.Collectors;
  * configuration of Prometheus. A pack would otherwise miss its metrics on the other targets.
  *
  * <p>Targets belong together if one pack knows both. A target that no pack knows belongs to the
- * system that has its port, because it may only be down.
+ * system that has its port, because it may only be down, unless it is seen to be another program.
  */
 record MixedJobs(Scrapes scrapes) {
   /** Returns the targets of one job, each in the part of the job to which it belongs. */
   List<Target> split(List<Target> targets) {
-    if (targets.stream().anyMatch(one -> one.isPod() || !one.host().isEmpty())) {
+    boolean hasStrangers = targets.stream().anyMatch(scrapes::isStranger);
+    if (targets.stream().anyMatch(one -> one.isPod() || (!one.host().isEmpty() && !hasStrangers))) {
       return targets;
     }
     Map<Pack, List<Target>> systems = systems(targets);
@@ -79,7 +80,7 @@ record MixedJobs(Scrapes scrapes) {
     return systems;
   }
 
-  private static String name(Target target, List<Target> all, Map<Pack, List<Target>> systems) {
+  private String name(Target target, List<Target> all, Map<Pack, List<Target>> systems) {
     List<Predicate<Map.Entry<Pack, List<Target>>>> tests =
         List.of(
             system -> system.getValue().contains(target),
@@ -88,6 +89,7 @@ record MixedJobs(Scrapes scrapes) {
                 systems.size() == 1 && mayBeFailing(target, system.getKey(), system.getValue()));
 
     return tests.stream()
+        .filter(any -> !scrapes.isStranger(target))
         .flatMap(test -> systems.entrySet().stream().filter(test))
         .findFirst()
         .map(system -> system.getKey().id())

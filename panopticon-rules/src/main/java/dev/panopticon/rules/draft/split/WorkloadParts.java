@@ -10,6 +10,7 @@ import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.KnownWorkloads;
 import dev.panopticon.rules.draft.site.Scrapes;
 import dev.panopticon.rules.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Ending;
 import dev.panopticon.rules.internal.words.Words;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -137,7 +138,7 @@ record WorkloadParts(
     Set<String> found = systems(both);
     if (found.isEmpty()) {
       return Target.common(both, target -> target.labels().value("service"))
-          .map(service -> service.replaceFirst(Words.SCRAPED_SERVICE_ENDING, ""))
+          .map(Ending.SERVICE::strip)
           .filter(name -> both.stream().allMatch(target -> target.pod().startsWith(name)))
           .isPresent();
     }
@@ -152,7 +153,8 @@ record WorkloadParts(
         Collections.disjoint(found, stores) && !systems(one).isEmpty() && !systems(other).isEmpty();
     // A pack may find only the replicas, or only the primary.
     boolean areRoles =
-        Target.common(both, target -> target.workloadName().replaceFirst(Words.ROLE_ENDING, ""))
+        Target.common(
+                both, target -> Ending.STANDBY.strip(Ending.ROLE.strip(target.workloadName())))
             .isPresent();
     return isOneApplication
         || areRoles

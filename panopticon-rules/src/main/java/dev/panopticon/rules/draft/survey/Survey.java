@@ -93,6 +93,7 @@ public final class Survey {
         catalogue,
         targets,
         systems,
+        Strangers.find(server, targets, systems),
         clusterLabels(targets),
         targets.stream().anyMatch(Target::isPod) ? server.values(BATCH_PODS, "pod") : Set.of(),
         server.values("group by (job) (up{%s})".formatted(Job.SIDECAR), "job"));

@@ -352,6 +352,10 @@ final class Expansion {
     return List.copyOf(all);
   }
 
+  List<Ownership> ownerships() {
+    return workloads.map(WorkloadComponents::ownerships).orElse(List.of());
+  }
+
   Optional<Set<String>> workloadIds() {
     return workloads.map(any -> workloadIds);
   }

@@ -7,7 +7,7 @@ import dev.panopticon.core.plan.StagedDiscovery;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.text.Text;
-import dev.panopticon.rules.internal.workload.Protocol;
+import dev.panopticon.rules.internal.inventory.Protocol;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -154,7 +154,7 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery, UnratedProtoc
       lookup.past().ifPresent(queries::add);
     }
     queries.addAll(firstQueries());
-    workloads.ifPresent(one -> queries.addAll(one.questions().occasional()));
+    workloads.ifPresent(one -> queries.addAll(one.questions().all()));
     return queries;
   }
 

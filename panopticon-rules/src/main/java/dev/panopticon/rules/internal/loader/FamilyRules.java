@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,11 @@ record FamilyRules(
     return families.values().stream()
         .flatMap(family -> family.calls().stream())
         .collect(Collectors.toSet());
+  }
+
+  /** Returns whether the files switch off a workload. */
+  boolean excludes(WorkloadName name) {
+    return reader.changes().excludes(name, disabled);
   }
 
   /** Returns whether the files say that there is no component with this id. */

@@ -84,6 +84,13 @@ public record LoadedCluster(
         : Set.of();
   }
 
+  /** Returns who rates each discovered workload, job, backend and call. */
+  public List<Ownership> ownerships() {
+    return cluster.discovery().orElse(null) instanceof FamilyDiscovery discovery
+        ? discovery.expansion().ownerships()
+        : List.of();
+  }
+
   /** Returns these rules with the members that a discovery has already found. */
   public LoadedCluster withMembersOf(Cluster found) {
     if (!(found.discovery().orElse(null) instanceof FamilyDiscovery discovery)) {

@@ -1,5 +1,7 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.text.Conventions;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
 import dev.panopticon.rules.internal.loader.source.ClusterSource;
@@ -14,7 +16,6 @@ import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problems;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -39,6 +40,11 @@ final class MemberChanges {
 
   private final Map<String, List<ComponentSource>> changes = new LinkedHashMap<>();
   private final Set<String> excluded = new HashSet<>();
+
+  /** Those of the excluded ids that an override sets to null. */
+  private final Set<String> removed = new HashSet<>();
+
+  private final boolean hasWorkloads;
   private final ClusterSource rest;
 
   /** Splits a cluster. One without families stays as it is. */
@@ -48,6 +54,7 @@ final class MemberChanges {
     Set<String> families = new HashSet<>(components.keySet());
     families.removeIf(
         id -> !isFamily(Objects.requireNonNull(components.get(id)), overrides.get(id)));
+    hasWorkloads = families.stream().map(components::get).anyMatch(WorkloadTemplate::isOne);
     Set<String> familyChecks = new HashSet<>();
     for (ComponentSource component : cluster.components().values()) {
       if (families.contains(component.id())) {
@@ -133,6 +140,7 @@ final class MemberChanges {
     }
     if (path.length == 1 && value.isNull()) {
       excluded.add(path[0]);
+      removed.add(path[0]);
       return component == null;
     }
     boolean isOfMember =
@@ -168,12 +176,67 @@ final class MemberChanges {
         return;
       }
     }
+    Mapping where = change.map().section(WhereReader.KEY);
+    boolean isLimited = hasWorkloads && !namespaces(change.map()).isEmpty();
+    if (isDisabled(change.map()) && where.keys().size() > (isLimited ? 1 : 0)) {
+      problems.add(
+          Code.CONFLICT,
+          change.map().keyPlace(WhereReader.KEY),
+          hasWorkloads
+              ? "only the names of namespaces can limit which '%s' is switched off; write `where: { namespace: NAME }`, or remove 'where'"
+                  .formatted(change.id())
+              : "all of '%s' would be switched off; remove 'where', or keep it enabled and list under 'where' what should be rated"
+                  .formatted(change.id()));
+    }
     changes.computeIfAbsent(change.id(), id -> new ArrayList<>()).add(change);
+    if (isLimited) {
+      return;
+    }
     if (isDisabled(change.map())) {
       excluded.add(change.id());
     } else if (change.map().has("enabled")) {
       excluded.remove(change.id());
     }
+  }
+
+  /** Returns the namespaces that {@code where} lists by name. */
+  private static List<String> namespaces(Mapping keys) {
+    List<String> names =
+        Conventions.NAMESPACE_LABELS.stream()
+            .flatMap(label -> keys.section(WhereReader.KEY).get(label).stream())
+            .flatMap(Node::scalars)
+            .map(Scalar::text)
+            .toList();
+    return names.stream().anyMatch(name -> name.contains("${")) ? List.of() : names;
+  }
+
+  /** Returns whether an entry is meant for the workload of its name in a namespace. */
+  static boolean reaches(Mapping entry, String namespace) {
+    List<String> listed = namespaces(entry);
+    return listed.isEmpty() || listed.contains(namespace);
+  }
+
+  /**
+   * Returns whether the files switch off a workload. The most specific entry decides.
+   *
+   * @param disabled the ids of the written components that are switched off
+   */
+  boolean excludes(WorkloadName name, Set<String> disabled) {
+    boolean isOff = false;
+    for (String id : List.of(name.id(), name.longId())) {
+      ComponentSource written = rest.components().get(id);
+      for (ComponentSource change : changes.getOrDefault(id, List.of())) {
+        if (change.map().has("enabled") && reaches(change.map(), name.namespace())) {
+          isOff = isDisabled(change.map());
+        }
+      }
+      isOff |=
+          removed.contains(id)
+              || (written != null
+                  && disabled.contains(id)
+                  && reaches(written.map(), name.namespace()));
+    }
+    return isOff;
   }
 
   /** Returns the cluster without the changes to members. */
@@ -186,8 +249,15 @@ final class MemberChanges {
     return changes.keySet().stream().filter(id -> !isExcluded(id)).toList();
   }
 
+  /** Returns the ids of what is switched off. A workload in one namespace is NAME-NAMESPACE. */
   Set<String> excluded() {
-    return Collections.unmodifiableSet(excluded);
+    Set<String> ids = new HashSet<>(excluded);
+    changes.values().stream()
+        .flatMap(List::stream)
+        .filter(change -> isDisabled(change.map()))
+        .forEach(
+            change -> namespaces(change.map()).forEach(name -> ids.add(change.id() + "-" + name)));
+    return ids;
   }
 
   boolean isChanged(String id) {
@@ -204,20 +274,51 @@ final class MemberChanges {
     return applyAll(id, template, changes.getOrDefault(id, List.of()), problems);
   }
 
-  /**
-   * Applies the changes under several names. A workload gets another template when its metrics
-   * change, so parameters and checks that this one lacks are skipped.
-   */
-  ComponentSource applyWhatFits(
-      String id, List<String> names, ComponentSource template, Problems problems) {
-    return applyAll(
+  /** Applies the changes to a member of a family that may be a workload too. */
+  ComponentSource applyWhatFits(String id, ComponentSource template, Problems problems) {
+    return applyFitted(
         id,
+        changes.getOrDefault(id, List.of()).stream().filter(change -> !isDisabled(change.map())),
         template,
+        problems);
+  }
+
+  /** Applies the changes under several names that are meant for a namespace. */
+  ComponentSource applyToWorkload(
+      String id,
+      List<String> names,
+      String namespace,
+      ComponentSource template,
+      Problems problems) {
+    return applyFitted(
+        id,
         names.stream()
             .flatMap(name -> changes.getOrDefault(name, List.of()).stream())
-            .map(change -> fitted(change, template.map()))
-            .toList(),
+            .filter(change -> reaches(change.map(), namespace))
+            .map(MemberChanges::withoutNamespaces),
+        template,
         problems);
+  }
+
+  /** A workload reads the series of its own namespace. */
+  private static ComponentSource withoutNamespaces(ComponentSource change) {
+    return namespaces(change.map()).isEmpty()
+        ? change
+        : change.withMap(
+            retain(
+                change.map(),
+                WhereReader.KEY,
+                label -> !Conventions.NAMESPACE_LABELS.contains(label.name())));
+  }
+
+  /**
+   * A workload gets another template when its metrics change, so parameters and checks that this
+   * one lacks are skipped.
+   */
+  private ComponentSource applyFitted(
+      String id, Stream<ComponentSource> own, ComponentSource template, Problems problems) {
+    return applyAll(
+        id, template, own.map(change -> fitted(change, template.map())).toList(), problems);
   }
 
   private static ComponentSource fitted(ComponentSource change, Mapping template) {

@@ -46,7 +46,7 @@ record MemberReader(
       Problems problems) {
     ComponentSource source =
         isLenient
-            ? changes.applyWhatFits(id, List.of(id), template.source(), problems)
+            ? changes.applyWhatFits(id, template.source(), problems)
             : changes.apply(id, template.source(), problems);
     ParameterScope scope =
         (changes.isChanged(id) ? parameters.ofChanged(source, problems) : template.parameters())

@@ -4,13 +4,14 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Row;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Meaning;
+import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.core.traffic.Window;
-import dev.panopticon.rules.internal.workload.ServiceNames;
-import dev.panopticon.rules.internal.workload.WorkloadName;
+import dev.panopticon.rules.internal.inventory.Linker;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  */
 record SharedChecks(
     TestNamespaces tests,
-    ServiceNames services,
+    Linker<WorkloadName> linker,
     Map<String, Set<Labels>> backends,
     Set<WorkloadName> absent,
     BiPredicate<Labels, Check> isOfMember) {
@@ -88,6 +89,16 @@ record SharedChecks(
     return limited(check, row -> hasRequests(check, row) ? Rating.CRITICAL : Rating.HEALTHY);
   }
 
+  /** Returns a check in which some deployments are at most a warning. */
+  static Check sparing(Set<String> deployments, Check check) {
+    return limited(
+        check,
+        row ->
+            deployments.contains(row.label(Workload.DEPLOYMENT))
+                ? Rating.WARNING
+                : Rating.CRITICAL);
+  }
+
   private static boolean hasRequests(Check check, Row row) {
     List<String> names = check.question().names();
     return Meaning.of(check) == Meaning.REQUESTS
@@ -119,11 +130,11 @@ record SharedChecks(
     List<Optional<WorkloadName>> found =
         ofProxy.stream()
             .filter(one -> !voter.isEmpty() && one.asMap().values().containsAll(voter.values()))
-            .map(services::ofBackend)
+            .map(one -> linker.ofBackend(one).only())
             .distinct()
             .toList();
     if (found.isEmpty()) {
-      return services.ofBackend(Labels.of(voter));
+      return linker.ofBackend(Labels.of(voter)).only();
     }
     return found.size() == 1 ? found.get(0) : Optional.empty();
   }

@@ -6,6 +6,7 @@ import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.text.Conventions;
+import dev.panopticon.rules.internal.inventory.StackChoice;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -137,8 +138,9 @@ final class Stacks {
           .flatMap(label -> Stream.ofNullable(member.labels().get(label)))
           .forEach(named::add);
     }
-    boolean isShared = listed.contains(Position.ALL) && !listed.containsAll(named);
-    return isShared ? List.of(Position.ALL) : named.isEmpty() ? listed : List.copyOf(named);
+    return new StackChoice(named, /* servesAll= */ false, listed.contains(Position.ALL), listed)
+        .decide()
+        .found();
   }
 
   private Component complete(Part part) {

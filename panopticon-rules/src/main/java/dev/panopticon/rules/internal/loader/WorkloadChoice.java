@@ -3,10 +3,11 @@ package dev.panopticon.rules.internal.loader;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.text.Conventions;
-import dev.panopticon.rules.internal.workload.FoundWorkload;
-import dev.panopticon.rules.internal.workload.Scrape;
-import dev.panopticon.rules.internal.workload.Sign;
-import dev.panopticon.rules.internal.workload.WorkloadName;
+import dev.panopticon.rules.internal.inventory.Ending;
+import dev.panopticon.rules.internal.inventory.FoundWorkload;
+import dev.panopticon.rules.internal.inventory.Scrape;
+import dev.panopticon.rules.internal.inventory.Sign;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,11 +15,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,8 +29,11 @@ import java.util.stream.Stream;
  * How one workload is rated.
  *
  * @param template the id of its template
- * @param further the ids of the templates for its other counters
- * @param workloads its deployments and stateful sets
+ * @param isBasic whether no template fits, so that this one only lends its checks on scrapes and
+ *     pods
+ * @param further its other counters
+ * @param workloads its deployments, stateful sets and other controllers
+ * @param canaries the deployments that users can do without, whatever their names say
  * @param job the job of its targets, or an empty string if it has none
  * @param where the labels that select its targets within the job
  * @param size the number of its instances, if its template expects a fixed number; otherwise 0
@@ -36,9 +42,11 @@ import java.util.stream.Stream;
 record WorkloadChoice(
     WorkloadName name,
     String template,
-    List<String> further,
+    boolean isBasic,
+    List<Further> further,
     FoundWorkload.State state,
     Set<Workload> workloads,
+    Set<String> canaries,
     String job,
     Map<String, Set<String>> where,
     int size,
@@ -47,47 +55,41 @@ record WorkloadChoice(
   private static final FoundWorkload.Metrics NO_METRICS =
       new FoundWorkload.Metrics(Set.of(), Set.of());
 
-  private record Candidate(
-      Scrape scrape, WorkloadTemplate template, List<String> further, long counters) {}
-
   /**
-   * Returns a choice for each workload that a template fits, and that no written component rates.
+   * Requests whose failures the main template does not count: those of another counter, or of the
+   * job of another variant, such as {@code cart-green}.
+   *
+   * @param prefix the start of the ids of its checks
    */
+  record Further(String prefix, String template, String job) {}
+
+  private record Option(Scrape scrape, WorkloadTemplate template, boolean isBasic, long counters) {}
+
+  /** Returns a choice for each workload, unless the files ignore it or rate it in another way. */
   static List<WorkloadChoice> of(
       List<FoundWorkload> all, WorkloadRules rules, Set<String> retired) {
     Map<List<String>, Set<WorkloadName>> byJob = new HashMap<>();
-    all.forEach(
-        one ->
-            one.scrapes()
-                .keySet()
-                .forEach(
-                    scrape ->
-                        byJob
-                            .computeIfAbsent(
-                                List.of(one.name().namespace(), scrape.job()),
-                                key -> new HashSet<>())
-                            .add(one.name())));
+    for (FoundWorkload one : all) {
+      for (Scrape scrape : one.scrapes().keySet()) {
+        byJob
+            .computeIfAbsent(List.of(one.name().namespace(), scrape.job()), key -> new HashSet<>())
+            .add(one.name());
+      }
+    }
     Map<Object, WorkloadChoice> choices = new LinkedHashMap<>();
     for (FoundWorkload found : all) {
-      Optional<Candidate> best = best(found, rules);
-      if (best.isEmpty() && !retired.containsAll(rules.naming(found))) {
-        continue;
-      }
-      best.map(
-              one ->
-                  scraped(
-                      found,
-                      one,
-                      byJob
-                              .getOrDefault(
-                                  List.of(found.name().namespace(), one.scrape.job()), Set.of())
-                              .size()
-                          == 1))
-          .or(() -> templateFor(found, NO_METRICS, rules).map(plain -> unscraped(found, plain)))
+      Predicate<Scrape> isAloneInJob =
+          scrape ->
+              byJob.getOrDefault(List.of(found.name().namespace(), scrape.job()), Set.of()).size()
+                  == 1;
+      List<Option> options = options(found, rules);
+      (options.isEmpty()
+              ? unscraped(found, rules, retired)
+              : Optional.of(scraped(found, options, rules, isAloneInJob)))
           .ifPresent(
               one ->
                   choices.merge(
-                      one.size == 0
+                      one.size == 0 || one.isBasic
                           ? one.name
                           : List.of(one.name.withoutRole(), one.template, one.job),
                       one,
@@ -96,30 +98,35 @@ record WorkloadChoice(
     return List.copyOf(choices.values());
   }
 
-  /** If pods have several targets, the application counts for more than its sidecars. */
-  private static Optional<Candidate> best(FoundWorkload found, WorkloadRules rules) {
-    List<Candidate> candidates = new ArrayList<>();
+  /**
+   * Returns how each scrape could be rated, the best first. The application counts for more than
+   * its sidecars and its canary.
+   */
+  private static List<Option> options(FoundWorkload found, WorkloadRules rules) {
+    List<Option> options = new ArrayList<>();
     found
         .scrapes()
         .forEach(
-            (scrape, metrics) ->
-                templateFor(found, metrics, rules)
-                    .filter(any -> !scrape.isTaken() && found.state().isWanted())
-                    .ifPresent(
-                        template ->
-                            candidates.add(
-                                new Candidate(
-                                    scrape,
-                                    template,
-                                    furtherTemplates(found, metrics, template, rules),
-                                    WorkloadTemplate.count(
-                                        template.counters(), metrics.recent())))));
-    return candidates.stream()
-        .min(
-            Comparator.comparing((Candidate one) -> -one.counters)
-                .thenComparing(one -> one.template.isPlain())
-                .thenComparing(one -> !one.scrape.job().contains(found.name().name()))
-                .thenComparing(one -> one.scrape.toString()));
+            (scrape, metrics) -> {
+              Optional<WorkloadTemplate> fitting = templateFor(found, metrics, rules);
+              long counters =
+                  fitting
+                      .map(one -> WorkloadTemplate.count(one.counters(), metrics.recent()))
+                      .orElse(0L);
+              fitting
+                  .or(() -> rules.basic(found.name()))
+                  .filter(any -> !scrape.isTaken() && found.state().isWanted())
+                  .ifPresent(
+                      one -> options.add(new Option(scrape, one, fitting.isEmpty(), counters)));
+            });
+    options.sort(
+        Comparator.comparing((Option one) -> -one.counters)
+            .thenComparing(Option::isBasic)
+            .thenComparing(one -> one.template.isPlain())
+            .thenComparing(one -> !one.scrape.job().contains(found.name().name()))
+            .thenComparing(one -> Ending.TRIAL.ends(one.scrape.job()))
+            .thenComparing(one -> one.scrape.toString()));
+    return options;
   }
 
   private static Optional<WorkloadTemplate> templateFor(
@@ -129,46 +136,82 @@ record WorkloadChoice(
         .reduce(BinaryOperator.maxBy(WorkloadTemplate.byFit(metrics)));
   }
 
-  private static List<String> furtherTemplates(
-      FoundWorkload found,
-      FoundWorkload.Metrics metrics,
-      WorkloadTemplate main,
-      WorkloadRules rules) {
-    List<Sign> read = new ArrayList<>(main.counters());
-    List<String> ids = new ArrayList<>();
-    for (WorkloadTemplate other : rules.templates()) {
+  private static List<Further> further(
+      FoundWorkload found, List<Option> options, WorkloadRules rules) {
+    Option best = options.get(0);
+    String job = best.scrape.job();
+    FoundWorkload.Metrics metrics = Objects.requireNonNull(found.scrapes().get(best.scrape));
+    List<Further> all = new ArrayList<>();
+    List<Sign> read = new ArrayList<>(best.isBasic ? List.of() : best.template.counters());
+    boolean isSystem =
+        !best.isBasic && best.template.kind() != Kind.SERVICE && !best.template.systems().isEmpty();
+    List<WorkloadTemplate> others =
+        rules.templates().stream()
+            .filter(one -> !isSystem && one.canRate(found.name(), metrics))
+            .sorted(Comparator.comparing(one -> !one.fits(found.name(), metrics)))
+            .toList();
+    for (WorkloadTemplate other : others) {
       List<Sign> unread =
           other.counters().stream()
               .filter(
                   sign ->
                       metrics.recent().contains(sign) && !WorkloadTemplate.shareMetric(sign, read))
               .toList();
-      if (main.kind() == Kind.SERVICE && other.fits(found.name(), metrics) && read.addAll(unread)) {
-        ids.add(other.id());
+      if (read.addAll(unread)) {
+        all.add(new Further(other.id(), other.id(), job));
       }
     }
-    return ids;
+    Set<String> jobs = new HashSet<>(Set.of(job));
+    for (Option other : options) {
+      String own = other.scrape.job();
+      if (other.counters > 0
+          && !Ending.TRIAL.ends(own)
+          && Ending.VARIANT.strip(own).equals(Ending.VARIANT.strip(job))
+          && jobs.add(own)) {
+        String variant = Ending.VARIANT.ends(own) ? own.replaceFirst("(?s).*-", "") : "plain";
+        all.add(new Further(variant, other.template.id(), own));
+      }
+    }
+    return all;
   }
 
-  private static WorkloadChoice unscraped(FoundWorkload found, WorkloadTemplate template) {
+  /** Returns a choice for the pods alone, unless a written component rates them. */
+  private static Optional<WorkloadChoice> unscraped(
+      FoundWorkload found, WorkloadRules rules, Set<String> retired) {
     WorkloadName name = found.name();
-    return new WorkloadChoice(
-        name,
-        template.id(),
-        List.of(),
-        found.state(),
-        found.wanted().keySet(),
-        "",
-        Map.of(Conventions.NAMESPACE_LABEL, Set.of(name.namespace())),
-        0,
-        teamOf(found));
+    Optional<WorkloadTemplate> fitting = templateFor(found, NO_METRICS, rules);
+    boolean isRatedWithAll =
+        found.wanted().keySet().stream().allMatch(one -> rules.ratedKinds().contains(one.kind()));
+    return fitting
+        .or(() -> rules.basic(name).filter(any -> !isRatedWithAll))
+        .filter(any -> retired.containsAll(rules.naming(found)))
+        .map(
+            template ->
+                new WorkloadChoice(
+                    name,
+                    template.id(),
+                    fitting.isEmpty(),
+                    List.of(),
+                    found.state(),
+                    found.wanted().keySet(),
+                    found.canaries(),
+                    "",
+                    Map.of(Conventions.NAMESPACE_LABEL, Set.of(name.namespace())),
+                    0,
+                    teamOf(found)));
   }
 
-  private static WorkloadChoice scraped(FoundWorkload found, Candidate best, boolean isAloneInJob) {
+  private static WorkloadChoice scraped(
+      FoundWorkload found,
+      List<Option> options,
+      WorkloadRules rules,
+      Predicate<Scrape> isAloneInJob) {
+    Option best = options.get(0);
     Scrape scrape = best.scrape;
     Map<String, String> labels = new TreeMap<>(scrape.place());
     // A pattern for pods costs more, and the job of one Service needs none.
-    if (isAloneInJob && List.of(scrape.service(), found.name().name()).contains(scrape.job())) {
+    if (isAloneInJob.test(scrape)
+        && List.of(scrape.service(), found.name().name()).contains(scrape.job())) {
       labels.keySet().retainAll(Conventions.NAMESPACE_LABELS);
     }
     if (found.scrapes().keySet().stream()
@@ -185,9 +228,11 @@ record WorkloadChoice(
     return new WorkloadChoice(
         found.name(),
         best.template.id(),
-        best.further,
+        best.isBasic,
+        further(found, options, rules),
         found.state(),
         found.wanted().keySet(),
+        found.canaries(),
         scrape.job(),
         where,
         size,
@@ -214,18 +259,30 @@ record WorkloadChoice(
     return new WorkloadChoice(
         name,
         template,
+        isBasic,
         further,
         state,
         Stream.concat(workloads.stream(), other.workloads.stream()).collect(Collectors.toSet()),
+        canaries,
         job,
         both,
         size + other.size,
         team);
   }
 
+  /** Returns whether its checks read the targets of a job. */
+  boolean reads(String other) {
+    return job.equals(other) || further.stream().anyMatch(one -> one.job.equals(other));
+  }
+
   /** Returns whether it has a deployment, or a stateful set. */
   boolean has(String kind) {
     return workloads.stream().anyMatch(one -> one.is(kind));
+  }
+
+  /** Returns whether it has a stateful set, or what the operator of a store has instead. */
+  boolean mayKeepData() {
+    return Stream.of(Workload.STATEFUL_SET, "cluster", "strimzipodset").anyMatch(this::has);
   }
 
   boolean isRemoved() {

@@ -20,12 +20,12 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.traffic.FailureGuard;
+import dev.panopticon.rules.internal.inventory.Census;
+import dev.panopticon.rules.internal.inventory.Linker;
+import dev.panopticon.rules.internal.inventory.Owners;
+import dev.panopticon.rules.internal.inventory.Protocol;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
-import dev.panopticon.rules.internal.workload.Census;
-import dev.panopticon.rules.internal.workload.Owners;
-import dev.panopticon.rules.internal.workload.Protocol;
-import dev.panopticon.rules.internal.workload.ServiceNames;
-import dev.panopticon.rules.internal.workload.WorkloadName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +56,7 @@ final class WorkloadComponents {
   private final WorkloadRules workloads;
   private final WorkloadFindings findings;
   private final SharedChecks shared;
+  private final Supplier<List<Ownership>> ownerships;
   private final Map<WorkloadMember, Member> members = new HashMap<>();
   private final Map<String, LoadedComponent> components = new LinkedHashMap<>();
   private final Map<String, List<WorkloadMember>> byName = new HashMap<>();
@@ -72,13 +74,12 @@ final class WorkloadComponents {
       Optional<WorkloadComponents> previous) {
     this.workloads = rules.workloads().orElseThrow();
     this.findings = findings;
-    Owners owners =
-        new Owners(
-            census.workloads().stream().flatMap(one -> one.wanted().keySet().stream()).toList());
+    this.ownerships = () -> new Ownerships(rules, census, findings).all();
+    Owners owners = census.owners();
     this.shared =
         new SharedChecks(
             workloads.tests(),
-            new ServiceNames(census.workloads()),
+            Linker.of(census.workloads()),
             census.backends(),
             findings.absent(),
             (pod, check) ->
@@ -219,6 +220,11 @@ final class WorkloadComponents {
 
   WorkloadFindings findings() {
     return findings;
+  }
+
+  /** Returns the owners at the time when these components were built. */
+  List<Ownership> ownerships() {
+    return ownerships.get();
   }
 
   SharedChecks shared() {

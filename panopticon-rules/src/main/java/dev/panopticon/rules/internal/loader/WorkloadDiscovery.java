@@ -1,13 +1,10 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.sample.Answer;
-import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.rules.internal.workload.Census;
-import dev.panopticon.rules.internal.workload.Questions;
-import dev.panopticon.rules.internal.workload.WorkloadCensus;
-import java.util.List;
+import dev.panopticon.rules.internal.inventory.Census;
+import dev.panopticon.rules.internal.inventory.Questions;
+import dev.panopticon.rules.internal.inventory.WorkloadCensus;
 import java.util.Optional;
 
 /**
@@ -27,7 +24,7 @@ record WorkloadDiscovery(
   static Optional<WorkloadDiscovery> of(FamilyRules rules) {
     return rules
         .workloads()
-        .map(any -> WorkloadFindings.of(rules, Census.NONE, List.of(), Optional.empty()))
+        .map(any -> WorkloadFindings.of(rules, Census.NONE, Optional.empty()))
         .map(
             nothing ->
                 new WorkloadDiscovery(
@@ -54,16 +51,9 @@ record WorkloadDiscovery(
                     && !one.isAheadOf(first.at()));
     WorkloadCensus memory = running.orElseGet(WorkloadCensus::new);
     Census now = memory.take(questions(), first, source);
-    List<Sample> targets =
-        first.answer(questions().targets()) instanceof Answer.Samples all
-            ? all.samples()
-            : List.of();
     WorkloadFindings findings =
-        WorkloadFindings.of(
-            rules,
-            now,
-            targets.stream().map(Sample::labels).toList(),
-            running.map(any -> previous.components.findings()));
+        WorkloadFindings.of(rules, now, running.map(any -> previous.components.findings()));
+
     Optional<WorkloadComponents> reusable =
         Optional.of(previous.components).filter(any -> previous.rules == rules);
     return running.isPresent()

@@ -1,11 +1,11 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.sample.Labels;
+import dev.panopticon.rules.internal.inventory.Census;
+import dev.panopticon.rules.internal.inventory.FoundWorkload;
+import dev.panopticon.rules.internal.inventory.Owners;
+import dev.panopticon.rules.internal.inventory.Protocol;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
-import dev.panopticon.rules.internal.workload.Census;
-import dev.panopticon.rules.internal.workload.FoundWorkload;
-import dev.panopticon.rules.internal.workload.Protocol;
-import dev.panopticon.rules.internal.workload.WorkloadName;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,14 +38,14 @@ record WorkloadFindings(
     boolean canCompute) {
 
   static WorkloadFindings of(
-      FamilyRules rules, Census census, List<Labels> targets, Optional<WorkloadFindings> previous) {
+      FamilyRules rules, Census census, Optional<WorkloadFindings> previous) {
     WorkloadRules workloads = rules.workloads().orElseThrow();
     Map<WorkloadName, String> before = new HashMap<>();
     previous.ifPresent(
         last -> last.members.forEach(one -> before.put(one.choice().name(), one.id())));
     Set<String> retired =
         census.isComplete()
-            ? retiredIn(census, rules, targets)
+            ? retiredIn(census, rules)
             : previous.map(last -> last.retired).orElse(Set.of());
     Set<String> templates =
         workloads.templates().stream().map(WorkloadTemplate::id).collect(Collectors.toSet());
@@ -61,10 +61,10 @@ record WorkloadFindings(
             before);
     List<WorkloadChoice> choices =
         WorkloadChoice.of(census.workloads(), workloads, retired).stream()
-            .filter(one -> !rules.excludes(one.name().id()) && !rules.excludes(one.name().longId()))
+            .filter(one -> !rules.excludes(one.name()))
             .toList();
     WorkloadPlaces places = new WorkloadPlaces(rules, census, choices, ids);
-    Map<String, Set<String>> probed = places.probed(targets);
+    Map<String, Set<String>> probed = places.probed(census.targets());
     choices =
         choices.stream()
             .filter(
@@ -95,8 +95,8 @@ record WorkloadFindings(
             .collect(Collectors.toMap(FoundWorkload::name, FoundWorkload::protocols)),
         census.workloads().stream()
             .filter(FoundWorkload::isListed)
-            .flatMap(one -> one.wanted().values().stream())
-            .filter(pods -> pods > 0)
+            .flatMap(one -> one.wanted().entrySet().stream())
+            .filter(pods -> Owners.isCounted(pods.getKey()) && pods.getValue() > 0)
             .count(),
         problem,
         census.isSilent(),
@@ -106,7 +106,7 @@ record WorkloadFindings(
   /**
    * Nothing would report the outage if a proxy, DNS or the monitoring were removed, so those stay.
    */
-  private static Set<String> retiredIn(Census census, FamilyRules rules, List<Labels> targets) {
+  private static Set<String> retiredIn(Census census, FamilyRules rules) {
     WorkloadRules workloads = rules.workloads().orElseThrow();
     Set<String> ids = new HashSet<>(workloads.named().keySet());
     ids.removeIf(
@@ -115,7 +115,7 @@ record WorkloadFindings(
           Mapping keys = written.source().map();
           return keys.has(Family.EACH)
               || !List.of("service", "store", "unknown").contains(keys.section("init").text("kind"))
-              || !WorkloadRules.targetsOf(written, targets).isEmpty();
+              || !WorkloadRules.targetsOf(written, census.targets()).isEmpty();
         });
     census.workloads().stream()
         .filter(one -> !ids.isEmpty() && one.state().isWanted())

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.rules.internal.workload.FoundWorkload;
-import dev.panopticon.rules.internal.workload.WorkloadName;
+import dev.panopticon.rules.internal.inventory.FoundWorkload;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +32,7 @@ final class WorkloadIds {
       Map<WorkloadName, String> previous) {
     Comparator<FoundWorkload> order =
         Comparator.comparing((FoundWorkload one) -> tests.contain(one.name().namespace()))
+            .thenComparing(one -> !one.isCounted())
             .thenComparing(one -> !one.isListed())
             .thenComparing(FoundWorkload::created)
             .thenComparing(one -> !one.name().id().equals(previous.get(one.name())));

@@ -5,13 +5,14 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.rules.internal.inventory.Owners;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
-import dev.panopticon.rules.internal.workload.WorkloadName;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Problems;
@@ -32,6 +33,19 @@ import java.util.stream.Stream;
  */
 record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement placement) {
 
+  /** What a template says of the workloads for which it is meant, and of no others. */
+  private static final List<String> OWN_KEYS =
+      List.of(
+          "at-most",
+          "behind",
+          "depends-on",
+          "description",
+          "group",
+          "init",
+          "labels",
+          "stack",
+          "title");
+
   /** Returns the ids under which the files can say something about it, the most specific last. */
   List<String> names() {
     return Stream.of(choice.name().id(), choice.name().longId(), id).distinct().toList();
@@ -50,14 +64,22 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
         (written, problems) -> {
           WorkloadTemplate template = rules.workloads().orElseThrow().template(choice);
           MemberReader reader = rules.reader();
-          LoadedComponent loaded = readWith(template, rules, written, problems);
+          LoadedComponent loaded =
+              readWith(template, choice.job(), choice.isBasic(), rules, written, problems);
           List<LoadedCheck> added = new ArrayList<>();
-          for (String other : choice.further()) {
-            readWith(rules.workloads().orElseThrow().template(other), rules, written, problems)
+          for (WorkloadChoice.Further other : choice.further()) {
+            readWith(
+                    rules.workloads().orElseThrow().template(other.template()),
+                    other.job(),
+                    /* isBasic= */ false,
+                    rules,
+                    written,
+                    problems)
                 .checks()
                 .stream()
                 .filter(one -> one.guard().isPresent() && one.check().voters().by().isEmpty())
-                .forEach(one -> added.add(Member.renamed(one, other + "-" + one.check().id())));
+                .forEach(
+                    one -> added.add(Member.renamed(one, other.prefix() + "-" + one.check().id())));
           }
           Optional.ofNullable(rules.written().get(id))
               .filter(any -> !choice.isRemoved())
@@ -79,14 +101,20 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
 
   private LoadedComponent readWith(
       WorkloadTemplate template,
+      String job,
+      boolean isBasic,
       FamilyRules rules,
       Map<String, WrittenQuery> written,
       Problems problems) {
     MemberReader reader = rules.reader();
     ComponentSource source =
-        reader.changes().applyWhatFits(id, names(), withFindings(template, problems), problems);
+        reader
+            .changes()
+            .applyToWorkload(
+                id, names(), choice.name().namespace(), withFindings(template, problems), problems);
     LoadedComponent addition = rules.written().get(id);
-    if (addition != null) {
+    if (addition != null
+        && MemberChanges.reaches(addition.source().map(), choice.name().namespace())) {
       Mapping keys =
           addition.source().map().without("checks").without(WhereReader.KEY).without("parameters");
       source = source.withMap(source.map().overriddenBy(keys));
@@ -98,8 +126,8 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
             ? reader.parameters().ofChanged(source, problems)
             : template.loaded().parameters();
     return reader.read(
-        withoutChecks(source, template),
-        filled(scope, template),
+        withoutChecks(source, template, isBasic),
+        filled(scope, template, job),
         new Dependencies(problems),
         written,
         problems);
@@ -107,9 +135,15 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
 
   /** Adds what discovery has found, unless the template says otherwise. */
   private ComponentSource withFindings(WorkloadTemplate template, Problems problems) {
-    ComponentSource source = withLogCommand(template);
+    ComponentSource whole = withLogCommand(template);
+    ComponentSource source =
+        choice.isBasic()
+            ? whole.withMap(
+                OWN_KEYS.stream().reduce(whole.map(), Mapping::without, (one, other) -> other))
+            : whole;
     Map<String, Object> keys =
-        new HashMap<>(Map.of(Stacks.KEY, placement.stack(), "title", title(template)));
+        new HashMap<>(
+            Map.of(Stacks.KEY, placement.stack().found().get(0), "title", title(template)));
     keys.keySet().removeIf(key -> WorkloadStandIns.isWritten(source.map().get(key), source));
     keys.put(WhereReader.KEY, choice.where());
     if (!WorkloadStandIns.isWritten(source.map().section("init").get("kind"), source)) {
@@ -130,6 +164,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
     ComponentSource source = template.loaded().source();
     if (template.kind() != Kind.SERVICE
         || choice.workloads().size() > 1
+        || !choice.workloads().stream().allMatch(Owners::isCounted)
         || source.map().get("runbook").filter(one -> ShippedPacks.contain(one.place())).isEmpty()) {
       return source;
     }
@@ -157,6 +192,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
     String system = template.loaded().component().about().title();
     return template.kind() == Kind.SERVICE
             || template.isPlain()
+            || choice.isBasic()
             || own.contains(system.toLowerCase(Locale.ROOT))
         ? own
         : system + " " + own;
@@ -166,7 +202,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
    * The check on callers takes the job for a host name. With a single name, the queries of all
    * workloads can be merged.
    */
-  private ParameterScope filled(ParameterScope scope, WorkloadTemplate template) {
+  private ParameterScope filled(ParameterScope scope, WorkloadTemplate template, String job) {
     String name = choice.name().name();
     ParameterScope placed =
         scope
@@ -185,7 +221,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
         placed.replacing(
             Map.of(WorkloadStandIns.JOB, placement.hosts().stream().findFirst().orElse(name)));
     return placed
-        .replacing(Map.of(WorkloadStandIns.JOB, choice.job().isEmpty() ? name : choice.job()))
+        .replacing(Map.of(WorkloadStandIns.JOB, job.isEmpty() ? name : job))
         .withOwnScope(template.checks(WorkloadTemplate.Subject.CALLERS), ofCallers);
   }
 
@@ -193,11 +229,17 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
    * Leaves out the checks that have nothing to read. The limits of those on requests still apply to
    * the counts of a proxy.
    */
-  private ComponentSource withoutChecks(ComponentSource source, WorkloadTemplate template) {
+  private ComponentSource withoutChecks(
+      ComponentSource source, WorkloadTemplate template, boolean isBasic) {
     Mapping checks = source.map().section("checks");
     for (String check : checks.keys()) {
       WorkloadTemplate.Subject subject = template.subject(check);
-      if (!applies(subject, source, template)
+      boolean isOfOtherProgram =
+          isBasic
+              && !template.isPlain()
+              && (subject == WorkloadTemplate.Subject.REQUESTS
+                  || (subject == WorkloadTemplate.Subject.TARGETS && !UpChecks.isId(check)));
+      if ((isOfOtherProgram || !applies(subject, source, template))
           && !(subject == WorkloadTemplate.Subject.REQUESTS
               && source.map().has(BackendChecks.BEHIND))) {
         checks = checks.without(check);
@@ -215,6 +257,10 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
       case REMOVAL -> choice.wasRemoved();
       case DEPLOYMENT -> !choice.isRemoved() && choice.has(Workload.DEPLOYMENT);
       case STATEFUL_SET -> !choice.isRemoved() && choice.has(Workload.STATEFUL_SET);
+      case CONTROLLER ->
+          !choice.isRemoved() && !choice.workloads().stream().allMatch(Owners::isCounted);
+      case SCRAPED_PODS ->
+          !choice.job().isEmpty() && choice.workloads().stream().allMatch(Owners::isCounted);
       case CALLERS ->
           !placement.hosts().isEmpty() || Stream.of("service_names", "http_names").anyMatch(isTold);
       case REQUESTS ->
@@ -239,7 +285,9 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
   private LoadedComponent finished(
       LoadedComponent loaded, WorkloadTemplate template, TestNamespaces tests) {
     Component read = loaded.component();
-    boolean countsRequests = applies(WorkloadTemplate.Subject.REQUESTS, loaded.source(), template);
+    boolean countsRequests =
+        (!choice.isBasic() || template.isPlain())
+            && applies(WorkloadTemplate.Subject.REQUESTS, loaded.source(), template);
     Map<String, Check> checks = new LinkedHashMap<>();
     for (Check check : read.checks()) {
       boolean isUncounted =
@@ -250,6 +298,10 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
       if (!isUncounted && !(choice.wasRemoved() && expectsLife)) {
         Check own =
             choice.isRemoved() && check.isSymptom() ? SharedChecks.whileCalled(check) : check;
+        if (template.subject(check.id()) == WorkloadTemplate.Subject.DEPLOYMENT
+            && !choice.canaries().isEmpty()) {
+          own = SharedChecks.sparing(choice.canaries(), own);
+        }
         checks.put(
             check.id(),
             tests.contain(choice.name().namespace()) ? TestNamespaces.limited(own) : own);

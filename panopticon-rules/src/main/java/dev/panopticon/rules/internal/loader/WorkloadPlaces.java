@@ -2,15 +2,17 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.evidence.Position;
-import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.rules.internal.inventory.Address;
+import dev.panopticon.rules.internal.inventory.Census;
+import dev.panopticon.rules.internal.inventory.Decision;
+import dev.panopticon.rules.internal.inventory.FoundWorkload;
+import dev.panopticon.rules.internal.inventory.Linker;
+import dev.panopticon.rules.internal.inventory.Scrape;
+import dev.panopticon.rules.internal.inventory.StackChoice;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.words.Words;
-import dev.panopticon.rules.internal.workload.Census;
-import dev.panopticon.rules.internal.workload.FoundWorkload;
-import dev.panopticon.rules.internal.workload.Scrape;
-import dev.panopticon.rules.internal.workload.ServiceNames;
-import dev.panopticon.rules.internal.workload.WorkloadName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +39,7 @@ final class WorkloadPlaces {
    */
   record Placement(
       Kind kind,
-      String stack,
+      Decision<String> stack,
       Set<String> hosts,
       Map<String, Map<String, Set<String>>> behind,
       Map<String, Impact> edges) {}
@@ -45,7 +47,7 @@ final class WorkloadPlaces {
   private final FamilyRules rules;
   private final WorkloadRules workloads;
   private final Map<WorkloadName, String> ids;
-  private final ServiceNames services;
+  private final Linker<WorkloadName> linker;
   private final Map<WorkloadName, FoundWorkload> found = new HashMap<>();
   private final Map<WorkloadName, WorkloadChoice> choices = new HashMap<>();
   private final Map<WorkloadName, Set<String>> hosts = new HashMap<>();
@@ -63,13 +65,17 @@ final class WorkloadPlaces {
     this.rules = rules;
     this.workloads = rules.workloads().orElseThrow();
     this.ids = ids;
-    this.services = new ServiceNames(census.workloads());
+    this.linker = Linker.of(census.workloads());
     census.workloads().forEach(one -> found.put(one.name(), one));
     chosen.forEach(one -> one.workloads().forEach(part -> choices.put(WorkloadName.of(part), one)));
     census.backends().forEach((proxy, all) -> all.forEach(backend -> addBackend(proxy, backend)));
     chosen.stream().filter(one -> !one.isRemoved()).forEach(this::addCalls);
     chosen.stream()
-        .filter(one -> !workloads.template(one).systems().isEmpty() && kind(one) == Kind.SERVICE)
+        .filter(
+            one ->
+                !one.isBasic()
+                    && !workloads.template(one).systems().isEmpty()
+                    && kind(one) == Kind.SERVICE)
         .collect(Collectors.groupingBy(one -> List.of(one.name().namespace(), one.template())))
         .values()
         .forEach(alike -> ruleOutStores(alike, chosen));
@@ -83,14 +89,17 @@ final class WorkloadPlaces {
   Placement of(WorkloadChoice choice) {
     WorkloadName name = choice.name();
     Kind kind = kind(choice);
-    boolean isShared =
-        (kind == Kind.STORE
-                || (kind == Kind.UNKNOWN && Words.STORE_NAMES.matcher(name.name()).find()))
-            && !stacks.contains(name.namespace())
-            && !workloads.tests().contain(name.namespace());
+    boolean isStore =
+        kind == Kind.STORE
+            || (kind == Kind.UNKNOWN && Words.STORE_NAMES.matcher(name.name()).find());
     return new Placement(
         kind,
-        isShared ? Position.ALL : name.namespace(),
+        new StackChoice(
+                List.of(name.namespace()),
+                /* servesAll= */ false,
+                isStore && !workloads.tests().contain(name.namespace()),
+                stacks)
+            .decide(),
         hosts.getOrDefault(name, Set.of()),
         behind.getOrDefault(name, Map.of()),
         edges.getOrDefault(name, Map.of()));
@@ -102,7 +111,7 @@ final class WorkloadPlaces {
    */
   private Kind kind(WorkloadChoice choice) {
     WorkloadTemplate template = workloads.template(choice);
-    if (!template.isPlain()) {
+    if (!template.isPlain() && !choice.isBasic()) {
       return template.kind();
     }
     if (behind.containsKey(choice.name()) || hosts.containsKey(choice.name())) {
@@ -113,7 +122,7 @@ final class WorkloadPlaces {
         && !choice.isRemoved()) {
       return Kind.PLATFORM;
     }
-    return choice.has(Workload.STATEFUL_SET) ? Kind.UNKNOWN : Kind.SERVICE;
+    return choice.mayKeepData() ? Kind.UNKNOWN : Kind.SERVICE;
   }
 
   /**
@@ -131,8 +140,9 @@ final class WorkloadPlaces {
                     WorkloadRules.targetsOf(written, targets).stream()
                         .map(
                             target ->
-                                services
-                                    .ofHost(target.value("instance"), "")
+                                linker
+                                    .ofHost(target.value("instance"), Linker.NO_NAMESPACE)
+                                    .only()
                                     .map(choices::get)
                                     .map(one -> ids.get(one.name())))
                         .toList();
@@ -153,7 +163,7 @@ final class WorkloadPlaces {
     return !workloads.tests().contain(name.namespace())
         && (behind.containsKey(name)
             || hosts.containsKey(name)
-            || choice.has(Workload.STATEFUL_SET)
+            || choice.mayKeepData()
             || probed.values().stream().anyMatch(all -> all.contains(ids.get(name))));
   }
 
@@ -169,13 +179,19 @@ final class WorkloadPlaces {
         && !name.matches(Words.EXPORTER_DEPLOYMENTS);
   }
 
-  private void addBackend(String proxy, Labels backend) {
+  /** Returns the labels of a backend that select its series. */
+  static Map<String, String> selecting(Labels backend, LoadedComponent proxy) {
     Map<String, String> labels = new TreeMap<>(backend.asMap());
-    labels
-        .keySet()
-        .retainAll(BackendChecks.labels(Objects.requireNonNull(rules.written().get(proxy))));
-    services
+    labels.keySet().retainAll(BackendChecks.labels(proxy));
+    return labels;
+  }
+
+  private void addBackend(String proxy, Labels backend) {
+    Map<String, String> labels =
+        selecting(backend, Objects.requireNonNull(rules.written().get(proxy)));
+    linker
         .ofBackend(Labels.of(labels))
+        .only()
         .map(choices::get)
         .ifPresent(
             one -> {
@@ -194,7 +210,7 @@ final class WorkloadPlaces {
 
   private void addCalls(WorkloadChoice caller) {
     for (String host : found(caller).calls()) {
-      Optional<WorkloadName> name = services.ofHost(host, caller.name().namespace());
+      Optional<WorkloadName> name = linker.ofHost(host, caller.name().namespace()).only();
       WorkloadChoice callee = name.map(choices::get).orElse(null);
       if (callee == null) {
         name.map(found::get).map(workloads::naming).orElse(Set.of(host)).stream()
@@ -204,7 +220,7 @@ final class WorkloadPlaces {
         edges(caller).put(Objects.requireNonNull(ids.get(callee.name())), Impact.maybe());
         hosts
             .computeIfAbsent(callee.name(), key -> new TreeSet<>())
-            .add(host.replaceFirst("\\.[^.]+\\.svc(\\..+)?$", ""));
+            .add(Address.withoutClusterDomain(host));
       }
     }
   }

@@ -8,21 +8,28 @@ import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Selector;
 import dev.panopticon.core.text.Conventions;
+import dev.panopticon.rules.internal.inventory.FoundWorkload;
+import dev.panopticon.rules.internal.inventory.Owners;
+import dev.panopticon.rules.internal.inventory.Questions;
+import dev.panopticon.rules.internal.inventory.Sign;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.promql.Queries;
-import dev.panopticon.rules.internal.workload.FoundWorkload;
-import dev.panopticon.rules.internal.workload.Questions;
-import dev.panopticon.rules.internal.workload.Sign;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -37,13 +44,22 @@ import java.util.stream.Stream;
  * @param clients the series that the clients of a store have, by the id of its template or
  *     component
  * @param named the selectors by which each written component names its workloads, by its id
+ * @param ratedKinds the kinds of workloads whose pods a written check rates, whatever their names
  */
 record WorkloadRules(
     List<WorkloadTemplate> templates,
     Questions questions,
     TestNamespaces tests,
     Map<String, Sign> clients,
-    Map<String, List<Selector>> named) {
+    Map<String, List<Selector>> named,
+    Set<String> ratedKinds) {
+
+  private static final Map<String, String> WANTED =
+      Map.of(
+          Workload.DEPLOYMENT,
+          "kube_deployment_spec_replicas",
+          Workload.STATEFUL_SET,
+          "kube_statefulset_replicas");
 
   /** Takes the templates out of the components, and returns their rules if there are any. */
   static Optional<WorkloadRules> takeFrom(
@@ -83,6 +99,12 @@ record WorkloadRules(
             .flatMap(one -> selectors(one, Signs::readsTargets))
             .distinct()
             .toList();
+    List<Selector> read =
+        components.values().stream()
+            .filter(one -> !one.source().map().has(Family.EACH))
+            .flatMap(one -> selectors(one, Signs::readsTargets))
+            .distinct()
+            .toList();
     Set<String> ignored =
         cluster.scalars(UnratedJobs.IGNORED).stream()
             .map(one -> one.text().strip())
@@ -96,14 +118,46 @@ record WorkloadRules(
                 .toList(),
             templates.stream()
                 .flatMap(
-                    one -> (one.kind() == Kind.SERVICE ? one.counters() : one.systems()).stream())
+                    one ->
+                        (one.kind() == Kind.SERVICE || one.systems().isEmpty()
+                                ? one.counters()
+                                : one.systems())
+                            .stream())
                 .collect(Collectors.toSet()),
             backends(components),
             ignored.isEmpty()
                 ? target -> false
                 : new Coverage(List.of(), ignored, List.of(), Optional.empty())::ignores,
-            target -> taken.stream().anyMatch(one -> one.matches(target)));
-    return Optional.of(new WorkloadRules(templates, questions, tests, clients, named));
+            target -> taken.stream().anyMatch(one -> one.matches(target)),
+            target -> read.stream().anyMatch(one -> one.matches(target)));
+    return Optional.of(
+        new WorkloadRules(
+            templates, questions, tests, clients, named, ratedKinds(components.values())));
+  }
+
+  private static Set<String> ratedKinds(Collection<LoadedComponent> written) {
+    Set<String> kinds = new HashSet<>();
+    for (LoadedComponent component : written) {
+      component.component().checks().stream()
+          .filter(check -> Meaning.of(check) == Meaning.ALL_WORKLOADS)
+          .filter(check -> check.bands().otherwise() == Rating.CRITICAL)
+          .forEach(check -> kinds.addAll(check.voters().by()));
+    }
+    kinds.retainAll(WANTED.keySet());
+    return kinds;
+  }
+
+  /**
+   * Returns the template that lends its checks on scrapes and pods to a workload which none fits.
+   * There is none if the files ignore its namespace.
+   */
+  Optional<WorkloadTemplate> basic(WorkloadName name) {
+    return templates.stream().anyMatch(one -> one.ignores(name))
+        ? Optional.empty()
+        : templates.stream()
+            .min(
+                Comparator.comparing((WorkloadTemplate one) -> !one.isPlain())
+                    .thenComparing(one -> one.kind() != Kind.SERVICE));
   }
 
   /**
@@ -163,15 +217,13 @@ record WorkloadRules(
   /** Returns the ids of the written components that rate the pods of a workload. */
   Set<String> naming(FoundWorkload found) {
     Set<String> ids = new TreeSet<>();
-    for (Workload workload : found.wanted().keySet()) {
+    for (Workload workload : found.wanted().keySet().stream().filter(Owners::isCounted).toList()) {
       Map<String, String> labels = new HashMap<>();
       questions.where().forEach(one -> labels.put(one.label(), one.values().get(0)));
       labels.putAll(
           Map.of(
               Labels.NAME,
-              workload.is(Workload.DEPLOYMENT)
-                  ? "kube_deployment_spec_replicas"
-                  : "kube_statefulset_replicas",
+              Objects.requireNonNull(WANTED.get(workload.kind())),
               Conventions.NAMESPACE_LABEL,
               workload.namespace(),
               workload.kind(),

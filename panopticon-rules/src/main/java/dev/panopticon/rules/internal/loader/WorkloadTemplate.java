@@ -11,13 +11,13 @@ import dev.panopticon.core.text.Names;
 import dev.panopticon.core.traffic.FailedSeries;
 import dev.panopticon.core.traffic.RequestDefinition;
 import dev.panopticon.core.traffic.TrafficRule;
+import dev.panopticon.rules.internal.inventory.FoundWorkload;
+import dev.panopticon.rules.internal.inventory.Sign;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.loader.source.ExtendedFile;
-import dev.panopticon.rules.internal.workload.FoundWorkload;
-import dev.panopticon.rules.internal.workload.Sign;
-import dev.panopticon.rules.internal.workload.WorkloadName;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.problem.Problems;
 import java.util.ArrayList;
@@ -58,6 +58,10 @@ record WorkloadTemplate(
     REMOVAL,
     DEPLOYMENT,
     STATEFUL_SET,
+    /** The pods of any other controller, such as an Argo Rollout. */
+    CONTROLLER,
+    /** The targets, compared with the pods that a deployment or stateful set counts. */
+    SCRAPED_PODS,
     CALLERS,
     REQUESTS,
     TARGETS,
@@ -75,7 +79,7 @@ record WorkloadTemplate(
   /** Returns the templates with the series that each needs. */
   static List<WorkloadTemplate> of(
       List<LoadedComponent> all, List<LabelMatcher> where, Context context) {
-    List<List<Sign>> counters = all.stream().map(WorkloadTemplate::countersOf).toList();
+    List<List<Sign>> counters = all.stream().map(one -> countersOf(one, where, context)).toList();
     List<WorkloadTemplate> templates = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
       LoadedComponent one = all.get(i);
@@ -92,11 +96,9 @@ record WorkloadTemplate(
                       withLabel(
                           own, String.valueOf(one.parameters().values().get("service_route"))));
       List<String> namespaces =
-          new WhereReader(context.reader(one.source().map()), context.of(one.parameters()))
-              .read().stream()
-                  .filter(matcher -> Conventions.NAMESPACE_LABELS.contains(matcher.label()))
-                  .flatMap(matcher -> matcher.values().stream())
-                  .toList();
+          namespacesOf(one, context).stream()
+              .flatMap(matcher -> matcher.values().stream())
+              .toList();
       Map<String, Subject> subjects =
           one.component().checks().stream()
               .collect(Collectors.toMap(Check::id, WorkloadTemplate::subjectOf));
@@ -111,6 +113,18 @@ record WorkloadTemplate(
               subjects));
     }
     return templates;
+  }
+
+  private static List<LabelMatcher> namespacesOf(LoadedComponent template, Context context) {
+    return ofNamespaces(
+        new WhereReader(context.reader(template.source().map()), context.of(template.parameters()))
+            .read());
+  }
+
+  private static List<LabelMatcher> ofNamespaces(List<LabelMatcher> where) {
+    return where.stream()
+        .filter(one -> Conventions.NAMESPACE_LABELS.contains(one.label()))
+        .toList();
   }
 
   static boolean shareMetric(Sign sign, List<Sign> others) {
@@ -156,8 +170,13 @@ record WorkloadTemplate(
     return signs.stream().distinct().toList();
   }
 
-  /** Without the label for the status, a workload would look healthy whatever it answers. */
-  private static List<Sign> countersOf(LoadedComponent template) {
+  /**
+   * The counters are looked for in all namespaces of the site. Without the label for the status, a
+   * workload would look healthy whatever it answers.
+   */
+  private static List<Sign> countersOf(
+      LoadedComponent template, List<LabelMatcher> where, Context context) {
+    List<LabelMatcher> own = namespacesOf(template, context);
     List<Sign> signs = new ArrayList<>();
     for (LoadedCheck one : template.checks()) {
       if (one.guard().isEmpty() || !one.check().voters().by().isEmpty() || !readsJob(one.check())) {
@@ -174,11 +193,18 @@ record WorkloadTemplate(
                   .requests()
                   .selectors()
               : String.join(" or ", labelled);
+      for (LabelMatcher matcher : own) {
+        all = all.replace("," + matcher, "");
+      }
       if (!all.startsWith("unnamed_counter")) {
-        signs.add(Sign.of(JOB_MATCHER.matcher(all).replaceAll("job!=\"\"")));
+        Sign sign = Sign.of(JOB_MATCHER.matcher(all).replaceAll("job!=\"\""));
+        signs.add(own.isEmpty() ? sign : sign.within(ofNamespaces(where)));
       }
     }
-    return kind(template.source()) == Kind.SERVICE ? signs : List.of();
+    // A system is found by its own metrics, even before it has counted a request.
+    return kind(template.source()) == Kind.SERVICE || systemsOf(template.source(), where).isEmpty()
+        ? signs
+        : List.of();
   }
 
   /** Returns whether a check of a template reads what the pods themselves export. */
@@ -195,6 +221,13 @@ record WorkloadTemplate(
     }
     if (check.voters().by().contains(Workload.STATEFUL_SET)) {
       return Subject.STATEFUL_SET;
+    }
+    if (check.voters().by().contains("owner_name")) {
+      return Subject.CONTROLLER;
+    }
+    if (readsJob(check)
+        && check.queries().get(0).text().contains(WorkloadStandIns.WORKLOADS.get(0))) {
+      return Subject.SCRAPED_PODS;
     }
     if (readsJob(check)) {
       return check.question().value().flatMap(value -> TrafficRule.of(value.formula())).isPresent()
@@ -228,13 +261,20 @@ record WorkloadTemplate(
     return Stream.of(systems.stream(), counters.stream(), route.stream()).flatMap(all -> all);
   }
 
-  /** Returns whether it can rate a workload. */
+  boolean ignores(WorkloadName name) {
+    return loaded.parameters().values().get("kubernetes_ignored") instanceof List<?> ignored
+        && ignored.contains(name.namespace());
+  }
+
+  /** Returns whether it is meant for a workload, and can rate it. */
   boolean fits(WorkloadName name, FoundWorkload.Metrics metrics) {
-    boolean isIgnored =
-        loaded.parameters().values().get("kubernetes_ignored") instanceof List<?> ignored
-            && ignored.contains(name.namespace());
-    return !isIgnored
-        && (namespaces.isEmpty() || namespaces.contains(name.namespace()))
+    return (namespaces.isEmpty() || namespaces.contains(name.namespace()))
+        && canRate(name, metrics);
+  }
+
+  /** Returns whether it can rate a workload, even one in a namespace that it does not list. */
+  boolean canRate(WorkloadName name, FoundWorkload.Metrics metrics) {
+    return !ignores(name)
         && metrics.recent().containsAll(systems)
         && (isPlain() || !systems.isEmpty() || count(counters, metrics.recent()) > 0);
   }
@@ -245,7 +285,7 @@ record WorkloadTemplate(
    */
   static Comparator<WorkloadTemplate> byFit(FoundWorkload.Metrics metrics) {
     return Comparator.comparing(
-            (WorkloadTemplate one) -> one.kind != Kind.SERVICE && !one.isPlain())
+            (WorkloadTemplate one) -> one.kind != Kind.SERVICE && !one.systems.isEmpty())
         .thenComparing(one -> count(one.counters, metrics.current()))
         .thenComparing(one -> count(one.counters, metrics.recent()))
         .thenComparing(one -> one.systems.size())

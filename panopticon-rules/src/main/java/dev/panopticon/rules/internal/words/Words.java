@@ -19,10 +19,6 @@ public final class Words {
   public static final Pattern SIDECARS =
       Pattern.compile("(istio|linkerd|sql|queue)-proxy|envoy|daprd|sidecar");
 
-  /** The endings by which the workloads of one store differ. */
-  public static final String ROLE_ENDING =
-      "-(master|secondary|replicas?|slave|read|standby|arbiter)$";
-
   /** A host with any port but those of SSH and the web. */
   public static final Pattern INNER_PORT =
       Pattern.compile("[^/]+:(?!(22|80|443|8080|8443)$)[0-9]+");
@@ -94,9 +90,6 @@ public final class Words {
   public static final Map<String, String> SYSTEM_NAMES =
       Map.of("pg", "postgres", "postgresql", "postgres", "mysqld", "mysql", "mongodb", "mongo");
 
-  /** The endings by which the name of a Service differs from that of its workload. */
-  public static final String SERVICE_ENDING = "-(headless|hl|svc|service)$";
-
   /** Words in the name of an exporter that do not say what it measures. */
   public static final Set<String> EXPORTER_WORDS = Set.of("prometheus", "metrics", "exporter");
 
@@ -129,40 +122,6 @@ public final class Words {
   public static final Pattern STORE_NAMES =
       Pattern.compile(
           "\\b(db|pg|nats|cache)\\b|database|postgres|mysql|mariadb|mongo|redis|valkey|memcached|kafka|rabbit|elastic|opensearch|cassandra|clickhouse|minio");
-
-  /** The endings of the workloads that are one store together. */
-  public static final String STORE_ROLE_ENDING =
-      "-(master|leader|replicas?|read|secondary|slave|follower|arbiter)$";
-
-  /** The endings of a Service through which workloads are scraped. */
-  public static final String SCRAPED_SERVICE_ENDING = "-(metrics|svc|service|headless)$";
-
-  /**
-   * A host with dots. The last word of a gRPC service, such as {@code shop.Cart}, has mixed case.
-   */
-  public static final Pattern DOTTED_HOST =
-      Pattern.compile("([\\w-]+\\.)+([a-z][a-z0-9-]*|[A-Z]+)\\.?");
-
-  /** The host of a Kubernetes Service or of one of its pods, with the name and the namespace. */
-  public static final Pattern SERVICE_HOST =
-      Pattern.compile(
-          "(?:[^.]+\\.(?=[^.]+\\.[^.]+\\.svc\\b))?(?<name>[^.]+)\\.(?<namespace>[^.]+)(?<domain>\\.svc(\\..*)?)?");
-
-  /** A host directly within a zone that only a site itself can have, with its name. */
-  public static final Pattern PRIVATE_HOST =
-      Pattern.compile(
-          "(?<name>[^.]+)\\.(internal|local|localdomain|localhost|lan|home\\.arpa|(service|node)(\\.[^.]+)?\\.consul)\\.?");
-
-  /**
-   * How proxies name a Kubernetes Service. The group {@code path} is its namespace and name:
-   * Traefik has NAMESPACE-SERVICE-PORT, and HAProxy and Contour have other separators.
-   */
-  public static final Pattern BACKEND_OF_SERVICE =
-      Pattern.compile(
-          "(?<path>[a-z0-9-]+(?<separator>[-_/])(svc_)?[a-z0-9-]+)\\k<separator>([a-z0-9]+(?<provider>@kubernetes\\w*)|([0-9]{2,5}|https?)(@\\w+|/\\w+)?)");
-
-  /** How Istio names a host to Envoy, in front of that host. */
-  public static final String ISTIO_PREFIX = "^outbound\\|[0-9]+\\|[^|]*\\|";
 
   private Words() {}
 }

@@ -6,13 +6,13 @@ import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.rules.draft.pack.Catalogue;
 import dev.panopticon.rules.draft.site.Applications;
-import dev.panopticon.rules.draft.site.Backend;
 import dev.panopticon.rules.draft.site.Inventory;
 import dev.panopticon.rules.draft.site.Job;
 import dev.panopticon.rules.draft.site.KnownWorkloads;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
 import dev.panopticon.rules.draft.site.Target.State;
+import dev.panopticon.rules.internal.inventory.Backend;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,7 @@ class ResolverTest {
           .map(one -> Part.of(one.job().name(), Kind.SERVICE, List.of(), List.of(one.job())))
           .toList();
 
-  private final Resolver resolver = new Resolver(site());
+  private final Resolver resolver = new Resolver(site(), PARTS);
 
   private static Target target(String job, String instance, String namespace) {
     return new Target(

@@ -55,7 +55,8 @@ class InitMixedJobsTest {
     }
 
     List<Target> split =
-        Split.byLabels(new Scrapes(PACKS, targets, systems, Map.of(), Set.of(), Set.of()));
+        Split.byLabels(
+            new Scrapes(PACKS, targets, systems, Set.of(), Map.of(), Set.of(), Set.of()));
 
     assertThat(
             split.stream()

@@ -1,6 +1,7 @@
 package dev.panopticon.samples.cli.month;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
@@ -62,8 +63,12 @@ final class SiteServer implements AutoCloseable {
 
   /** Returns what a status says that it does not measure. */
   String unmeasured(String rules, Instant at) throws IOException {
+    return status(rules, at).unmeasured();
+  }
+
+  ClusterStatus status(String rules, Instant at) throws IOException {
     Cluster found = discover(rules, at);
-    return found.evaluate(sourceAt(at).fetch(found.queries())).unmeasured();
+    return found.evaluate(sourceAt(at).fetch(found.plan()));
   }
 
   /** Rates each scrape as {@code replay} does. The end is exclusive. */

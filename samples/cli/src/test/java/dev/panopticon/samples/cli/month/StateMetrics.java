@@ -70,22 +70,27 @@ final class StateMetrics {
 
   private void deployment(Workload workload) {
     String own = "namespace=" + workload.namespace + ",deployment=" + workload.name;
-    put("deployment_created", own, workload.createdAt);
-    put("deployment_spec_replicas", own, workload.replicas);
-    put("deployment_status_replicas", own, workload.pods.size());
-    put("deployment_status_replicas_ready", own, workload.readyPods());
-    put("deployment_status_replicas_available", own, workload.readyPods());
-    put("deployment_status_replicas_updated", own, workload.updatedPods());
-    int minimum = workload.replicas - workload.replicas / 4;
-    condition("deployment", own, "Available", workload.readyPods() >= minimum);
-    condition("deployment", own, "Progressing", true);
+    if (workload.isRollout && workload.hasDeployment) {
+      put("deployment_spec_replicas", own, 0);
+    } else if (workload.hasDeployment) {
+      put("deployment_created", own, workload.createdAt);
+      put("deployment_spec_replicas", own, workload.replicas);
+      put("deployment_status_replicas", own, workload.pods.size());
+      put("deployment_status_replicas_ready", own, workload.readyPods());
+      put("deployment_status_replicas_available", own, workload.readyPods());
+      put("deployment_status_replicas_updated", own, workload.updatedPods());
+      int minimum = workload.replicas - workload.replicas / 4;
+      condition("deployment", own, "Available", workload.readyPods() >= minimum);
+      condition("deployment", own, "Progressing", true);
+    }
+    String owner = ",owner_kind=" + (workload.isRollout ? "Rollout" : "Deployment");
     Map<String, Integer> sizes = new HashMap<>();
     workload.pods.forEach(pod -> sizes.merge(pod.owner, 1, Integer::sum));
     sizes.forEach(
         (name, size) -> {
           String set = "namespace=" + workload.namespace + ",replicaset=" + name;
           put("replicaset_spec_replicas", set, size);
-          put("replicaset_owner", set + ",owner_kind=Deployment,owner_name=" + workload.name, 1);
+          put("replicaset_owner", set + owner + ",owner_name=" + workload.name, 1);
         });
   }
 

@@ -19,6 +19,11 @@ final class Workload {
   int startSeconds = 30;
   boolean isStateful;
   boolean isCrashing;
+
+  /** Whether an Argo Rollout runs its pods, with or without a deployment that has no replicas. */
+  boolean isRollout;
+
+  boolean hasDeployment = true;
   boolean answersScrapes = true;
   double requestsPerSecond = 10;
   double errorShare;

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.workload;
+package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Workload;
 import java.util.Map;
@@ -7,7 +7,7 @@ import java.util.Set;
 /**
  * What is known about a workload, together with its canary.
  *
- * @param wanted the pods that each of its deployments and stateful sets wants
+ * @param wanted the pods that each of its deployments, stateful sets and other controllers wants
  * @param created when the oldest of them was created, in seconds since 1970; infinite if that is
  *     not known
  * @param scrapes how it is scraped, or was when it last had targets
@@ -25,6 +25,21 @@ public record FoundWorkload(
     Set<String> calls,
     Set<String> services,
     Set<Protocol> protocols) {
+
+  /** Returns whether it has a deployment or a stateful set. */
+  public boolean isCounted() {
+    return wanted.keySet().stream().anyMatch(Owners::isCounted);
+  }
+
+  /**
+   * Returns the names of its deployments that are canaries although they lack that ending. Flagger
+   * leaves the plain name to the canary, and serves users from NAME-primary.
+   */
+  public Set<String> canaries() {
+    Workload primary =
+        new Workload(name.namespace(), Workload.DEPLOYMENT, name.name() + "-primary");
+    return wanted.getOrDefault(primary, 0) > 0 ? Set.of(name.name()) : Set.of();
+  }
 
   /** Whether a workload should run. */
   public enum State {

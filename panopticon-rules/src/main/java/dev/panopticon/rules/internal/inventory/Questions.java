@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.workload;
+package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;
@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * @param decisive those of them that show a counter of requests or a store
  * @param backends the query for the backends of each proxy, by its id
  * @param isIgnored whether a target needs no rules
- * @param isTaken whether a written component rates a target
+ * @param isTaken whether a written component rates a target with a pack
+ * @param isRead whether a written component rates a target in any way
  */
 public record Questions(
     List<LabelMatcher> where,
@@ -31,7 +32,8 @@ public record Questions(
     Set<Sign> decisive,
     Map<String, Query> backends,
     Predicate<Labels> isIgnored,
-    Predicate<Labels> isTaken) {
+    Predicate<Labels> isTaken,
+    Predicate<Labels> isRead) {
 
   private static final List<String> CALL_LABELS =
       Stream.concat(Scrape.LABELS.stream(), Words.CLIENT_LABELS.stream()).distinct().toList();
@@ -48,6 +50,14 @@ public record Questions(
   /** Returns the query for all targets, except for the sidecars of the Prometheus operator. */
   public Query targets() {
     return query("up{job!=\"\",endpoint!=\"reloader-web\"}");
+  }
+
+  Query controllers() {
+    return query(Controllers.OWNERS);
+  }
+
+  Query replicaSets() {
+    return query(Controllers.SIZES);
   }
 
   Query serving(Protocol protocol) {
@@ -77,12 +87,21 @@ public record Questions(
   }
 
   /** Returns the queries that are only sent after a change, and every few minutes. */
-  public Set<Query> occasional() {
+  Set<Query> occasional() {
     Set<Query> all = new LinkedHashSet<>(created());
     signs.forEach(sign -> all.add(sign.grouped(Scrape.LABELS)));
     Stream.of(Protocol.values()).map(this::serving).forEach(all::add);
     all.add(calls());
     all.add(endpoints());
+    all.add(controllers());
+    return all;
+  }
+
+  /** Returns all queries that a replay must answer. */
+  public Set<Query> all() {
+    Set<Query> all = frequent();
+    all.addAll(occasional());
+    all.add(replicaSets());
     return all;
   }
 

@@ -1,24 +1,22 @@
-package dev.panopticon.rules.internal.workload;
+package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Workload;
-import dev.panopticon.rules.internal.words.Words;
 import java.util.Comparator;
 
 /** A name within a Kubernetes namespace. */
 public record WorkloadName(String namespace, String name) implements Comparable<WorkloadName> {
 
-  private static final String VARIANT = "-(canary|stable|primary|blue|green)$";
   private static final Comparator<WorkloadName> ORDER =
       Comparator.comparing(WorkloadName::namespace).thenComparing(WorkloadName::name);
 
   /** Returns the name that a workload shares with its canary, or with its other colour. */
   public static WorkloadName of(Workload workload) {
-    return new WorkloadName(workload.namespace(), workload.name().replaceFirst(VARIANT, ""));
+    return new WorkloadName(workload.namespace(), Ending.VARIANT.strip(workload.name()));
   }
 
   /** Returns the name that the primary and the replicas of a store have in common. */
   public WorkloadName withoutRole() {
-    return new WorkloadName(namespace, name.replaceFirst(Words.STORE_ROLE_ENDING, ""));
+    return new WorkloadName(namespace, Ending.ROLE.strip(name));
   }
 
   /** Returns the id of its component, unless a namesake has that. */

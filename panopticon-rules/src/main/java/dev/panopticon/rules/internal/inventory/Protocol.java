@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.workload;
+package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.sample.Query;
 import java.util.regex.Pattern;

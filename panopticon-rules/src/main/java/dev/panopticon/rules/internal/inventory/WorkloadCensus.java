@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.workload;
+package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Workload;
@@ -11,6 +11,7 @@ import dev.panopticon.core.text.Conventions;
 import dev.panopticon.core.text.PodNames;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,6 +48,11 @@ public final class WorkloadCensus {
   private final Map<WorkloadName, WorkloadMemory> known = new TreeMap<>();
   private final Map<String, Map<Labels, Instant>> backends = new HashMap<>();
   private final Set<WorkloadName> guessed = new HashSet<>();
+  private Controllers controllers = Controllers.NONE;
+
+  /** The controllers whose targets a written component rated when they last had any. */
+  private final Set<Workload> ratedApart = new HashSet<>();
+
   private Set<Object> lastShape = Set.of();
   private Instant lastRound = Instant.MIN;
   private Instant lastChange = Instant.MIN;
@@ -74,15 +80,22 @@ public final class WorkloadCensus {
     List<Sample> targets = replies.needed(questions.targets());
     String failure = "";
     if (replies.failure().isEmpty()) {
-      failure = list(listed, targets);
+      if (areDetailsDue(now)) {
+        replies.ask(questions.occasional());
+        Controllers read = Controllers.read(questions, replies);
+        controllers = replies.failure().isEmpty() && !listed.isEmpty() ? read : controllers;
+      }
+      failure = list(listed, listed.isEmpty() ? Map.of() : controlled(targets, questions), targets);
+      if (failure.isEmpty() && listed.stream().anyMatch(WorkloadCensus::isMisplaced)) {
+        failure = Census.NO_HONOR_LABELS;
+      }
       if (listed.isEmpty()) {
         guess(targets, questions);
       }
       Owners owners = owners();
       noteChange(scrapes(targets, owners, questions, now), questions, now);
       readBackends(questions, replies, targets, now);
-      if (lastChange.isAfter(now.minus(AFTER_CHANGE))
-          || !lastDetails.isAfter(now.minus(INTERVAL))) {
+      if (areDetailsDue(now)) {
         readDetails(questions, replies, owners, now);
       }
       if (!hasReadPast && canCompute && !listed.isEmpty()) {
@@ -98,6 +111,8 @@ public final class WorkloadCensus {
         .forEach(id -> ofProxies.put(id, Set.copyOf(backends.getOrDefault(id, Map.of()).keySet())));
     return new Census(
         known.values().stream().map(one -> one.at(now)).toList(),
+        targets.stream().map(Sample::labels).toList(),
+        owners(),
         ofProxies,
         replies.failure().isEmpty()
             ? failure
@@ -106,19 +121,62 @@ public final class WorkloadCensus {
         canCompute);
   }
 
+  private boolean areDetailsDue(Instant now) {
+    return lastChange.isAfter(now.minus(AFTER_CHANGE)) || !lastDetails.isAfter(now.minus(INTERVAL));
+  }
+
+  private static boolean isMisplaced(Sample listed) {
+    String own = listed.labels().value("exported_namespace");
+    return !own.isEmpty() && !own.equals(listed.labels().value(Conventions.NAMESPACE_LABEL));
+  }
+
+  /**
+   * Returns the controllers that have no other owner, with the pods that they want. The checks on
+   * all daemon sets rate their pods, so a daemon set only counts if it is scraped.
+   */
+  private Map<Workload, Integer> controlled(List<Sample> targets, Questions questions) {
+    Map<Workload, Integer> all = new HashMap<>(controllers.wanted());
+    Owners owners = new Owners(all.keySet(), controllers);
+    Map<Workload, List<Labels>> scraped = new HashMap<>();
+    for (Sample target : targets) {
+      owners
+          .of(target.labels())
+          .ifPresent(
+              one -> scraped.computeIfAbsent(one, key -> new ArrayList<>()).add(target.labels()));
+    }
+    ratedApart.retainAll(all.keySet());
+    ratedApart.removeAll(scraped.keySet());
+    scraped.forEach(
+        (one, own) -> {
+          if (own.stream().anyMatch(questions.isRead())) {
+            ratedApart.add(one);
+          }
+        });
+    known.values().removeIf(one -> ratedApart.containsAll(one.wanted().keySet()));
+    all.keySet().removeAll(ratedApart);
+    all.keySet()
+        .removeIf(
+            one ->
+                one.is(Workload.DAEMON_SET)
+                    && scraped.getOrDefault(one, List.of()).stream()
+                        .allMatch(questions.isIgnored()));
+    return all;
+  }
+
   /** Returns the workload that a series of kube-state-metrics describes, if it has a valid name. */
   static Optional<Workload> described(Sample sample) {
     return Workload.describedBy(sample.labels()).filter(WorkloadCensus::isValid);
   }
 
-  private static boolean isValid(Workload workload) {
+  static boolean isValid(Workload workload) {
     return NAME.matcher(workload.name()).matches()
         && NAME.matcher(workload.namespace()).matches()
         && !workload.namespace().contains(".");
   }
 
   /** Notes what Kubernetes lists, and returns why that may not be all, or an empty string. */
-  private String list(List<Sample> listed, List<Sample> targets) {
+  private String list(
+      List<Sample> listed, Map<Workload, Integer> controlled, List<Sample> targets) {
     Map<WorkloadName, Map<Workload, Integer>> current = new HashMap<>();
     String failure = "";
     for (Sample sample : listed) {
@@ -132,6 +190,9 @@ public final class WorkloadCensus {
             .merge(workload, (int) sample.value(), Math::max);
       }
     }
+    controlled.forEach(
+        (one, pods) ->
+            current.computeIfAbsent(WorkloadName.of(one), name -> new HashMap<>()).put(one, pods));
     current.forEach((name, pods) -> known.computeIfAbsent(name, WorkloadMemory::new).list(pods));
     if (!listed.isEmpty()) {
       guessed.removeAll(current.keySet());
@@ -207,7 +268,8 @@ public final class WorkloadCensus {
 
   private Owners owners() {
     return new Owners(
-        known.values().stream().flatMap(one -> one.wanted().keySet().stream()).toList());
+        known.values().stream().flatMap(one -> one.wanted().keySet().stream()).toList(),
+        controllers);
   }
 
   /** Notes how each workload is scraped, and returns the scrapes that answer. */

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.workload;
+package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.sample.Labels;
@@ -178,11 +178,22 @@ final class WorkloadMemory {
         Set.copyOf(protocols.keySet()));
   }
 
+  /** Something else runs the pods of a deployment without replicas, such as an Argo Rollout. */
+  private boolean runsAnyway(Instant now) {
+    return isListed
+        && lastScraped.equals(now)
+        && lastAnswer.isAfter(lastWanted.plus(RETURN))
+        && scrapes().stream().anyMatch(one -> !one.isTaken());
+  }
+
   private FoundWorkload.State state(Instant now) {
     if (isWanted()) {
       return lastUnwanted.isAfter(now.minus(RETURN))
           ? FoundWorkload.State.RETURNED
           : FoundWorkload.State.WANTED;
+    }
+    if (runsAnyway(now)) {
+      return FoundWorkload.State.WANTED;
     }
     return lastWanted.isAfter(now.minus(REMOVAL))
         ? FoundWorkload.State.REMOVED

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.workload;
+package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.promql.LabelMatcher;
 import dev.panopticon.core.promql.MatcherInserter;

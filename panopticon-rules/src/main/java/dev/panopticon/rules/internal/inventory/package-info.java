@@ -1,0 +1,9 @@
+/**
+ * What a site has, and who owns it: targets, workloads, backends and calls. Discovery and {@code
+ * init} both ask here. {@link dev.panopticon.rules.internal.inventory.WorkloadCensus} takes the
+ * inventory of Kubernetes, and {@link dev.panopticon.rules.internal.inventory.Linker} finds owners.
+ */
+@NullMarked
+package dev.panopticon.rules.internal.inventory;
+
+import org.jspecify.annotations.NullMarked;

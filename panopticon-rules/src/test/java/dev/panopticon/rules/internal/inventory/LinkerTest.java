@@ -1,0 +1,90 @@
+package dev.panopticon.rules.internal.inventory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.panopticon.core.sample.Labels;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which workloads the names in the metrics of proxies and clients stand for. */
+class LinkerTest {
+  private final Linker<String> linker =
+      new Linker<>(
+          List.of(
+              workload("shop", "cart"),
+              workload("shop", "cart-api"),
+              workload("shop-test", "cart"),
+              workload("shop", "storefront", "www"),
+              workload("shop", "www")));
+
+  private static Candidate<String> workload(String namespace, String name, String... services) {
+    return new Candidate<>(
+        namespace + "/" + name,
+        0,
+        Set.of(namespace),
+        Map.of(Basis.NAME, List.of(name), Basis.ENDPOINTS, List.of(services)));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      textBlock =
+          """
+          shop-cart-80@kubernetes,                     shop/cart
+          shop-cart-api-80@kubernetes,                 shop/cart-api
+          shop-cart-api-http@kubernetes,               shop/cart-api
+          shop-cart-admin-80@kubernetes,               ''
+          shop-cart-admin-http@kubernetes,             ''
+          shop-test-cart-http@kubernetes,              shop-test/cart
+          shop-cart-http-web@kubernetes,               shop/cart
+          shop-cart-api-http-8080@kubernetes,          shop/cart-api
+          shop-cart-main-port@kubernetescrd,           shop/cart
+          shop-cart-stable-80@kubernetes,              shop/cart
+          shop-cart-route-0a1b2c3d4e5f6a7b8c9d@kubernetescrd, shop/cart
+          shop-cart-80@kubernetesgateway,              shop/cart
+          shop-cart-http-80@kubernetesgateway,         shop/cart
+          shop-cart-api-grpc-9090@kubernetesgateway,   shop/cart-api
+          httproute-shop-cart-gw-edge-main-ep-web-0-a621494c27c089eff189-wrr@kubernetesgateway, shop/cart
+          httproute-shop-cart-gw-edge-main-ep-web-0-a621494c27c089eff189-svc-shop-cart-api-0@kubernetesgateway, shop/cart-api
+          shop-public-site-cart-api-80@kubernetesingressnginx, shop/cart-api
+          httproute/shop/cart/rule/0,                  shop/cart
+          httproute/shop/cart-route/rule/1/backend/0,  shop/cart
+          grpcroute/shop-test/cart/rule/0,             shop-test/cart
+          httproute/shop/cart-admin/rule/0,            ''
+          httproute/bank/cart/rule/0,                  ''
+          kube_shop_cart_80,                           shop/cart
+          shop_svc_cart_http,                          shop/cart
+          shop/cart/80/da39a3ee5e,                     shop/cart
+          outbound|80||cart.shop.svc.cluster.local,    shop/cart
+          cart@file,                                   ''
+          """)
+  void backend_isReadByTheSchemeOfItsProxy(String name, String owner) {
+    assertThat(linker.ofBackend(Labels.of(Map.of("service", name))).only().orElse(""))
+        .isEqualTo(owner);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      textBlock =
+          """
+          cart:8080,                 shop/cart
+          dns:///cart-headless:80,   shop/cart
+          http://cart.shop-test/pay, shop-test/cart
+          store.v1.CartService,      shop/cart
+          store.v1.CartApi,          shop/cart-api
+          cart.v1.Payments,          ''
+          cart.partner.example,      ''
+          """)
+  void host_isFoundInTheNamespaceOfItsCaller(String host, String owner) {
+    assertThat(linker.ofHost(host, "shop").only().orElse("")).isEqualTo(owner);
+  }
+
+  @Test
+  void endpointsOfAService_comeBeforeAName() {
+    assertThat(linker.ofHost("www", "shop"))
+        .isEqualTo(new Decision<>(List.of("shop/storefront"), Basis.ENDPOINTS.reason()));
+  }
+}

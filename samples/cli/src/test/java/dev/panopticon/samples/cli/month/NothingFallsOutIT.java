@@ -1,0 +1,159 @@
+package dev.panopticon.samples.cli.month;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.panopticon.core.cluster.Cause;
+import dev.panopticon.core.cluster.ClusterStatus;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A generated site gets its file from {@code init}. After a change to the site, and with a
+ * plausible mistake in the file, the outage of each service is still a cause.
+ */
+class NothingFallsOutIT {
+  private static final long SEED = Long.getLong("seed", 83);
+  private static final List<String> NAMESPACES = List.of("shop", "payments", "search");
+  private static final List<Program> PROGRAMS =
+      List.of(Program.HTTP, Program.SPRING, Program.GRPC, Program.WITHOUT_METRICS);
+  private static final String TEMPLATE = "(?m)^    extends: \\[[^]]*classpath:workload.yaml].*\\n";
+  private static final String COMPONENTS = "(?m)^components:\\n";
+
+  /** NAME and SPACE stand for the service that fails, and its namespace. */
+  private static final List<UnaryOperator<String>> MISTAKES =
+      List.of(
+          file -> file,
+          file -> file.replaceAll(TEMPLATE, "$0    where: { namespace: SPACEs }\n"),
+          file -> file.replaceFirst(TEMPLATE, "$0    where: { namespace: staging }\n"),
+          file -> file.replaceAll(TEMPLATE, "$0    init: { kind: platform }\n"),
+          file -> file.replaceFirst("(?m)^  workloads:\\n(    .*\\n)+", ""),
+          entry("NAME: { where: { namespace: staging }, enabled: false }"),
+          entry("NAME: { where: { namespace: staging }, with: { service_latency: 3 } }"),
+          entry("NAME-staging: { enabled: false }"));
+
+  @TempDir private Path folder;
+  private final Random random = new Random(SEED);
+  private final Site site = new Site();
+  private final List<Workload> services = new ArrayList<>();
+  private final List<Workload> routes = new ArrayList<>();
+
+  private static UnaryOperator<String> entry(String line) {
+    return file -> file.replaceFirst(COMPONENTS, "$0  " + line + "\n");
+  }
+
+  private <T> T any(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
+  private Workload deploy(String namespace, Program program) {
+    Workload service = site.deploy(namespace, "app" + (char) ('a' + services.size()), program);
+    services.add(service);
+    return service;
+  }
+
+  /** Each change applies to one service, or adds one. */
+  private List<Consumer<Workload>> changes() {
+    return List.of(
+        same -> {},
+        one -> one.isRollout = true,
+        one -> {
+          one.isRollout = true;
+          one.hasDeployment = false;
+        },
+        one -> one.service(one.name + "-svc"),
+        one -> site.deploy("staging", one.name, one.program),
+        one -> deploy("new", one.program),
+        one -> {
+          Workload added = deploy(one.namespace, any(PROGRAMS));
+          added.isRollout = true;
+          added.hasDeployment = false;
+        },
+        one -> deploy(one.namespace, one.program).stateful());
+  }
+
+  @Test
+  void applications_inTheJobOfAnExporter_areServices() throws Exception {
+    Scrapes out = site.scrapes;
+    for (int i = 0; i < 20; i++, out.next()) {
+      for (String address : List.of("7:8080", "8:9121", "9:9121", "10:9122")) {
+        out.gauge("up", "job=all,instance=172.18.0." + address, 1);
+      }
+      out.counter("http_requests_total", "job=all,instance=172.18.0.7:8080,code=200", 5);
+      out.gauge("python_info", "job=all,instance=172.18.0.8:9121", 1);
+      Program.REDIS.expose(out, "job=all,instance=172.18.0.9:9121", site.stateMetrics);
+      out.gauge("redis_up", "job=all,instance=172.18.0.10:9122", 0);
+    }
+
+    try (SiteServer server = new SiteServer(site, folder)) {
+      assertThat(server.init(out.now().minus(Scrapes.INTERVAL)))
+          .contains("all-8080:", "all-9121:", "http-service.yaml")
+          .doesNotContain("all-9122:");
+    }
+  }
+
+  @Test
+  void outageOfAnyService_isACause() throws Exception {
+    NAMESPACES.forEach(name -> site.monitors.put(name, any(List.of(Site.Monitor.values()))));
+    for (int i = 0; i < changes().size(); i++) {
+      Workload service = deploy(any(NAMESPACES), PROGRAMS.get(i % PROGRAMS.size()));
+      if (random.nextBoolean()) {
+        routes.add(service);
+      }
+    }
+    site.deploy(
+        "edge", "proxy", any(List.of(Program.traefik(routes), Program.ingressNginx(routes))));
+    site.run(10);
+    Instant start = site.scrapes.now().minus(Scrapes.INTERVAL);
+    List<Consumer<Workload>> changes = new ArrayList<>(changes());
+    Collections.shuffle(changes, random);
+    IntStream.range(0, changes.size()).forEach(i -> changes.get(i).accept(services.get(i)));
+    site.run(10);
+    Instant changed = site.scrapes.now().minus(Scrapes.INTERVAL);
+    Map<Workload, Instant> outages = new LinkedHashMap<>();
+    for (Workload service : services) {
+      boolean isCounted = service.program != Program.WITHOUT_METRICS || routes.contains(service);
+      if (isCounted && random.nextInt(4) > 0) {
+        site.fail(service, 1, 4);
+      } else {
+        site.crash(service, 4);
+      }
+      outages.put(service, site.scrapes.now().minus(Scrapes.INTERVAL));
+      site.run(3);
+    }
+
+    try (SiteServer server = new SiteServer(site, folder)) {
+      String written = server.init(start);
+      ClusterStatus before = server.status(written, changed);
+      assertThat(before.causes()).as(before.summary()).isEmpty();
+      assertThat(MISTAKES.stream().map(mistake -> mistake.apply(written))).doesNotHaveDuplicates();
+      int next = random.nextInt(MISTAKES.size());
+      for (Workload service : services) {
+        for (int i = 0; i < 2; i++) {
+          String file =
+              MISTAKES
+                  .get(next++ % MISTAKES.size())
+                  .apply(written)
+                  .replace("NAME", service.name)
+                  .replace("SPACE", service.namespace);
+          assertThat(server.status(file, outages.get(service)).causes())
+              .as(
+                  "with the seed %d, the causes of the outage of %s for%n%s",
+                  SEED, service.name, file)
+              .map(Cause::id)
+              .anyMatch(id -> id.startsWith(service.name));
+        }
+      }
+    }
+  }
+}
