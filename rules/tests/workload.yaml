@@ -1,4 +1,4 @@
-# The deployment cart wants four pods, and the stateful set db wants three.
+# The deployment cart wants four pods, the stateful set db wants three, and the Argo Rollout web wants four.
 panopticon-tests: 1
 rules: ../workload.yaml
 samples: |
@@ -10,11 +10,15 @@ samples: |
   kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="false"} 0
   kube_statefulset_replicas{instance="state:8080",namespace="shop",statefulset="db"} 3
   kube_statefulset_status_replicas_ready{instance="state:8080",namespace="shop",statefulset="db"} 3
+  kube_replicaset_owner{instance="state:8080",namespace="shop",replicaset="web-7d9f8b6c5d",owner_kind="Rollout",owner_name="web"} 1
   up{job="cart",instance="10.0.0.1:80",namespace="shop",pod="cart-7d9f8b6c5d-x2x4b"} 1
 answer:
   cart/scraped/targets: n 4
   cart/crash-loops: "# no sample"
   db/crash-loops: "# no sample"
+  web/crash-loops: "# no sample"
+  web/owned-pods/wanted: n{namespace="shop",owner_name="web"} 4
+  web/owned-pods/ready: n{namespace="shop",owner_name="web"} 4
 tests:
   all pods are available:
     expect: { cluster: healthy }
@@ -75,17 +79,35 @@ tests:
         answer:
           cart/crash-loops: n{namespace="shop",pod="cart-7d9f8b6c5d-x2x4b"} 1
           db/crash-loops: n{namespace="shop",pod="db-0"} 0
-        expect: { cart/crash-loops: warning, db/crash-loops: healthy }
+          web/crash-loops: n{namespace="shop",pod="web-7d9f8b6c5d-x2x4b"} 1
+        expect: { web/crash-loops: warning, cart/crash-loops: warning, db/crash-loops: healthy }
       - at: 1m
         answer:
           cart/crash-loops: n{namespace="shop",pod="cart-7d9f8b6c5d-x2x4b"} 0
           db/crash-loops: n{namespace="shop",pod="db-0"} 1
-        expect: { cart/crash-loops: healthy, db/crash-loops: warning }
+          web/crash-loops: n{namespace="shop",pod="web-7d9f8b6c5d-x2x4b"} 0
+        expect: { web/crash-loops: healthy, cart/crash-loops: healthy, db/crash-loops: warning }
   the count of crashes is no number:
     answer:
       cart/crash-loops: n{namespace="shop",pod="cart-7d9f8b6c5d-x2x4b"} NaN
       db/crash-loops: n{namespace="shop",pod="db-0"} NaN
-    expect: { cart/crash-loops: unknown, db/crash-loops: unknown }
+      web/crash-loops: n{namespace="shop",pod="web-7d9f8b6c5d-x2x4b"} NaN
+    expect: { web/crash-loops: unknown, cart/crash-loops: unknown, db/crash-loops: unknown }
+  outage, a Rollout has no pod:
+    steps:
+      - { at: 0s, expect: { web: healthy } }
+      - { at: 1s, answer: { web/owned-pods/ready: "# no sample" }, expect: { web: healthy } }
+      - { at: 300s, expect: { web: healthy } }
+      - { at: 301s, expect: { web/owned-pods: critical, cart: healthy } }
+  a Rollout has one of its pods:
+    answer: { web/owned-pods/ready: 'n{namespace="shop",owner_name="web"} 1' }
+    expect: { web/owned-pods: warning }
+  everyday event, half of the pods of a Rollout are new:
+    answer: { web/owned-pods/ready: 'n{namespace="shop",owner_name="web"} 2' }
+    expect: { web: healthy }
+  the count of ready pods is no number:
+    answer: { web/owned-pods/ready: 'n{namespace="shop",owner_name="web"} NaN' }
+    expect: { web/owned-pods: unknown }
   Prometheus knows only one of the pods:
     answer: { cart/scraped/targets: n 1 }
     expect: { cart/scraped: warning }
