@@ -14,6 +14,7 @@ import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Generation;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,6 +46,10 @@ final class SiteServer implements AutoCloseable {
       close();
       throw failure;
     }
+  }
+
+  URI uri() {
+    return server.uri();
   }
 
   /** Returns the file that {@code init} writes at a moment. */

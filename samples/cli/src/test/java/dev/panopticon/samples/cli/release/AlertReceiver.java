@@ -1,0 +1,71 @@
+package dev.panopticon.samples.cli.release;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.panopticon.core.watch.Round;
+import dev.panopticon.prometheus.AlertDelivery;
+import dev.panopticon.prometheus.Alertmanager;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.yaml.snakeyaml.Yaml;
+
+/** Stands in for an Alertmanager, to read the labels of the alerts that a build sends. */
+final class AlertReceiver {
+  private final CountDownLatch allRoundsAccepted = new CountDownLatch(1);
+  private final CompletableFuture<String> firstPost = new CompletableFuture<>();
+
+  private AlertReceiver() {}
+
+  /**
+   * Returns the labels of the alerts that fire after the last round. A sender reads the stored
+   * alerts before it writes its request, so that answer is delayed until it has all rounds.
+   */
+  static String firingAfter(List<Round> rounds) throws Exception {
+    AlertReceiver receiver = new AlertReceiver();
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", receiver::answer);
+    server.start();
+    try (AlertDelivery alerts =
+        Alertmanager.at(URI.create("http://127.0.0.1:" + server.getAddress().getPort())).start()) {
+      rounds.forEach(alerts::accept);
+      receiver.allRoundsAccepted.countDown();
+      List<Map<String, Object>> sent = new Yaml().load(receiver.firstPost.get(2, TimeUnit.MINUTES));
+      return sent.stream()
+          .filter(
+              alert ->
+                  Instant.parse(alert.get("endsAt").toString())
+                      .isAfter(Instant.now().plusSeconds(60)))
+          .map(alert -> new TreeMap<>((Map<?, ?>) alert.get("labels")).toString())
+          .sorted()
+          .toList()
+          .toString();
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      allRoundsAccepted.await();
+      boolean isPost = exchange.getRequestMethod().equals("POST");
+      if (isPost) {
+        firstPost.complete(
+            new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+      }
+      exchange.sendResponseHeaders(isPost ? 200 : 404, -1);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package dev.panopticon.samples.cli.release;
+
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.RecordedSamples;
+import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.StatusTracker;
+import dev.panopticon.core.watch.Timeline;
+import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.rules.RuleFilesException;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/**
+ * A user's program, which runs on both builds in turn. It writes each fact under the key {@code
+ * INPUT KIND SUBJECT}. A rating is one letter for each round.
+ */
+final class Observer {
+  private static final Duration STEP = Duration.ofSeconds(30);
+
+  private final Properties facts = new Properties();
+
+  private Observer() {}
+
+  /**
+   * Takes the folder of the inputs, the file for the facts, and for the files with workloads, the
+   * server and the first and last round.
+   */
+  public static void main(String[] arguments) throws Exception {
+    Observer observer = new Observer();
+    Path inputs = Path.of(arguments[0]);
+    for (Path folder : list(inputs, "team-")) {
+      observer.watch(folder);
+    }
+    for (Path folder : list(inputs, "workloads-")) {
+      observer.replay(
+          folder, arguments[2], Instant.parse(arguments[3]), Instant.parse(arguments[4]));
+    }
+    observer.facts.put("slow-server rating cluster", letter(SlowServer.poll(inputs)));
+    try (var writer = Files.newBufferedWriter(Path.of(arguments[1]))) {
+      observer.facts.store(writer, null);
+    }
+    System.exit(0);
+  }
+
+  private void watch(Path folder) throws Exception {
+    String name = folder.getFileName().toString();
+    Path file = folder.resolve("cluster.yaml");
+    Cluster cluster = RuleFiles.load(file);
+    StatusTracker tracker = StatusTracker.create();
+    List<Path> rounds = list(folder, "round-");
+    List<Round> tracked = new ArrayList<>();
+    Instant at = Instant.now().minus(STEP.multipliedBy(rounds.size()));
+    for (Path samples : rounds) {
+      at = at.plus(STEP);
+      Round round =
+          tracker
+              .track(cluster, RecordedSamples.read(samples, at).fetch(cluster.queries()))
+              .orElseThrow();
+      note(name, round.status());
+      tracked.add(round);
+    }
+    facts.put(name + " alerts firing", AlertReceiver.firingAfter(tracked));
+    String last = rounds.get(rounds.size() - 1).toString();
+    facts.put(name + " exit status", command("status", file.toString(), "--samples", last));
+    facts.put(name + " exit check", command("check", file.toString()));
+  }
+
+  private void replay(Path folder, String server, Instant from, Instant to) {
+    String name = folder.getFileName().toString();
+    try (PrometheusSource source =
+        PrometheusSource.at(server).withDeadline(Duration.ofMinutes(5))) {
+      Timeline.discovering(
+          RuleFiles.load(folder.resolve("cluster.yaml")),
+          queries -> source.range(from, to, STEP).snapshots(queries),
+          STEP,
+          round -> note(name, round.status()));
+    } catch (RuleFilesException refused) {
+      facts.put(name + " exit load", "refused");
+    }
+  }
+
+  private void note(String input, ClusterStatus status) {
+    append(input + " rating cluster", letter(status.rating()));
+    for (ComponentStatus component : status.components()) {
+      String key = input + " rating " + component.component().id();
+      append(key, letter(component.rating()));
+      component
+          .checks()
+          .forEach(check -> append(key + "/" + check.check().id(), letter(check.rating())));
+    }
+    append(
+        input + " causes rounds",
+        status.rootCauses().stream().map(RootCause::id).sorted().toList().toString());
+  }
+
+  private void append(String key, String text) {
+    facts.put(key, facts.getProperty(key, "") + text);
+  }
+
+  private static String letter(Rating rating) {
+    return rating.isHealthy() ? "." : rating.word().substring(0, 1);
+  }
+
+  /** Runs the command in this JVM, because starting one for each input would take minutes. */
+  private static String command(String... arguments) throws ReflectiveOperationException {
+    Method run =
+        Stream.of(Class.forName("dev.panopticon.samples.cli.Main").getDeclaredMethods())
+            .filter(method -> method.getName().equals("run"))
+            .findFirst()
+            .orElseThrow();
+    Method shell = run.getParameterTypes()[0].getDeclaredMethod("ofThisProcess");
+    run.setAccessible(true);
+    shell.setAccessible(true);
+    return run.invoke(null, shell.invoke(null), arguments).toString();
+  }
+
+  private static List<Path> list(Path folder, String prefix) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files
+          .filter(file -> file.getFileName().toString().startsWith(prefix))
+          .sorted()
+          .toList();
+    }
+  }
+}
