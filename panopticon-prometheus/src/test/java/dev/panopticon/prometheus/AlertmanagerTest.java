@@ -244,7 +244,7 @@ class AlertmanagerTest {
   }
 
   private static String next(BlockingQueue<String> queue) throws InterruptedException {
-    String next = queue.poll(30, TimeUnit.SECONDS);
+    String next = queue.poll(2, TimeUnit.MINUTES);
     assertThat(next).as("nothing came").isNotNull();
     return next;
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.testing.Polling;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -50,7 +52,7 @@ class DeadlineTest {
 
   @Test
   void fetch_bodyDrips_failsAtTheDeadlineAndGivesTheConnectionsUp() throws Exception {
-    CountDownLatch givenUp = new CountDownLatch(QUERIES.size());
+    AtomicInteger givenUp = new AtomicInteger();
     try (FakeServer server =
         FakeServer.writing(
             (request, out) -> {
@@ -58,11 +60,12 @@ class DeadlineTest {
                 out.write(raw("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n\r\n"));
                 drip(out);
               } catch (IOException e) {
-                givenUp.countDown();
+                givenUp.incrementAndGet();
               }
             })) {
       assertAllMissTheDeadline(server.base(), 16);
-      assertThat(givenUp.await(1, TimeUnit.MINUTES)).isTrue();
+      // On a busy machine, some requests are not even sent before the deadline.
+      Polling.await().untilAsserted(() -> assertThat(givenUp).hasValue(server.requests().size()));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus;
 
+import dev.panopticon.testing.Polling;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -142,6 +143,7 @@ public final class FakeServer implements AutoCloseable {
   /** Returns a source by whose clock it is second 1, as it is in the bodies of these tests. */
   public static PrometheusSource source(URI first, URI... others) {
     return PrometheusSource.at(first, others)
+        .withDeadline(Polling.PATIENCE)
         .withClock(Clock.fixed(Instant.ofEpochSecond(1), ZoneOffset.UTC));
   }
 

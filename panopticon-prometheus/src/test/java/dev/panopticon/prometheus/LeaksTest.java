@@ -67,7 +67,7 @@ class LeaksTest {
       for (int round = 0; round < ROUNDS; round++) {
         boolean isSlow = round % ROUNDS_PER_SLOW_ONE == 0;
         List<Query> queries = queries(random, isSlow);
-        Duration deadline = isSlow ? Duration.ofMillis(30) : Duration.ofSeconds(20);
+        Duration deadline = isSlow ? Duration.ofMillis(30) : Polling.PATIENCE;
 
         unclosed += queries.get(0).text().endsWith(UNCLOSED.name()) ? 1 : 0;
         check(source.withDeadline(deadline).fetch(queries), queries, isSlow);

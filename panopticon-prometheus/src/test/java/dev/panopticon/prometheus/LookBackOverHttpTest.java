@@ -13,6 +13,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.testing.Polling;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,6 +89,8 @@ class LookBackOverHttpTest {
   }
 
   private static PrometheusSource source(FakeServer server) {
-    return PrometheusSource.at(server.base()).withClock(Clock.fixed(NOW, ZoneOffset.UTC));
+    return PrometheusSource.at(server.base())
+        .withDeadline(Polling.PATIENCE)
+        .withClock(Clock.fixed(NOW, ZoneOffset.UTC));
   }
 }

@@ -10,6 +10,7 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.testing.Polling;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -124,6 +125,7 @@ class MeasuredTimesTest {
                         .replace("vector", "matrix")))) {
       List<Snapshot> snapshots =
           PrometheusSource.at(server.base())
+              .withDeadline(Polling.PATIENCE)
               .range(Instant.ofEpochSecond(1005), Instant.ofEpochSecond(1020), STEP)
               .snapshots(List.of(UP.timed()))
               .toList();
@@ -147,6 +149,7 @@ class MeasuredTimesTest {
   /** By whose clock it is second 1005, as in the values. */
   private static PrometheusSource source(FakeServer server) {
     return PrometheusSource.at(server.base())
+        .withDeadline(Polling.PATIENCE)
         .withClock(Clock.fixed(Instant.ofEpochSecond(1_000), ZoneOffset.UTC));
   }
 

@@ -9,6 +9,7 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.testing.Polling;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -72,6 +73,7 @@ class OldAnswersTest {
         FakeServer current = FakeServer.replying(request -> json(number(request.time(), "0")))) {
       Snapshot snapshot =
           PrometheusSource.at(old.base(), current.base())
+              .withDeadline(Polling.PATIENCE)
               .withClock(Clock.fixed(NOW, ZoneOffset.UTC))
               .fetch(List.of(QUERY));
 
@@ -93,7 +95,9 @@ class OldAnswersTest {
     try (FakeServer server =
         FakeServer.replying(request -> with("Date: " + date(then), number(time, "1")))) {
       PrometheusSource source =
-          PrometheusSource.at(server.base()).withClock(Clock.fixed(NOW, ZoneOffset.UTC));
+          PrometheusSource.at(server.base())
+              .withDeadline(Polling.PATIENCE)
+              .withClock(Clock.fixed(NOW, ZoneOffset.UTC));
       for (int round = 0; round < 3; round++) {
         assertThat(source.fetch(List.of(QUERY)).answer(QUERY)).isInstanceOf(Answer.Failed.class);
       }
@@ -169,6 +173,7 @@ class OldAnswersTest {
             request -> with("Age: 3600\r\nDate: " + date(NOW.minusSeconds(3_600)), body))) {
       assertThat(
               PrometheusSource.at(server.base())
+                  .withDeadline(Polling.PATIENCE)
                   .withClock(Clock.fixed(NOW, ZoneOffset.UTC))
                   .range(then, then, Duration.ofSeconds(1))
                   .snapshots(List.of(QUERY)))
@@ -187,6 +192,7 @@ class OldAnswersTest {
         FakeServer current = FakeServer.replying(request -> json(matrix.formatted("1005")))) {
       Snapshot snapshot =
           PrometheusSource.at(old.base(), current.base())
+              .withDeadline(Polling.PATIENCE)
               .range(then, then.plusSeconds(15), Duration.ofSeconds(15))
               .snapshots(List.of(QUERY))
               .findFirst()
@@ -205,6 +211,7 @@ class OldAnswersTest {
 
   private static Answer ask(FakeServer server) {
     return PrometheusSource.at(server.base())
+        .withDeadline(Polling.PATIENCE)
         .withClock(Clock.fixed(NOW, ZoneOffset.UTC))
         .fetch(List.of(QUERY))
         .answer(QUERY);

@@ -12,6 +12,7 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.testing.Polling;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -167,7 +168,7 @@ class PrometheusSourceTest {
       }
 
       for (Thread thread : workers()) {
-        thread.join(TimeUnit.SECONDS.toMillis(10));
+        thread.join(Polling.PATIENCE.toMillis());
       }
       assertThat(workers()).isEmpty();
     }
@@ -206,7 +207,7 @@ class PrometheusSourceTest {
 
   private static byte[] whenReached(CountDownLatch latch) throws InterruptedException {
     latch.countDown();
-    return latch.await(10, TimeUnit.SECONDS) ? json(number("1")) : json("{}");
+    return latch.await(1, TimeUnit.MINUTES) ? json(number("1")) : json("{}");
   }
 
   private static List<Thread> workers() {

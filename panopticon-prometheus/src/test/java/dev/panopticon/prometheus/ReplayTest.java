@@ -10,6 +10,7 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.testing.Polling;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.time.Duration;
@@ -154,10 +155,15 @@ class ReplayTest {
         FakeServer aligning = FakeServer.replying(request -> json(history(request, 15_000)))) {
       Instant to = FROM.plus(STEP.multipliedBy(2L * Replay.STEPS_A_REQUEST));
       List<Snapshot> expected =
-          PrometheusSource.at(plain.base()).range(FROM, to, STEP).snapshots(List.of(UP)).toList();
+          PrometheusSource.at(plain.base())
+              .withDeadline(Polling.PATIENCE)
+              .range(FROM, to, STEP)
+              .snapshots(List.of(UP))
+              .toList();
 
       assertThat(
               PrometheusSource.at(aligning.base())
+                  .withDeadline(Polling.PATIENCE)
                   .range(FROM.plusMillis(late), to.plusMillis(late), STEP)
                   .snapshots(List.of(UP)))
           .isEqualTo(expected);
@@ -214,6 +220,7 @@ class ReplayTest {
 
   private static Replay replay(FakeServer server, int steps) {
     return PrometheusSource.at(server.base())
+        .withDeadline(Polling.PATIENCE)
         .range(FROM, FROM.plus(STEP.multipliedBy(steps)), STEP);
   }
 

@@ -307,23 +307,23 @@ class ServersTest {
     CountDownLatch never = new CountDownLatch(1);
     try (FakeServer one = FakeServer.writing((request, out) -> never.await());
         FakeServer two = giving("2")) {
-      PrometheusSource source = source(one, two).withDeadline(Duration.ofSeconds(2));
+      PrometheusSource source = source(one, two).withDeadline(Duration.ofSeconds(10));
       long start = System.nanoTime();
       Snapshot snapshot = source.fetch(QUERIES);
       Duration took = Duration.ofNanos(System.nanoTime() - start);
 
       assertThat(snapshot.answers().values()).containsOnly(value(2));
-      assertThat(took).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+      assertThat(took).isGreaterThanOrEqualTo(Duration.ofSeconds(5));
       assertThat(snapshot.remarks())
           .containsExactly(
-              "the answers come from %s: %s gave no answer within the deadline of 1 s"
+              "the answers come from %s: %s gave no answer within the deadline of 5 s"
                   .formatted(two.address(), one.address()));
 
       Snapshot next = source.fetch(QUERIES);
       assertThat(next.answers().values()).containsOnly(value(2));
       assertThat(next.remarks())
           .containsExactly(
-              "%s is skipped for now: %s gave no answer within the deadline of 1 s"
+              "%s is skipped for now: %s gave no answer within the deadline of 5 s"
                   .formatted(one.address(), one.address()));
       assertThat(one.requests()).hasSize(1);
     }

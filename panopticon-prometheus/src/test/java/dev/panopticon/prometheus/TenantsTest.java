@@ -103,8 +103,10 @@ class TenantsTest {
   void withAccess_sameObjectForSeparateSources_sharesItsClient() {
     Access access = Access.builder().header(TENANT, "a").build();
     URI uri = URI.create("http://" + address());
-    try (PrometheusSource one = PrometheusSource.at(uri).withAccess(access);
-        PrometheusSource other = PrometheusSource.at(uri).withAccess(access)) {
+    try (PrometheusSource one =
+            PrometheusSource.at(uri).withDeadline(Polling.PATIENCE).withAccess(access);
+        PrometheusSource other =
+            PrometheusSource.at(uri).withDeadline(Polling.PATIENCE).withAccess(access)) {
       assertThat(label(one, "tenant")).isEqualTo(label(other, "tenant"));
       assertThat(ourThreads()).filteredOn(name -> name.endsWith("SelectorManager")).hasSize(1);
     }
@@ -190,7 +192,8 @@ class TenantsTest {
   void fetch_afterAnotherTenantWasRefused_doesNotSkipTheServer() {
     try (PrometheusSource pair =
         PrometheusSource.at(
-            URI.create("http://" + address() + "/a"), URI.create("http://" + address() + "/b"))) {
+                URI.create("http://" + address() + "/a"), URI.create("http://" + address() + "/b"))
+            .withDeadline(Polling.PATIENCE)) {
       assertThat(pair.withHeader(TENANT, "refused-by-a").fetch(List.of(UP)).remarks()).isNotEmpty();
 
       assertThat(pair.withHeader(TENANT, "welcome").fetch(List.of(UP)).remarks()).isEmpty();
@@ -235,7 +238,8 @@ class TenantsTest {
     Access access = Access.builder().onlyTls13().build();
     TargetGroup targets = new TargetGroup(List.of(address()), Map.of());
     ScrapeSource scrapes =
-        ScrapeSource.of(ScrapeJob.named("node").targets(targets).access(access).build());
+        ScrapeSource.of(ScrapeJob.named("node").targets(targets).access(access).build())
+            .withDeadline(Polling.PATIENCE);
     PrometheusSource queries = base.withAccess(access);
     label(queries, "tenant");
     assertThat(label(scrapes, "job")).isEqualTo("node");

@@ -6,6 +6,7 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.prometheus.access.TestAuthority.Issued;
+import dev.panopticon.testing.Polling;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,6 +167,7 @@ class AccessTlsTest {
     try (TlsServer server = wanting(authority)) {
       source =
           PrometheusSource.at(server.uri("localhost"))
+              .withDeadline(Polling.PATIENCE)
               .withAccess(withClient(certificate, Issued.key(folder, "me")));
       assertThat(ask(source)).contains("expired on");
 
@@ -238,7 +240,7 @@ class AccessTlsTest {
   }
 
   private static String ask(URI server, Access access) {
-    return ask(PrometheusSource.at(server).withAccess(access));
+    return ask(PrometheusSource.at(server).withDeadline(Polling.PATIENCE).withAccess(access));
   }
 
   /** Returns "answered", or why not. */

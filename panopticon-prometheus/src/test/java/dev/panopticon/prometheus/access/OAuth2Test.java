@@ -14,6 +14,7 @@ import dev.panopticon.prometheus.exchange.Server;
 import dev.panopticon.prometheus.scrape.ScrapeJob;
 import dev.panopticon.prometheus.scrape.ScrapeSource;
 import dev.panopticon.prometheus.scrape.TargetGroup;
+import dev.panopticon.testing.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -103,6 +104,7 @@ class OAuth2Test {
 
     Answer answer =
         ScrapeSource.of(ScrapeJob.named("web").targets(target).access(access).build())
+            .withDeadline(Polling.PATIENCE)
             .fetch(List.of(up))
             .answer(up);
 

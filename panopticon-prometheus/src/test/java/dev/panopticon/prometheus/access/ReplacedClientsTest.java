@@ -21,7 +21,6 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -64,11 +63,14 @@ class ReplacedClientsTest {
         ScrapeJob.named("node")
             .targets(new TargetGroup(List.of(address()), Map.of()))
             .access(access)
+            .timeout(Polling.PATIENCE)
             .build();
     List<SampleSource> sources =
         List.of(
-            PrometheusSource.at(URI.create("http://" + address())).withAccess(access),
-            ScrapeSource.of(exporter));
+            PrometheusSource.at(URI.create("http://" + address()))
+                .withDeadline(Polling.PATIENCE)
+                .withAccess(access),
+            ScrapeSource.of(exporter).withDeadline(Polling.PATIENCE));
 
     InUse before = InUse.now();
     fetch(sources, FEW_ROUNDS);
@@ -155,7 +157,7 @@ class ReplacedClientsTest {
           line = in.readLine();
         }
         boolean isQuery = request.contains("/api/v1/query");
-        String body = isQuery ? vector() : "load 1\n";
+        String body = isQuery ? vector(request) : "load 1\n";
         String head =
             "HTTP/1.1 200 OK\r\nContent-Type: %s\r\nContent-Length: %d\r\n\r\n"
                 .formatted(isQuery ? "application/json" : "text/plain", body.length());
@@ -170,10 +172,12 @@ class ReplacedClientsTest {
     return "127.0.0.1:" + server.getLocalPort();
   }
 
-  private static String vector() {
+  /** Answers for the time that was asked, which may be long ago on a busy machine. */
+  private static String vector(String request) {
+    String time = request.replaceFirst(".*[?&]time=([0-9.]+).*", "$1");
     return """
-        {"status":"success","data":{"resultType":"vector","result":[{"metric":{},"value":[%d,"1"]}]}}
+        {"status":"success","data":{"resultType":"vector","result":[{"metric":{},"value":[%s,"1"]}]}}
         """
-        .formatted(Instant.now().getEpochSecond());
+        .formatted(time);
   }
 }

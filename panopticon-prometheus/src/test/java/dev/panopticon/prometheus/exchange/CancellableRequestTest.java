@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each way a request can be given up, and what the thread that waits for it is told. */
-@Timeout(20)
+@Timeout(120)
 class CancellableRequestTest {
   private static final String ADDRESS = "127.0.0.1";
   private static final String NAME = "localhost";
@@ -179,8 +179,8 @@ class CancellableRequestTest {
 
   /** Reads until the client has closed the connection: a reset counts, too. */
   private static void assertClosedByClient(CompletableFuture<Socket> asked) throws Exception {
-    try (Socket connection = asked.get(10, TimeUnit.SECONDS)) {
-      connection.setSoTimeout(10_000);
+    try (Socket connection = asked.get(1, TimeUnit.MINUTES)) {
+      connection.setSoTimeout(60_000);
       connection.getInputStream().readAllBytes();
     } catch (java.net.SocketException reset) {
       assertThat(reset).hasMessageContaining("reset");

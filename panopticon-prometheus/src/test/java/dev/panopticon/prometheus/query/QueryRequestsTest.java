@@ -84,7 +84,7 @@ class QueryRequestsTest {
           .containsOnlyKeys(
               "query", "time", "timeout", "nocache", "partial_response", "deny_partial_response")
           .containsEntry("query", query.text())
-          .containsEntry("timeout", "9000ms")
+          .containsEntry("timeout", "108000ms")
           .containsEntry("partial_response", "false")
           .containsEntry("deny_partial_response", "1");
     }

@@ -9,6 +9,7 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.access.Access;
 import dev.panopticon.prometheus.access.Secret;
+import dev.panopticon.testing.Polling;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -98,7 +99,8 @@ class FailedScrapesTest {
             .targetFile(Path.of("none.yml"))
             .build();
 
-    Snapshot snapshot = ScrapeSource.of(job).fetch(List.of(Query.of("m")));
+    Snapshot snapshot =
+        ScrapeSource.of(job).withDeadline(Polling.PATIENCE).fetch(List.of(Query.of("m")));
 
     assertThat(((Answer.Samples) snapshot.answer(Query.of("m"))).samples()).hasSize(1);
     assertThat(snapshot.remarks())
@@ -115,7 +117,8 @@ class FailedScrapesTest {
             .access(Access.builder().basicAuth("me", gone).build())
             .build();
 
-    Snapshot snapshot = ScrapeSource.of(job).fetch(List.of(Query.of("up")));
+    Snapshot snapshot =
+        ScrapeSource.of(job).withDeadline(Polling.PATIENCE).fetch(List.of(Query.of("up")));
 
     Answer.Samples up = (Answer.Samples) snapshot.answer(Query.of("up"));
     assertThat(up.samples()).isEmpty();
@@ -144,13 +147,13 @@ class FailedScrapesTest {
     }
     ScrapeJob job = ScrapeJob.named("node").targets("127.0.0.1:" + port).build();
 
-    assertThat(ask(ScrapeSource.of(job), "up").warnings())
+    assertThat(ask(ScrapeSource.of(job).withDeadline(Polling.PATIENCE), "up").warnings())
         .containsExactly(
             "http://127.0.0.1:%d/metrics (job node) is not scraped: cannot connect: connection"
                     .formatted(port)
                 + " refused");
     ScrapeJob unknown = ScrapeJob.named("node").targets("no-such-host.invalid").build();
-    assertThat(ask(ScrapeSource.of(unknown), "up").warnings())
+    assertThat(ask(ScrapeSource.of(unknown).withDeadline(Polling.PATIENCE), "up").warnings())
         .containsExactly(
             "http://no-such-host.invalid:80/metrics (job node) is not scraped: cannot connect:"
                 + " unknown host");
@@ -197,7 +200,7 @@ class FailedScrapesTest {
             .access(Access.builder().bearer(Secret.of("open-sesame")).build())
             .build();
 
-    assertThat(ask(ScrapeSource.of(job), "up").warnings())
+    assertThat(ask(ScrapeSource.of(job).withDeadline(Polling.PATIENCE), "up").warnings())
         .singleElement()
         .asString()
         .contains("'(secret)' is not a number")
@@ -215,7 +218,9 @@ class FailedScrapesTest {
     Query query = Query.of("m");
     Query up = Query.of("up");
     Snapshot snapshot =
-        ScrapeSource.of(authorized("open-sesame-open-sesame")).fetch(List.of(query, up));
+        ScrapeSource.of(authorized("open-sesame-open-sesame"))
+            .withDeadline(Polling.PATIENCE)
+            .fetch(List.of(query, up));
 
     assertThat(((Answer.Samples) snapshot.answer(query)).isPartial()).isTrue();
     assertThat(((Answer.Samples) snapshot.answer(up)).warnings())
@@ -232,7 +237,9 @@ class FailedScrapesTest {
     exporters.with("/metrics", "healthy{service=\"consul\"} 0\nhealthy{service=\"vault\"} 1\n");
 
     Answer.Samples answer =
-        ask(ScrapeSource.of(authorized("consul")), "healthy{service=~\"consul|vault\"}");
+        ask(
+            ScrapeSource.of(authorized("consul")).withDeadline(Polling.PATIENCE),
+            "healthy{service=~\"consul|vault\"}");
 
     assertThat(answer.samples())
         .extracting(sample -> sample.labels().value("service"))

@@ -3,6 +3,7 @@ package dev.panopticon.prometheus.scrape;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.testing.Polling;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -81,11 +82,13 @@ final class FakeExporters implements AutoCloseable {
 
   /** Returns a source that scrapes these paths, each as an instance of the job "node". */
   ScrapeSource source(String... paths) {
-    ScrapeJob.Builder job = ScrapeJob.named("node");
+    ScrapeJob.Builder job = ScrapeJob.named("node").timeout(Polling.PATIENCE);
     for (String path : paths) {
       job.targets(target(path));
     }
-    return ScrapeSource.of(job.build()).withClock(Clock.fixed(NOW, ZoneOffset.UTC));
+    return ScrapeSource.of(job.build())
+        .withDeadline(Polling.PATIENCE)
+        .withClock(Clock.fixed(NOW, ZoneOffset.UTC));
   }
 
   TargetGroup target(String path) {

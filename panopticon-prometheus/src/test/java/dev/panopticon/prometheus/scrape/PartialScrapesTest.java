@@ -19,6 +19,7 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.testing.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,7 +116,7 @@ class PartialScrapesTest {
     List<Query> queries =
         Stream.of("m", "up", "up{job=\"node\"}", "m{job=~\"l.*\"}").map(Query::of).toList();
 
-    Snapshot snapshot = ScrapeSource.of(well, lists).fetch(queries);
+    Snapshot snapshot = ScrapeSource.of(well, lists).withDeadline(Polling.PATIENCE).fetch(queries);
 
     assertThat(queries.stream().map(query -> isPartial(snapshot, query)))
         .containsExactly(true, true, false, true);
@@ -129,7 +130,9 @@ class PartialScrapesTest {
     Path list = folder.resolve("list.yml");
     Files.writeString(list, "- targets: ['%s']\n".formatted(exporters.address()));
     exporters.with("/metrics", "m 1\n");
-    ScrapeSource source = ScrapeSource.of(ScrapeJob.named("lists").targetFile(list).build());
+    ScrapeSource source =
+        ScrapeSource.of(ScrapeJob.named("lists").targetFile(list).build())
+            .withDeadline(Polling.PATIENCE);
     assertThat(ask(source, "m").isPartial()).isFalse();
 
     Files.writeString(list, "- targets: [");
@@ -199,7 +202,8 @@ class PartialScrapesTest {
               Map.of("__metrics_path__", "/" + i, "instance", "n" + i)));
     }
     Check check = check(query, by == null ? "" : by);
-    Snapshot snapshot = ScrapeSource.of(job.build()).fetch(check.queries());
+    Snapshot snapshot =
+        ScrapeSource.of(job.build()).withDeadline(Polling.PATIENCE).fetch(check.queries());
 
     assertThat(rate(check, snapshot).rating()).isEqualTo(expected);
     assertThat(rate(check, asOfPrometheus(snapshot)).rating()).isEqualTo(ofPrometheus);

@@ -102,10 +102,7 @@ class ScrapeDeadlineTest {
   void targetsThatNobodyHadTimeFor_areMissing() {
     exporters.with("/silent", exchange -> exporters.hang()).with("/well", "m 1\n");
     ScrapeSource source =
-        exporters
-            .source("/silent", "/well")
-            .withMaxInFlight(1)
-            .withDeadline(Duration.ofMillis(300));
+        exporters.source("/silent", "/well").withMaxInFlight(1).withDeadline(Duration.ofSeconds(3));
 
     Snapshot snapshot = source.fetch(List.of(Query.of("up"), Query.of("up{instance=\"/well\"}")));
 
@@ -116,13 +113,13 @@ class ScrapeDeadlineTest {
         .containsExactly(Labels.none());
     assertThat(up.warnings())
         .containsExactly(
-            "http://%s/silent (job node) is not scraped: no answer within the deadline of 0.3 s"
+            "http://%s/silent (job node) is not scraped: no answer within the deadline of 3 s"
                 .formatted(exporters.address()));
     assertThat(snapshot.answer(Query.of("up{instance=\"/well\"}")))
         .isEqualTo(new Answer.Samples(List.of(), List.of(), up.missing()));
     assertThat(snapshot.remarks())
         .containsExactly(
-            "http://%s/well (job node) was not scraped: others took the whole deadline of 0.3 s"
+            "http://%s/well (job node) was not scraped: others took the whole deadline of 3 s"
                 .formatted(exporters.address()));
   }
 

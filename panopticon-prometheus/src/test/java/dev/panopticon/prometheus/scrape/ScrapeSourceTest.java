@@ -9,6 +9,7 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.prometheus.FakeServer;
+import dev.panopticon.testing.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +71,7 @@ class ScrapeSourceTest {
     exporters.with("/metrics", "m 1\n");
     ScrapeJob job = ScrapeJob.named("node").targets(exporters.address()).build();
 
-    assertThat(told(ask(ScrapeSource.of(job), "m")))
+    assertThat(told(ask(ScrapeSource.of(job).withDeadline(Polling.PATIENCE), "m")))
         .containsExactly("m{instance=\"" + exporters.address() + "\",job=\"node\"} 1");
   }
 
@@ -198,7 +199,8 @@ class ScrapeSourceTest {
                       Map.of("__param_module", "http 2xx", "instance", "shop")))
               .build();
       Query up = Query.of("up");
-      String told = ScrapeSource.of(job).fetch(List.of(up)).toString();
+      String told =
+          ScrapeSource.of(job).withDeadline(Polling.PATIENCE).fetch(List.of(up)).toString();
 
       assertThat(asked).containsExactly("/probe?token=hunter2&module=http+2xx");
       assertThat(told)

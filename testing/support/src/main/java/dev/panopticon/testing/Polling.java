@@ -9,6 +9,9 @@ import org.awaitility.core.ConditionFactory;
 
 /** Waits for other threads and processes. The timeout only guards against a hanging test. */
 public final class Polling {
+  /** A deadline that a test does not mean to reach, even on a very busy machine. */
+  public static final Duration PATIENCE = Duration.ofMinutes(2);
+
   private Polling() {}
 
   /** Returns Awaitility's settings for polling in the thread of the test. */
@@ -18,7 +21,7 @@ public final class Polling {
         .dontCatchUncaughtExceptions()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(50))
-        .atMost(Duration.ofMinutes(2));
+        .atMost(PATIENCE);
   }
 
   /** Waits until a condition is true, and fails with the description if it never is. */

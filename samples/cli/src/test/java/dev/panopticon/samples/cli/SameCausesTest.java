@@ -136,7 +136,7 @@ class SameCausesTest {
     URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     try (AlertDelivery delivery = Alertmanager.at(address).start()) {
       delivery.accept(StatusTracker.create().track(status).orElseThrow());
-      return Objects.requireNonNull(posts.poll(30, TimeUnit.SECONDS), status::explain);
+      return Objects.requireNonNull(posts.poll(2, TimeUnit.MINUTES), status::explain);
     } finally {
       server.stop(0);
     }

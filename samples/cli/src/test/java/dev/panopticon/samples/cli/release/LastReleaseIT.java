@@ -104,15 +104,24 @@ class LastReleaseIT {
                 .map(this::describe))
         .as("differences from %s that correct no wrong result", release.name())
         .isEmpty();
+    assertThat(intended)
+        .as("each intended difference occurs, so the inputs can show it")
+        .allMatch(
+            one ->
+                differences.stream()
+                    .anyMatch(
+                        found ->
+                            found.kind().equals("rating")
+                                && isAllowed(found, List.of(one), differences)));
   }
 
   private Path writeInputs() throws Exception {
     Path inputs = folder.resolve("inputs");
     long seed = Long.getLong("seed", 1) << 32;
-    for (int i = 0; i < (TestSize.isQuick() ? 100 : 300); i++) {
+    for (int i = 0; i < (TestSize.isQuick() ? 80 : 300); i++) {
       traits.put("team-" + i, TeamFiles.write(seed + i, inputs.resolve("team-" + i)));
     }
-    for (int i = 0; i < (TestSize.isQuick() ? 5 : 30); i++) {
+    for (int i = 0; i < (TestSize.isQuick() ? 4 : 30); i++) {
       EditedTemplates.write(seed + i, inputs.resolve("workloads-" + i));
     }
     return inputs;

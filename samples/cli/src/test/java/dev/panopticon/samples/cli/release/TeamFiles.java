@@ -56,7 +56,7 @@ final class TeamFiles {
     boolean serves = id.equals("web") || (!id.equals("backup") && random.nextInt(3) == 0);
     boolean hasExporter = !serves && random.nextInt(3) == 0;
     int instances = 1 + random.nextInt(3);
-    String needs = oneOf("", "", "", "needs: { exporter: our own }");
+    String needs = oneOf("", "", "needs: { exporter: our own }");
     String kind = oneOf("", "", "", "store", "platform", serves ? "service" : "unknown");
     if (!needs.isEmpty() && kind.isEmpty()) {
       traits.add("needs-without-kind");
@@ -89,8 +89,8 @@ final class TeamFiles {
             .formatted(id, oneOf("", ", combine: worst", ", silent: unknown", ", hover: 10m")));
     if (serves) {
       pack.add(
-          "  errors: { title: Errors, query: '%s_errors{job=\"${%1$s_job}\"}', healthy: value < 10, warning: value < 100, symptom: true }"
-              .formatted(id));
+          "  errors: { title: Errors, query: '%s_errors{job=\"${%1$s_job}\"}', healthy: value < 10, warning: value < 100, symptom: true%s }"
+              .formatted(id, random.nextInt(5) == 0 ? "" : ", idle: value < 0"));
     }
     Files.write(folder.resolve(id + ".yaml"), pack);
     addSamples(id, instances, serves);
@@ -129,7 +129,11 @@ final class TeamFiles {
 
   /** Gives the component no fault, one that ends, one that lasts, or one that comes and goes. */
   private void addSamples(String id, int instances, boolean serves) {
-    String fault = oneOf("none", "none", "none", "up", "queue", serves ? "errors" : "queue");
+    // A service that works is a witness for the others, which is where the kinds matter.
+    String fault =
+        serves
+            ? oneOf("none", "none", "none", "none", "up", "queue", "errors", "errors")
+            : oneOf("none", "none", "up", "queue", "queue");
     int from = 2 + random.nextInt(15);
     int to = random.nextBoolean() ? ROUNDS : from + 1 + random.nextInt(15);
     int pauseEvery = random.nextInt(3) == 0 ? 4 : ROUNDS + 1;
