@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.evidence.UnratedProtocols;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.traffic.FailureGuard;
+import dev.panopticon.core.traffic.RequestDefinition;
 import dev.panopticon.rules.RuleFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,9 +23,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -269,6 +276,137 @@ class WorkloadDiscoveryTest {
         .containsPattern("workload shop/cart: cart +# the template 'workloads' fits best")
         .containsPattern("workload shop/web: ignored +# fact: the file says so")
         .containsPattern("job pods on shop/cart: cart +# fact: Kubernetes names it as the owner");
+  }
+
+  /** A workload with an entry is read on its own. Any other only puts its names into a template. */
+  @ParameterizedTest
+  @CsvSource({
+    "cart, shop, cart, till_total",
+    "cart, cart, shop/pods_1, till_total",
+    "cart, pr-7, pods.v2, http_requests_total",
+    "cart-canary, shop, cart, other_total",
+    "cart-with-a-name-that-kubernetes-cuts-in-its-pods, shop, pods, till_total",
+    "sessions, shop, sessions, redis_instance_info",
+    "my-redis, all, redis, redis_instance_info"
+  })
+  void member_fromValues_equalsOneThatIsRead(
+      String name, String namespace, String job, String metric) {
+    String rest =
+        """
+          http:
+            extends: [classpath:http-service.yaml, classpath:workload.yaml]
+            labels: { app: "${name}" }
+          edge: { extends: [classpath:traefik.yaml, classpath:traefik-trends.yaml], with: { traefik_servers: 1 } }
+        %s
+        test-namespaces: [pr-*]
+        """;
+    String id = name.replace("-canary", "");
+    String pod =
+        "job='%s',instance='a:80',namespace='%s',pod='%s-7d9f8b6c5d-x2x4b'"
+            .formatted(job, namespace, name);
+    String samples =
+        deployment(namespace, name)
+            + "up{%1$s} 1\n%2$s{%1$s,code='200',redis_mode='standalone'} 1\n".formatted(pod, metric)
+            + "traefik_service_requests_total{job='traefik',service='%s-%s-80@kubernetes'} 1\n"
+                .formatted(namespace, id);
+    List<String> described = new ArrayList<>();
+
+    for (String entry : List.of("", "  %s: { enabled: true }".formatted(id))) {
+      rules = load(rest.formatted(entry));
+      found = rules;
+      round(0, samples);
+      described.add(
+          describe(found.component(members().get(0)).orElseThrow())
+              + found.queries().stream()
+                  .map(Query::text)
+                  .sorted()
+                  .collect(Collectors.joining("\n")));
+    }
+
+    assertThat(described.get(0)).contains("edge-errors").isEqualTo(described.get(1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "501, false"})
+  void countersThatAWorkloadLacks_areLeftOutOnALargeSite_untilTheyAppear(
+      int others, boolean isRead) {
+    rules = load("  http: { extends: [classpath:http-service.yaml, classpath:workload.yaml] }\n");
+    String site =
+        IntStream.range(0, others)
+                .mapToObj(i -> deployment("many", "app" + i))
+                .collect(Collectors.joining())
+            + CART
+            + ofCart("up{} 1")
+            + ofCart("http_requests_total{code='200'} 1");
+
+    round(0, site);
+    assertThat(requestsOfCart()).contains("http_requests_total");
+    assertThat(requestsOfCart().contains("flask_")).isEqualTo(isRead);
+
+    round(5, site + ofCart("flask_http_request_duration_seconds_count{status='200'} 1"));
+    assertThat(requestsOfCart()).contains("http_requests_total", "flask_");
+  }
+
+  private String requestsOfCart() {
+    return found
+        .component("cart")
+        .orElseThrow()
+        .checks()
+        .get(checks("cart").indexOf("requests"))
+        .queries()
+        .toString();
+  }
+
+  private static String describe(Component one) {
+    Stream<Object> own =
+        Stream.of(
+            one.id(),
+            one.about(),
+            new TreeMap<>(one.labels()),
+            new TreeMap<>(one.changes()),
+            one.position(),
+            one.dependencies());
+    return Stream.concat(
+            own,
+            one.checks().stream()
+                .flatMap(
+                    check ->
+                        Stream.of(
+                            check.id(),
+                            check.about(),
+                            check.fault(),
+                            check.atMost(),
+                            check.definition(),
+                            check.queries(),
+                            check.trends().size(),
+                            check
+                                .question()
+                                .value()
+                                .flatMap(value -> FailureGuard.of(value.formula())),
+                            check
+                                .question()
+                                .value()
+                                .flatMap(value -> RequestDefinition.of(value.formula()))
+                                .map(RequestDefinition::requests))))
+        .map(String::valueOf)
+        .collect(Collectors.joining("\n"));
+  }
+
+  @Test
+  void condition_thatComparesTheName_getsTheRealOne() throws IOException {
+    rules =
+        RuleFiles.parse(
+            "site.yaml",
+            FILE.replace(
+                "workload.yaml] }\n  workloads: { extends: [classpath:service.yaml, classpath:workload.yaml]",
+                "workload.yaml] }\n  workloads: { extends: [classpath:service.yaml, classpath:workload.yaml], checks: { own: { query: owned, by: app, voters: 1, healthy: labels.app == name } }"),
+            Map.of());
+    round(0, CART + "owned{namespace='shop',app='cart'} 1\n");
+
+    Check own = found.component("cart").orElseThrow().checks().get(checks("cart").indexOf("own"));
+
+    Snapshot samples = RecordedSamples.read(folder.resolve("now.prom"), now).fetch(own.queries());
+    assertThat(own.rate(samples, "instance").rating()).isEqualTo(Rating.HEALTHY);
   }
 
   @Test

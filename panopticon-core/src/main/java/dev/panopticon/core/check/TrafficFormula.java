@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -92,6 +93,12 @@ record TrafficFormula(
     return answers.values().stream().allMatch(Answer.Samples.class::isInstance)
         ? Optional.of(snapshot.with(answers))
         : Optional.empty();
+  }
+
+  @Override
+  public TrafficFormula mapQueries(UnaryOperator<String> change) {
+    return new TrafficFormula(
+        rule, definition.mapQueries(change), names, guard.map(one -> one.mapQueries(change)));
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -44,6 +45,10 @@ public final class RecordedSamples implements SampleSource {
   private final List<Sample> current;
 
   private final Map<String, List<Sample>> byMetric = new HashMap<>();
+
+  /** The samples of a metric by their value of a label, for the pairs that were asked for. */
+  private final Map<List<String>, Map<String, List<Sample>>> byValue = new ConcurrentHashMap<>();
+
   private final Map<Labels, String> unreadable;
   private final List<String> remarks;
   private final List<Labels> missing;
@@ -271,7 +276,20 @@ public final class RecordedSamples implements SampleSource {
     List<Sample> selected = new ArrayList<>();
     List<Sample> candidates =
         selector.metric().map(name -> byMetric.getOrDefault(name, List.of())).orElse(current);
-    for (Sample sample : candidates) {
+    List<Sample> fewest = candidates;
+    for (Map.Entry<String, String> fixed : selector.fixedValues().entrySet()) {
+      List<Sample> own =
+          byValue
+              .computeIfAbsent(
+                  List.of(selector.metric().orElse(""), fixed.getKey()),
+                  key ->
+                      candidates.stream()
+                          .collect(
+                              Collectors.groupingBy(one -> one.labels().value(fixed.getKey()))))
+              .getOrDefault(fixed.getValue(), List.of());
+      fewest = own.size() < fewest.size() ? own : fewest;
+    }
+    for (Sample sample : fewest) {
       if (selector.selects(sample.labels())) {
         selected.add(sample);
       }

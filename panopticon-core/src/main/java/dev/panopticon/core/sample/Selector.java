@@ -4,7 +4,9 @@ import dev.panopticon.core.promql.PromqlException;
 import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -107,6 +109,21 @@ public final class Selector {
   /** Returns the metric name, whether it is written before the braces or quoted inside them. */
   Optional<String> metric() {
     return metric;
+  }
+
+  /** Returns the label values that every selected series has. */
+  Map<String, String> fixedValues() {
+    Map<String, String> values = new HashMap<>();
+    for (Matcher one : matchers) {
+      if (!one.negated() && (one.pattern() == null || isLiteral(one.operand()))) {
+        values.put(one.label(), one.operand());
+      }
+    }
+    return values;
+  }
+
+  private static boolean isLiteral(String pattern) {
+    return pattern.chars().allMatch(c -> Character.isLetterOrDigit(c) || c == '-' || c == '_');
   }
 
   /**

@@ -11,6 +11,9 @@ final class WantedSeries {
   /** The label by which Prometheus 3 can select the type of a metric. */
   static final String TYPE = "__type__";
 
+  /** With more selectors for one metric, it is quicker to keep all its series than to try each. */
+  private static final int MAX_SELECTORS = 200;
+
   private boolean needsTypes;
   private final boolean isAll;
   private final Map<String, List<Selector>> byMetric = new HashMap<>();
@@ -62,9 +65,10 @@ final class WantedSeries {
 
   /** Returns whether a series is wanted. */
   boolean contains(Labels series) {
+    List<Selector> own = byMetric.getOrDefault(series.metric(), List.of());
     return isAll
-        || byMetric.getOrDefault(series.metric(), List.of()).stream()
-            .anyMatch(selector -> selector.matches(series))
+        || own.size() > MAX_SELECTORS
+        || own.stream().anyMatch(selector -> selector.matches(series))
         || others.stream().anyMatch(selector -> selector.matches(series));
   }
 }

@@ -70,6 +70,11 @@ public final class PodNames {
 
   private PodNames() {}
 
+  /** Returns whether the name of a workload is so long that those of its pods may be cut. */
+  public static boolean mayBeCut(String workload) {
+    return workload.length() > MAX_UNCUT;
+  }
+
   /** Returns whether a pod is one run of a cron job. */
   public static boolean isOfCronJob(String pod) {
     return OF_CRON_JOB.matcher(pod).matches();

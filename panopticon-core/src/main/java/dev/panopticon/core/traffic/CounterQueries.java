@@ -7,6 +7,7 @@ import dev.panopticon.core.text.Durations;
 import dev.panopticon.core.text.Names;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -137,5 +138,12 @@ public record CounterQueries(List<Counter> alternatives, List<String> labels, St
       }
     }
     return query;
+  }
+
+  CounterQueries mapQueries(UnaryOperator<String> change) {
+    return new CounterQueries(
+        alternatives.stream().map(one -> new Counter(change.apply(one.text()))).toList(),
+        labels,
+        hostLabel);
   }
 }

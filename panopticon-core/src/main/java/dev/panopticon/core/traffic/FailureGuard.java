@@ -4,6 +4,7 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Keeps a check on failed requests from being healthy if it could not see a failure.
@@ -39,5 +40,19 @@ public record FailureGuard(
   private static boolean isPositive(Answer answer) {
     return answer instanceof Answer.Samples all
         && all.samples().stream().anyMatch(sample -> sample.value() > 0);
+  }
+
+  /** Returns a copy with a change to the label values in all its queries. */
+  public FailureGuard mapQueries(UnaryOperator<String> change) {
+    return new FailureGuard(
+        new FailedSeries(
+            series.selections().stream()
+                .map(
+                    one ->
+                        new FailedSeries.Selection(change.apply(one.counter()), one.conditions()))
+                .toList()),
+        probe.map(one -> Query.of(change.apply(one.text()))),
+        impossibility,
+        Query.of(change.apply(failures.text())));
   }
 }

@@ -3,6 +3,8 @@ package dev.panopticon.core.traffic;
 import dev.panopticon.core.sample.Query;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The counters from which the queries of a request check were written.
@@ -22,5 +24,15 @@ public record RequestDefinition(
     return formula instanceof TrafficRule.Formula ofRule
         ? Optional.of(ofRule.definition())
         : Optional.empty();
+  }
+
+  /** Returns a copy with a change to the label values in all its queries. */
+  public RequestDefinition mapQueries(UnaryOperator<String> change) {
+    UnaryOperator<Query> query = one -> Query.of(change.apply(one.text()));
+    return new RequestDefinition(
+        requests.mapQueries(change),
+        measured.map(one -> one.mapQueries(change)),
+        upperBound.map(query),
+        inSteps.stream().map(query).collect(Collectors.toUnmodifiableSet()));
   }
 }

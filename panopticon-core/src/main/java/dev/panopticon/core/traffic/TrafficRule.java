@@ -3,6 +3,7 @@ package dev.panopticon.core.traffic;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Rates one voter of a request check by the results of its queries. */
 public sealed interface TrafficRule permits FailureRule, LatencyRule, SteadyRule {
@@ -19,6 +20,9 @@ public sealed interface TrafficRule permits FailureRule, LatencyRule, SteadyRule
 
     /** Returns the guard of a check on failed requests. */
     Optional<FailureGuard> guard();
+
+    /** Returns a copy with a change to the label values in all its queries. */
+    Formula mapQueries(UnaryOperator<String> change);
   }
 
   /** The results of the queries of one voter, by name. */

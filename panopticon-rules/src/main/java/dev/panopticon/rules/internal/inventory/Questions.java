@@ -52,6 +52,14 @@ public record Questions(
     return query("up{job!=\"\",endpoint!=\"reloader-web\"}");
   }
 
+  /** Returns the single counters of the templates that know several. */
+  List<Sign> alternatives() {
+    return signs.stream()
+        .filter(decisive::contains)
+        .flatMap(one -> one.alternatives().stream())
+        .toList();
+  }
+
   Query controllers() {
     return query(Controllers.OWNERS);
   }
@@ -102,6 +110,7 @@ public record Questions(
     Set<Query> all = frequent();
     all.addAll(occasional());
     all.add(replicaSets());
+    alternatives().forEach(sign -> all.add(sign.grouped(Scrape.LABELS)));
     return all;
   }
 

@@ -25,6 +25,18 @@ public record Sign(List<String> selectors) {
             .toList());
   }
 
+  /** Returns a sign for each selector, if there are several. */
+  public List<Sign> alternatives() {
+    return selectors.size() < 2
+        ? List.of()
+        : selectors.stream().map(one -> new Sign(List.of(one))).toList();
+  }
+
+  /** Returns the name of the first metric in a query, or an empty string. */
+  public static String metric(String query) {
+    return query.substring(0, Math.max(0, query.indexOf('{'))).strip();
+  }
+
   /** Returns the query for the combinations of some labels that its series have now. */
   Query grouped(List<String> labels) {
     return grouped(labels, UnaryOperator.identity());

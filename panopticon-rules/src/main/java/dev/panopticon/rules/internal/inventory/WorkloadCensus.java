@@ -36,6 +36,12 @@ public final class WorkloadCensus {
 
   private static final Duration INTERVAL = Duration.ofMinutes(5);
 
+  /**
+   * With more workloads, it also finds out which of a template's counters each has. Queries for all
+   * of them would take most of the memory.
+   */
+  private static final int LARGE = 500;
+
   /** A new pod has no counter until its first request. */
   private static final Duration AFTER_CHANGE = Duration.ofMinutes(3);
 
@@ -58,6 +64,7 @@ public final class WorkloadCensus {
   private Instant lastChange = Instant.MIN;
   private Instant lastDetails = Instant.MIN;
   private boolean hasReadPast;
+  private boolean wasLarge;
   private boolean canCompute = true;
 
   /**
@@ -332,7 +339,13 @@ public final class WorkloadCensus {
 
   private void readDetails(Questions questions, Replies replies, Owners owners, Instant now) {
     replies.ask(questions.occasional());
-    for (Sign sign : questions.signs()) {
+    wasLarge |= known.size() > LARGE;
+    List<Sign> signs = new ArrayList<>(questions.signs());
+    if (wasLarge) {
+      signs.addAll(questions.alternatives());
+      replies.ask(signs.stream().map(sign -> sign.grouped(Scrape.LABELS)).toList());
+    }
+    for (Sign sign : signs) {
       for (Sample sample : replies.needed(sign.grouped(Scrape.LABELS))) {
         memory(owners.of(sample.labels()))
             .ifPresent(one -> one.addSign(sign, sample.labels(), now));

@@ -173,7 +173,7 @@ public record LoadedCluster(
    * @param map its keys, overrides applied, with those that it inherits
    */
   public record LoadedCheck(Check check, Scalar id, Mapping map) {
-    private static final List<String> EXPRESSIONS =
+    static final List<String> EXPRESSIONS =
         List.of("value", "valid", "healthy", "warning", "expect", "idle", "undercount");
 
     /** Returns whether a shipped pack has written all its queries. */

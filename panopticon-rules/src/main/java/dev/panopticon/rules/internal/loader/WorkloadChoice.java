@@ -3,6 +3,7 @@ package dev.panopticon.rules.internal.loader;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.text.Conventions;
+import dev.panopticon.core.text.PodNames;
 import dev.panopticon.rules.internal.inventory.Ending;
 import dev.panopticon.rules.internal.inventory.FoundWorkload;
 import dev.panopticon.rules.internal.inventory.Scrape;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +34,7 @@ import java.util.stream.Stream;
  * @param template the id of its template
  * @param isBasic whether no template fits, so that this one only lends its checks on scrapes and
  *     pods
+ * @param unused the counters of its template that it is known to lack
  * @param further its other counters
  * @param workloads its deployments, stateful sets and other controllers
  * @param canaries the deployments that users can do without, whatever their names say
@@ -43,6 +47,7 @@ record WorkloadChoice(
     WorkloadName name,
     String template,
     boolean isBasic,
+    Set<String> unused,
     List<Further> further,
     FoundWorkload.State state,
     Set<Workload> workloads,
@@ -191,6 +196,7 @@ record WorkloadChoice(
                     name,
                     template.id(),
                     fitting.isEmpty(),
+                    Set.of(),
                     List.of(),
                     found.state(),
                     found.wanted().keySet(),
@@ -229,6 +235,7 @@ record WorkloadChoice(
         found.name(),
         best.template.id(),
         best.isBasic,
+        best.template.unused(Objects.requireNonNull(found.scrapes().get(scrape))),
         further(found, options, rules),
         found.state(),
         found.wanted().keySet(),
@@ -260,6 +267,7 @@ record WorkloadChoice(
         name,
         template,
         isBasic,
+        Set.of(),
         further,
         state,
         Stream.concat(workloads.stream(), other.workloads.stream()).collect(Collectors.toSet()),
@@ -268,6 +276,45 @@ record WorkloadChoice(
         both,
         size + other.size,
         team);
+  }
+
+  /** Returns a copy with other names. */
+  WorkloadChoice with(UnaryOperator<String> rename) {
+    return new WorkloadChoice(
+        new WorkloadName(rename.apply(name.namespace()), rename.apply(name.name())),
+        template,
+        isBasic,
+        unused,
+        further.stream()
+            .map(one -> new Further(one.prefix, one.template, rename.apply(one.job)))
+            .toList(),
+        state,
+        workloads.stream()
+            .map(
+                one ->
+                    new Workload(
+                        rename.apply(one.namespace()), one.kind(), rename.apply(one.name())))
+            .collect(Collectors.toSet()),
+        canaries,
+        rename.apply(job),
+        renamed(where, rename),
+        size,
+        rename.apply(team));
+  }
+
+  /** Returns labels with other values. The wildcard after the name of a workload stays. */
+  static Map<String, Set<String>> renamed(
+      Map<String, Set<String>> labels, UnaryOperator<String> rename) {
+    Map<String, Set<String>> all = new TreeMap<>();
+    labels.forEach(
+        (label, values) -> {
+          Set<String> own = all.computeIfAbsent(label, key -> new LinkedHashSet<>());
+          for (String value : values) {
+            String ending = value.endsWith(PodNames.WILDCARD) ? PodNames.WILDCARD : "";
+            own.add(rename.apply(value.substring(0, value.length() - ending.length())) + ending);
+          }
+        });
+    return all;
   }
 
   /** Returns whether its checks read the targets of a job. */

@@ -97,9 +97,12 @@ final class WorkloadComponents {
             name ->
                 written.computeIfPresent(
                     name.id(), (id, one) -> WorkloadMember.isAddition(one) ? null : one));
+    Map<WorkloadMember, Optional<MemberValues.Template>> templates = new HashMap<>();
     for (WorkloadMember member : findings.members()) {
       Member read =
-          previous.map(last -> last.members.get(member)).orElseGet(() -> member.read(rules));
+          previous
+              .map(last -> last.members.get(member))
+              .orElseGet(() -> member.expand(rules, templates));
       members.put(member, read);
       read.loaded()
           .ifPresentOrElse(

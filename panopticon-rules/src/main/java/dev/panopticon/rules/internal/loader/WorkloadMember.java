@@ -4,8 +4,12 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Meaning;
+import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.text.PodNames;
+import dev.panopticon.rules.internal.inventory.Decision;
 import dev.panopticon.rules.internal.inventory.Owners;
+import dev.panopticon.rules.internal.inventory.Sign;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
@@ -13,18 +17,26 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Problems;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -58,8 +70,82 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
             .noneMatch(written.source().map()::has);
   }
 
-  /** Returns its component, or the first error in the rules for it. */
-  Member read(FamilyRules rules) {
+  /**
+   * Returns its component, or the first error in the rules for it.
+   *
+   * @param templates what has been read for members that differ only in their names
+   */
+  Member expand(FamilyRules rules, Map<WorkloadMember, Optional<MemberValues.Template>> templates) {
+    MemberValues values = new MemberValues(hasOwnRules(rules) ? List.of() : replaceable(rules));
+    WorkloadMember general = with(values::hide);
+    TestNamespaces tests = rules.workloads().orElseThrow().tests();
+    if (general.id.equals(id)
+        || tests.contain(general.choice.name().namespace())
+            != tests.contain(choice.name().namespace())) {
+      return read(rules);
+    }
+    return templates
+        .computeIfAbsent(general, key -> MemberValues.Template.of(key.read(rules)))
+        .map(values::fill)
+        .orElseGet(() -> read(rules));
+  }
+
+  private boolean hasOwnRules(FamilyRules rules) {
+    return !choice.canaries().isEmpty()
+        || names().stream()
+            .anyMatch(
+                one -> rules.reader().changes().isChanged(one) || rules.written().containsKey(one));
+  }
+
+  /** Returns the names that make no difference to how it is read. */
+  private List<String> replaceable(FamilyRules rules) {
+    WorkloadRules workloads = rules.workloads().orElseThrow();
+    WorkloadName name = choice.name();
+    String system =
+        workloads.template(choice).loaded().component().about().title().toLowerCase(Locale.ROOT);
+    List<String> all = new ArrayList<>();
+    WorkloadMember unused =
+        with(
+            one -> {
+              all.add(one);
+              return one;
+            });
+    Set<String> telling = new HashSet<>(Set.of(Position.ALL));
+    Stream.concat(Stream.of(name.name()), choice.workloads().stream().map(Workload::name))
+        .filter(PodNames::mayBeCut)
+        .forEach(telling::add);
+    if (isNamedAfterSystem(workloads.template(choice))) {
+      Stream.of(name.name(), name.namespace())
+          .filter(one -> one.contains(system))
+          .forEach(telling::add);
+    }
+    if (workloads.tests().contain(name.namespace())) {
+      telling.add(name.namespace());
+    }
+    all.removeAll(telling);
+    return all;
+  }
+
+  /** Returns a copy with other names, and without the dependencies, which are added later. */
+  private WorkloadMember with(UnaryOperator<String> rename) {
+    Map<String, Map<String, Set<String>>> behind = new TreeMap<>();
+    placement
+        .behind()
+        .forEach((proxy, labels) -> behind.put(proxy, WorkloadChoice.renamed(labels, rename)));
+    return new WorkloadMember(
+        rename.apply(id),
+        choice.with(rename),
+        new WorkloadPlaces.Placement(
+            placement.kind(),
+            new Decision<>(placement.stack().found().stream().map(rename).toList(), ""),
+            placement.hosts().stream()
+                .map(rename)
+                .collect(Collectors.toCollection(LinkedHashSet::new)),
+            behind,
+            Map.of()));
+  }
+
+  private Member read(FamilyRules rules) {
     return Member.attempt(
         (written, problems) -> {
           WorkloadTemplate template = rules.workloads().orElseThrow().template(choice);
@@ -126,7 +212,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
             ? reader.parameters().ofChanged(source, problems)
             : template.loaded().parameters();
     return reader.read(
-        withoutChecks(source, template, isBasic),
+        withoutChecks(source, template, job, isBasic),
         filled(scope, template, job),
         new Dependencies(problems),
         written,
@@ -190,12 +276,13 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
     WorkloadName name = choice.name();
     String own = id.equals(name.id()) ? name.name() : name.name() + " in " + name.namespace();
     String system = template.loaded().component().about().title();
-    return template.kind() == Kind.SERVICE
-            || template.isPlain()
-            || choice.isBasic()
-            || own.contains(system.toLowerCase(Locale.ROOT))
-        ? own
-        : system + " " + own;
+    return isNamedAfterSystem(template) && !own.contains(system.toLowerCase(Locale.ROOT))
+        ? system + " " + own
+        : own;
+  }
+
+  private boolean isNamedAfterSystem(WorkloadTemplate template) {
+    return template.kind() != Kind.SERVICE && !template.isPlain() && !choice.isBasic();
   }
 
   /**
@@ -230,7 +317,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
    * the counts of a proxy.
    */
   private ComponentSource withoutChecks(
-      ComponentSource source, WorkloadTemplate template, boolean isBasic) {
+      ComponentSource source, WorkloadTemplate template, String job, boolean isBasic) {
     Mapping checks = source.map().section("checks");
     for (String check : checks.keys()) {
       WorkloadTemplate.Subject subject = template.subject(check);
@@ -243,9 +330,37 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
           && !(subject == WorkloadTemplate.Subject.REQUESTS
               && source.map().has(BackendChecks.BEHIND))) {
         checks = checks.without(check);
+      } else if (subject == WorkloadTemplate.Subject.REQUESTS
+          && job.equals(choice.job())
+          && template.id().equals(choice.template())) {
+        checks =
+            checks.with(
+                Objects.requireNonNull(checks.entries().get(check)).key(),
+                withoutUnused(checks.section(check)));
       }
     }
     return source.withMap(source.map().with(Scalar.of("checks", checks.place()), checks));
+  }
+
+  private Mapping withoutUnused(Mapping check) {
+    Mapping keys = check;
+    for (Node.Entry entry : check) {
+      List<Node> used = entry.value().items().stream().filter(one -> !isUnused(one)).toList();
+      if (List.of(RequestReader.REQUESTS, RequestReader.STEADY).contains(entry.name())
+          && !used.isEmpty()
+          && used.size() < entry.value().items().size()) {
+        keys = keys.with(entry.key(), new Node.Sequence(used, entry.value().place()));
+      }
+    }
+    return keys;
+  }
+
+  private boolean isUnused(Node counter) {
+    String text =
+        counter instanceof Mapping keys
+            ? keys.text("counter")
+            : counter instanceof Scalar one ? one.text() : "";
+    return choice.unused().contains(Sign.metric(text)) && Queries.selectors(text).size() == 1;
   }
 
   private boolean applies(

@@ -295,6 +295,22 @@ record WorkloadTemplate(
             one -> one.route.map(sign -> metrics.recent().contains(sign) ? 1 : -1).orElse(0));
   }
 
+  /** Returns the names of its counters that a workload is known to lack, because it has others. */
+  Set<String> unused(FoundWorkload.Metrics metrics) {
+    Map<Boolean, Set<String>> byUse =
+        counters.stream()
+            .flatMap(sign -> sign.alternatives().stream())
+            .collect(
+                Collectors.partitioningBy(
+                    metrics.recent()::contains,
+                    Collectors.mapping(
+                        one -> Sign.metric(one.selectors().get(0)), Collectors.toSet())));
+    Set<String> used = byUse.getOrDefault(true, Set.of());
+    return byUse.getOrDefault(false, Set.of()).stream()
+        .filter(name -> !used.isEmpty() && !used.contains(name))
+        .collect(Collectors.toSet());
+  }
+
   static long count(List<Sign> signs, Set<Sign> found) {
     return signs.stream().filter(found::contains).count();
   }

@@ -110,6 +110,28 @@ public record ParameterScope(
         });
   }
 
+  /** Returns these parameters with a change to each string, also within lists. */
+  public ParameterScope mapTexts(UnaryOperator<String> change) {
+    Map<Map<String, Object>, Map<String, Object>> changed = new HashMap<>();
+    return mapTexts(old -> changed.computeIfAbsent(old, key -> mapTexts(key, change)), this);
+  }
+
+  private static ParameterScope mapTexts(
+      UnaryOperator<Map<String, Object>> change, ParameterScope scope) {
+    ParameterScope own = scope.map(change);
+    Map<String, ParameterScope> ofChecks = new HashMap<>(scope.ofChecks);
+    ofChecks.replaceAll((id, one) -> mapTexts(change, one));
+    return new ParameterScope(
+        own.values, own.declared, own.places, own.clusterFiles, own.ofExtended, ofChecks);
+  }
+
+  private static Map<String, Object> mapTexts(
+      Map<String, Object> values, UnaryOperator<String> change) {
+    Map<String, Object> all = new HashMap<>(values);
+    all.replaceAll((name, value) -> mapText(value, change));
+    return Map.copyOf(all);
+  }
+
   /** Returns these parameters with others for some checks. */
   public ParameterScope withOwnScope(List<String> checks, ParameterScope own) {
     return new ParameterScope(
@@ -128,16 +150,17 @@ public record ParameterScope(
 
   private static Map<String, Object> withName(String name, Map<String, Object> parameters) {
     Map<String, Object> named = new HashMap<>(parameters);
-    named.replaceAll((parameter, value) -> insert(name, value));
+    named.replaceAll(
+        (parameter, value) -> mapText(value, text -> text.replace(NAME_REFERENCE, name)));
     named.put(NAME, name);
     return named;
   }
 
-  private static Object insert(String name, Object value) {
+  private static Object mapText(Object value, UnaryOperator<String> change) {
     if (value instanceof List<?> list && !ParameterValues.isStandIn(list)) {
-      return list.stream().map(item -> insert(name, item)).toList();
+      return list.stream().map(item -> mapText(item, change)).toList();
     }
-    return value instanceof String text ? text.replace(NAME_REFERENCE, name) : value;
+    return value instanceof String text ? change.apply(text) : value;
   }
 
   /** Returns the values that the keys of a check name, in whichever file each key is written. */

@@ -1,0 +1,293 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.check.About;
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Measure;
+import dev.panopticon.core.check.Question;
+import dev.panopticon.core.check.Question.Input;
+import dev.panopticon.core.check.Row;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.evidence.RecentChange;
+import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.traffic.TrafficRule;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
+import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
+import dev.panopticon.rules.internal.loader.source.ExtendedFile;
+import dev.panopticon.rules.internal.yaml.Node;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The names in which one member differs from others of its template. Such members are read once,
+ * with a placeholder for each name, and then only get their values. Not thread-safe.
+ */
+final class MemberValues {
+  private static final String MARK = "zq0qz";
+
+  /** A placeholder is the mark and one letter. */
+  private static final int MAX_VALUES = 26;
+
+  /** Needs no escape in a query, a regular expression or a command. */
+  private static final Pattern PLAIN = Pattern.compile("[a-z][a-z0-9/@_-]*");
+
+  /** Sorted, so that lists of placeholders have the order of their values. */
+  private final List<String> values;
+
+  /** Equal queries of several checks share their memory. */
+  private final Map<String, String> texts = new HashMap<>();
+
+  private final Map<Node, Node> nodes = new IdentityHashMap<>();
+
+  /** Takes the names that may be replaced. Those that need escapes stay as they are. */
+  MemberValues(Collection<String> names) {
+    this.values =
+        names.stream().anyMatch(name -> name.contains(MARK))
+            ? List.of()
+            : names.stream()
+                .filter(PLAIN.asMatchPredicate())
+                .distinct()
+                .sorted()
+                .limit(MAX_VALUES)
+                .toList();
+  }
+
+  /** Returns the placeholder for a name, or the name if it has none. */
+  String hide(String name) {
+    int index = values.indexOf(name);
+    return index < 0 ? name : MARK + (char) ('a' + index);
+  }
+
+  /** A member that was read with placeholders. */
+  static final class Template {
+    private final Member member;
+
+    /** The keys without a placeholder, which all members share. */
+    private final Set<Node> shared = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private Template(Member member) {
+      this.member = member;
+    }
+
+    /** Returns nothing if the rules have an error, or use a name where it cannot be replaced. */
+    static Optional<Template> of(Member member) {
+      return member
+          .loaded()
+          .filter(one -> one.checks().stream().noneMatch(check -> compilesName(check, one)))
+          .filter(one -> one.component().group().isEmpty())
+          .map(any -> new Template(member));
+    }
+
+    private static boolean compilesName(LoadedCheck loaded, LoadedComponent component) {
+      Set<String> words =
+          LoadedCheck.EXPRESSIONS.stream()
+              .flatMap(key -> Stream.of(loaded.map().text(key).split("\\W+", -1)))
+              .collect(Collectors.toSet());
+      return loaded.check().voters().toString().contains(MARK)
+          || loaded.guard().stream()
+              .flatMap(one -> one.series().conditions())
+              .anyMatch(one -> one.toString().contains(MARK))
+          || loaded.check().unit().toString().contains(MARK)
+          || component.parameters().valuesOf(loaded.id().text(), loaded.map()).entrySet().stream()
+              .anyMatch(
+                  one -> words.contains(one.getKey()) && one.getValue().toString().contains(MARK));
+    }
+  }
+
+  /** Returns the member that reading the rules with these values would give. */
+  Member fill(Template template) {
+    LoadedComponent loaded = template.member.loaded().orElseThrow();
+    List<LoadedCheck> checks =
+        loaded.checks().stream()
+            .map(one -> new LoadedCheck(check(one.check()), one.id(), keys(one.map(), template)))
+            .toList();
+    Map<String, WrittenQuery> written = new HashMap<>();
+    template.member.written().forEach((query, before) -> written.put(text(query), written(before)));
+    return new Member(
+        Optional.of(
+            new LoadedComponent(
+                component(loaded, checks),
+                source(loaded.source(), template),
+                loaded.parameters().mapTexts(this::text),
+                checks)),
+        "",
+        written);
+  }
+
+  private String text(String template) {
+    return template.contains(MARK) ? texts.computeIfAbsent(template, this::filled) : template;
+  }
+
+  private String filled(String template) {
+    StringBuilder text = new StringBuilder(template.length() + 64);
+    int copied = 0;
+    for (int at = template.indexOf(MARK); at >= 0; at = template.indexOf(MARK, copied)) {
+      text.append(template, copied, at)
+          .append(values.get(template.charAt(at + MARK.length()) - 'a'));
+      copied = at + MARK.length() + 1;
+    }
+    return text.append(template, copied, template.length()).toString();
+  }
+
+  private List<String> texts(List<String> all) {
+    return all.stream().map(this::text).toList();
+  }
+
+  private Map<String, String> texts(Map<String, String> all) {
+    Map<String, String> filled = new LinkedHashMap<>(all);
+    filled.replaceAll((key, value) -> text(value));
+    return filled;
+  }
+
+  private Query query(Query template) {
+    return new Query(text(template.text()), template.isTimed());
+  }
+
+  private List<Query> queries(Collection<Query> all) {
+    return all.stream().map(this::query).toList();
+  }
+
+  private WrittenQuery written(WrittenQuery template) {
+    return new WrittenQuery(
+        text(template.text()),
+        template.where().stream()
+            .map(one -> new LabelMatcher(one.label(), texts(one.values())))
+            .toList());
+  }
+
+  private About about(About about) {
+    return new About(
+        text(about.title()),
+        text(about.description()),
+        text(about.runbook()),
+        texts(about.links()));
+  }
+
+  private Check check(Check template) {
+    Question old = template.question();
+    List<Input> inputs =
+        old.inputs().stream()
+            .map(
+                one ->
+                    new Input(one.name(), queries(one.alternatives()), one.split(), one.maxAge()))
+            .toList();
+    Question question =
+        new Question(
+            inputs, old.value().map(this::measure), old.joinOn(), old.fold(), old.absent());
+    return Check.builder(template.id(), question, template.voters(), template.bands())
+        .settingsOf(template)
+        .about(about(template.about()))
+        .fault(text(template.fault()))
+        .trends(queries(template.trends()))
+        .build();
+  }
+
+  @SuppressWarnings("unchecked") // a formula's copy has its class
+  private Measure measure(Measure template) {
+    return template.formula() instanceof TrafficRule.Formula formula
+        ? new Measure(template.text(), (ToDoubleFunction<Row>) formula.mapQueries(this::text))
+        : template;
+  }
+
+  private Component component(LoadedComponent loaded, List<LoadedCheck> checks) {
+    Component old = loaded.component();
+    Map<String, Check> known = new HashMap<>();
+    checks.forEach(one -> known.put(one.check().id(), one.check()));
+    Map<RecentChange.Kind, Query> changes = new HashMap<>(old.changes());
+    changes.replaceAll((kind, query) -> query(query));
+    List<Position.Proxy> proxies =
+        old.position().proxies().stream()
+            .map(
+                one ->
+                    new Position.Proxy(
+                        one.id(),
+                        one.checks(),
+                        queries(one.unreached()),
+                        queries(one.interrupted())))
+            .toList();
+    Component.Builder filled =
+        Component.builder(text(old.id()))
+            .about(about(old.about()))
+            .displayGroup(text(old.displayGroup()))
+            .labels(texts(old.labels()))
+            .changes(changes)
+            .position(new Position(texts(old.position().stacks()), proxies));
+    old.checks().forEach(one -> filled.check(known.computeIfAbsent(one.id(), id -> check(one))));
+    old.dependencies().forEach(edge -> filled.dependsOn(text(edge.on()), edge.impact()));
+    old.atMost().ifPresent(filled::atMost);
+    return (old.representsMachines() ? filled.machines() : filled).build();
+  }
+
+  private ComponentSource source(ComponentSource old, Template template) {
+    return new ComponentSource(
+        text(old.id()),
+        keys(old.map(), template),
+        old.written(),
+        old.place(),
+        old.with(),
+        old.bind(),
+        old.bases().stream()
+            .map(
+                base -> new ExtendedFile(keys(base.keys(), template), base.checks(), base.passed()))
+            .toList());
+  }
+
+  private Mapping keys(Mapping keys, Template template) {
+    return (Mapping) node(keys, template);
+  }
+
+  private Node node(Node node, Template template) {
+    if (template.shared.contains(node)) {
+      return node;
+    }
+    Node filled = nodes.get(node);
+    if (filled == null) {
+      filled = copy(node, template);
+      nodes.put(node, filled);
+    }
+    return filled;
+  }
+
+  private Node copy(Node node, Template template) {
+    if (node instanceof Scalar scalar && scalar.text().contains(MARK)) {
+      return new Scalar(text(scalar.text()), scalar.plain(), scalar.layout());
+    }
+    if (node instanceof Node.Sequence list) {
+      List<Node> items = list.items().stream().map(one -> node(one, template)).toList();
+      if (!template.shared.containsAll(items)) {
+        return new Node.Sequence(items, list.place());
+      }
+    }
+    if (node instanceof Mapping map) {
+      Map<String, Node.Entry> entries = new LinkedHashMap<>();
+      boolean isChanged = false;
+      for (Node.Entry entry : map) {
+        Node value = node(entry.value(), template);
+        boolean isShared = template.shared.contains(value);
+        entries.put(entry.name(), isShared ? entry : new Node.Entry(entry.key(), value));
+        isChanged |= !isShared;
+      }
+      if (isChanged) {
+        return new Mapping(entries, map.place());
+      }
+    }
+    template.shared.add(node);
+    return node;
+  }
+}
