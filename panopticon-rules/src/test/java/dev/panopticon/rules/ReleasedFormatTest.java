@@ -107,7 +107,14 @@ class ReleasedFormatTest {
   /** Further keys may be printed today. */
   @ParameterizedTest
   @ValueSource(
-      strings = {"", "-bbbda62c", "-of-status-bbbda62c", "-b684e5e6", "-of-status-b684e5e6"})
+      strings = {
+        "",
+        "-bbbda62c",
+        "-of-status-bbbda62c",
+        "-b684e5e6",
+        "-of-status-b684e5e6",
+        "-83a17421"
+      })
   void trackerState_thatWasStored_isReadWhole(String suffix) throws IOException {
     String stored = Files.readString(FOLDER.resolve("tracker-state" + suffix + ".json"));
     String printed = TrackerStateJson.print(TrackerStateJson.read(stored));
