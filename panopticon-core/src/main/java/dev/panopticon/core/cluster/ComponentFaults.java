@@ -117,6 +117,9 @@ final class ComponentFaults {
           : "%s is %s: %s".formatted(name, rating.word(), Text.list(status.because(), MAX_NAMED));
     }
     CheckStatus first = failing.get(0);
+    if (CheckClauses.hasImproved(first)) {
+      return capitalized(clauses.ofImproved(first, status.failedInstances(first)));
+    }
     if (first.measured().isBlind()) {
       return capitalized(first.measured().reason());
     }
@@ -125,10 +128,10 @@ final class ComponentFaults {
       return capitalized(probes.get())
           + (status.explainedBy().isEmpty() ? "; the reason is not known" : "");
     }
-    if (liveness.isEmpty() && isOfWholeService(first) && !CheckClauses.hasImproved(first)) {
+    if (liveness.isEmpty() && isOfWholeService(first)) {
       return capitalized(clauses.of(first)) + origin();
     }
-    if (liveness.isEmpty() || CheckClauses.hasImproved(first) || first.votes().isEmpty()) {
+    if (liveness.isEmpty() || first.votes().isEmpty()) {
       return capitalized(clauses.of(first)) + CheckClauses.reserve(first);
     }
     if (rank(first) == 0

@@ -96,6 +96,15 @@ public final class ComponentStatus {
     return evaluator.failingHost(component.id());
   }
 
+  /** Returns the instances that have failed a check since its fault began, if they are known. */
+  List<String> failedInstances(CheckStatus check) {
+    return evaluator.diagnosis().history().stream()
+        .filter(
+            one -> one.component().equals(component.id()) && one.check().equals(check.check().id()))
+        .flatMap(one -> one.instances().stream())
+        .toList();
+  }
+
   /** Returns what changed just before the worst fault of this component, if that is known. */
   Optional<RecentChange> change() {
     return since().flatMap(start -> evaluator.change(component.id(), start));

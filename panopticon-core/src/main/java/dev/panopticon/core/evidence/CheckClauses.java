@@ -39,13 +39,35 @@ public final class CheckClauses {
     return Measurement.isOfNodes(check.check());
   }
 
+  /**
+   * Describes a check that passes at the moment by its last fault, which may be about to return.
+   *
+   * @param instances those that have failed while the fault lasted
+   */
+  public String ofImproved(CheckStatus check, List<String> instances) {
+    List<String> names =
+        names(
+            check.measured().voters().stream()
+                .filter(one -> instances.contains(one.voter()))
+                .toList());
+    String fault =
+        check.check().fault().isEmpty()
+            ? which(check) + " has failed"
+            : name + " " + check.check().fault();
+    String place = Meaning.of(check.check()) == Meaning.REMOVAL ? "" : on(check, names);
+    return fault + place + "; the check passes again, but not yet for long enough";
+  }
+
+  private String which(CheckStatus check) {
+    String title = check.check().about().title();
+    return "the check \"%s\" of %s".formatted(title.isBlank() ? check.check().id() : title, name);
+  }
+
   /** Describes one failing check, as a clause. */
   public String of(CheckStatus check) {
-    String title = check.check().about().title();
-    String which =
-        "the check \"%s\" of %s".formatted(title.isBlank() ? check.check().id() : title, name);
+    String which = which(check);
     if (hasImproved(check)) {
-      return which + " passes again, but not yet for long enough";
+      return ofImproved(check, List.of());
     }
     if (check.measured().votes().isEmpty()) {
       return "%s cannot be rated: %s".formatted(which, check.measured().reason());

@@ -23,7 +23,7 @@ const HOURS = 24;
 const KEEP_MILLIS = 30e3;
 const MAX_CHANGES = 5;
 const MAX_LANES = 3;
-const MAX_REASONS = 2;
+const MAX_REASONS = 4;
 const SIDE_WIDTH = 500;
 const SYMPTOM_HEIGHT = 110;
 
@@ -170,10 +170,19 @@ function symptom(answer, status) {
   );
 }
 
-/** Why each cause is blamed for other faults, and how to correct a guess. */
+/** One sentence for each cause. Its rules, and the YAML that corrects a guess, are behind a click. */
 function why(status) {
-  const reasons = [...new Set(status.causes.flatMap((cause) => cause.why ?? []))].map((one) => quiet(prose(one)));
-  if (reasons.length === 0 || isBlind(status)) return null;
+  if (status.causes.every((cause) => !cause.why?.length) || isBlind(status)) return null;
+  const reasons = status.causes.map((cause) =>
+    cause.why?.length
+      ? h(
+          "details",
+          {},
+          h("summary", {}, prose(cause.blame)),
+          cause.why.map((one) => quiet(prose(one))),
+        )
+      : quiet(prose(cause.blame)),
+  );
   const more = reasons.slice(MAX_REASONS);
   return section(
     status.causes.length > 1 ? "Why these causes" : "Why this cause",

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -15,6 +16,18 @@ import picocli.CommandLine.ParameterException;
  * and {@code client.yaml} for the server.
  */
 record FolderFiles(Shell shell) {
+  private static final Set<String> GENERIC =
+      Set.of(
+          "rules",
+          "alerts",
+          "config",
+          "conf",
+          "etc",
+          "monitoring",
+          "panopticon",
+          "prometheus",
+          "tmp");
+
   private static final Set<String> TAKE_RULES =
       Set.of(
           "status", "check", "explain", "watch", "replay", "whatif", "gate", "wait", "graph",
@@ -32,10 +45,12 @@ record FolderFiles(Shell shell) {
     return shell.folder().resolve("client.yaml");
   }
 
-  /** Returns the name of the folder. */
+  /** Returns the name of the folder, unless that only says what kind of files it holds. */
   String name() {
     Path name = shell.folder().toAbsolutePath().normalize().getFileName();
-    return name == null ? "cluster" : name.toString();
+    return name == null || GENERIC.contains(name.toString().toLowerCase(Locale.ROOT))
+        ? "cluster"
+        : name.toString();
   }
 
   /** Returns whether a command line lacks nothing but its rule files. */

@@ -72,7 +72,8 @@ final class InitCommand implements Callable<Integer> {
   @Option(
       names = "--cluster",
       paramLabel = "ID",
-      description = "The id of the cluster. Default: the name of this folder.")
+      description =
+          "The id of the cluster. Default: the name of this folder, unless it is generic, such as 'rules'.")
   private @Nullable String cluster;
 
   @Option(

@@ -65,6 +65,7 @@ final class CauseDocument {
         .with("change", cause.change())
         .with("changedAt", cause.changedAt())
         .withAll(StatusDocument.since(since(cause)))
+        .with("blame", summary.blame(cause))
         .with("why", cause.why())
         .with("nodes", cause.nodes())
         .with("components", cause.components())

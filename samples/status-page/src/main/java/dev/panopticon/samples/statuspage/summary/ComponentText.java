@@ -57,9 +57,18 @@ public final class ComponentText {
                     ? rejected(status, check)
                     : status
                         .fault(check)
+                        .or(() -> heldFault(status, check))
                         .or(() -> unreachable(status, check))
                         .orElseGet(() -> rated + " (" + CheckText.title(check) + ")"))
         .orElse(rated);
+  }
+
+  /** A check that passes at the moment has no sample that shows its fault. */
+  private static Optional<String> heldFault(ComponentStatus status, CheckStatus check) {
+    return Optional.of(check.check().fault())
+        .filter(fault -> !fault.isEmpty() && check.rating() != Rating.UNKNOWN)
+        .filter(fault -> check.measured().rating().isHealthy())
+        .map(fault -> title(status) + " " + fault);
   }
 
   /** Returns whether a check reports on the members of a family, rather than on samples. */

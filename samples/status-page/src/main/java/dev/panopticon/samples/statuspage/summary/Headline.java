@@ -12,26 +12,22 @@ import dev.panopticon.core.text.Text;
 import dev.panopticon.core.watch.Since;
 import dev.panopticon.core.watch.Subject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * The first sentence of the page: whether a cluster works, and if not, why.
+ * The first sentence of the page: whether a cluster works, and if not, why. It names the worst
+ * cause and counts the others, but names none of their symptoms.
  *
  * @param verdict the answer alone, such as {@code Shop still runs}
  * @param text the answer with its cause
  */
 public record Headline(String verdict, String text) {
   private static final String BUT = ", but ";
-  private static final Pattern ID = Pattern.compile(" \\([a-z][a-z0-9-]*\\)");
-  private static final Pattern REST = Pattern.compile("(?:\\.$|[:;] | (?=\\(|on |for ))(.*)");
-
-  /** Any other first word may be a name, which keeps its spelling. */
-  private static final Pattern PLAIN_START = Pattern.compile("(?:on|for|the|it|its|one|only|no) ");
+  private static final String CRITICAL = "critical";
 
   /**
    * Returns the headline of a status that has no history, such as the result of a what-if
@@ -92,39 +88,8 @@ public record Headline(String verdict, String text) {
               ? join(name + " still runs", BUT, summary)
               : join(name + " is critical", ": ", summary);
     }
-    return partlyCritical(summary, withoutCauses(down));
-  }
-
-  /** Leaves out what only explains the others, because the headline goes on to name it. */
-  private static List<ComponentStatus> withoutCauses(List<ComponentStatus> critical) {
-    Set<String> causes = new HashSet<>();
-    critical.forEach(one -> causes.addAll(one.explainedBy()));
-    List<ComponentStatus> rest =
-        critical.stream().filter(one -> !causes.contains(one.component().id())).toList();
-    return rest.isEmpty() ? critical : rest;
-  }
-
-  private static Headline partlyCritical(Summary summary, List<ComponentStatus> down) {
-    String name = summary.title();
-    // A count includes the components behind the front, as people compare it with the red tiles.
-    List<ComponentStatus> named =
-        down.size() > 2
-            ? summary.status().components().stream()
-                .filter(one -> one.rating() == Rating.CRITICAL)
-                .toList()
-            : down;
-    String which =
-        down.size() > 2
-            ? named.size() + " components"
-            : Text.and(down.stream().map(ComponentText::title).toList());
-    String verdict =
-        "%s: %s %s %s"
-            .formatted(name, which, Text.plural(down.size(), "is", "are"), state(named, summary));
-    boolean isItsOwnCause =
-        down.size() == 1 && summary.causes().get(0).id().equals(down.get(0).component().id());
-    return isItsOwnCause
-        ? new Headline(verdict, join(name, ": ", summary).text())
-        : join(verdict, ", ", summary);
+    String state = state(down, summary);
+    return join(name + (state.equals(CRITICAL) ? " is " : " is partly ") + state, ": ", summary);
   }
 
   /**
@@ -144,7 +109,7 @@ public record Headline(String verdict, String text) {
     if (!critical.isEmpty() && critical.stream().allMatch(summary::isDown)) {
       return "down";
     }
-    return summary.status().service() == ServiceState.FAILING ? "failing" : "critical";
+    return summary.status().service() == ServiceState.FAILING ? "failing" : CRITICAL;
   }
 
   /** If users' requests are not measured, a guessed dependency may be one that they need. */
@@ -210,46 +175,32 @@ public record Headline(String verdict, String text) {
       case RATED ->
           summary.causes().isEmpty()
               ? tolerance.map(known -> reserve(summary.status(), known)).orElse("")
-              : (evidence(summary, summary.causes().get(0))
-                      + " "
-                      + summary.causes().get(0).change())
-                  .strip();
+              : evidence(summary, summary.causes().get(0));
     };
   }
 
-  /** Says what users get and what shows the cause, without repeating the headline. */
+  /** Says what users get and what shows the cause, leaving out a sentence that adds nothing. */
   private static String evidence(Summary summary, Cause cause) {
-    String detail = summary.detail(cause).replace(cause.change(), "").strip();
-    String rest = after(summary.headline(cause), detail);
+    List<String> sentences = new ArrayList<>();
     String users = summary.sentences().users();
-    String fact =
-        users
-            .replaceFirst("^users are affected: ", "")
-            .replace(" of the requests to " + cause.id() + " fail", "");
-    if (users.isEmpty() || detail.contains(fact)) {
-      return rest.equals(detail) || !PLAIN_START.matcher(rest).lookingAt()
-          ? rest
-          : Words.capital(rest);
+    boolean isSeenByUsers =
+        summary
+            .status()
+            .component(cause.id())
+            .filter(
+                one ->
+                    one.service() == ServiceState.FAILING || one.service() == ServiceState.DEGRADED)
+            .isPresent();
+    if (!users.isEmpty() && !isSeenByUsers) {
+      // Any other first word is an id, which keeps its spelling.
+      sentences.add((users.startsWith("users ") ? Words.capital(users) : users) + ".");
     }
-    // After a sentence on another component, the rest needs its subject again.
-    String subject =
-        rest.isEmpty() || rest.equals(detail)
-            ? ""
-            : Titles.of(summary.status().cluster(), cause.id()) + ": ";
-    return (users.replaceFirst("^users ", "Users ") + ". " + subject + rest).strip();
-  }
-
-  /**
-   * Returns what a sentence adds to the headline that it begins with. It may name the component
-   * with its id, as in {@code Orders (db) has no primary: db1 does not answer.}
-   */
-  static String after(String headline, String sentence) {
-    String plain = sentence.startsWith(headline) ? sentence : ID.matcher(sentence).replaceFirst("");
-    if (!plain.startsWith(headline)) {
-      return sentence;
+    String fault = summary.evidence(cause);
+    if (!fault.equalsIgnoreCase(summary.headline(cause) + ".")) {
+      sentences.add(fault);
     }
-    Matcher rest = REST.matcher(plain.substring(headline.length()));
-    return rest.matches() ? rest.group(1).replaceFirst("^\\((.*)\\)(?=[.;])", "$1") : sentence;
+    sentences.add(cause.change());
+    return String.join(" ", sentences).strip();
   }
 
   private static String reserve(ClusterStatus status, FaultTolerance tolerance) {

@@ -16,6 +16,7 @@ import dev.panopticon.core.text.Text;
 import dev.panopticon.core.watch.Maintenance;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.TrackerState;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,8 @@ import java.util.stream.Stream;
 
 /** A round with its lost nodes and its causes. Immutable and thread-safe. */
 public final class Summary {
+  private static final int MAX_NAMED = 4;
+
   private final Round round;
   private final ClusterStatus status;
   private final StatusSummary sentences;
@@ -145,14 +148,47 @@ public final class Summary {
         .orElseGet(() -> hasChecks(status) ? source + sourceFault() : "nothing is checked");
   }
 
-  /** Returns the evidence for a cause, in a sentence. */
+  /** Returns the evidence for a cause, and what changed before it. */
   public String detail(Cause cause) {
+    return (evidence(cause) + " " + cause.change()).strip();
+  }
+
+  /** Returns the evidence for a cause, in a sentence. */
+  String evidence(Cause cause) {
     if (cause.isSource()) {
       return Words.capital(cause.roots().get(0).reasons().get(0)) + ".";
     }
-    return cause.isNodes()
-        ? whoAnswers(cause.nodes())
-        : (cause.sentence() + " " + cause.change()).strip();
+    return cause.isNodes() ? whoAnswers(cause.nodes()) : cause.sentence();
+  }
+
+  /** Returns why something is listed as a cause, in one sentence. */
+  public String blame(Cause cause) {
+    String name =
+        cause.isNodes()
+            ? "The loss of " + Text.list(cause.nodes(), MAX_NAMED)
+            : cause.isSource() ? source : Titles.of(status.cluster(), cause.id());
+    if (cause.isSource()) {
+      return name + " is a cause because checks cannot be rated without its samples.";
+    }
+    List<ComponentStatus> symptoms =
+        status.components().stream()
+            .filter(
+                one ->
+                    !Collections.disjoint(one.explainedBy(), cause.explains())
+                        || (cause.isNodes() && cause.explains().contains(one.component().id())))
+            .toList();
+    if (symptoms.isEmpty()) {
+      return name + " is a cause because nothing else that is measured explains its fault.";
+    }
+    return "%s %s the %s of %s."
+        .formatted(
+            name,
+            symptoms.stream().anyMatch(ComponentStatus::isExplainedByGuess)
+                ? "probably explains"
+                : "explains",
+            Text.plural(symptoms.size(), "fault", "faults"),
+            Text.list(
+                symptoms.stream().map(ComponentText::title).toList(), MAX_NAMED, " and ", " and "));
   }
 
   /** Returns the ids that an acknowledgement of a cause must cover; never empty. */

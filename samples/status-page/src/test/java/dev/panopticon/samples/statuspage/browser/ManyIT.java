@@ -24,7 +24,7 @@ class ManyIT {
         Visit visit = chromium.visit(served.origin())) {
       assertThat(visit.open("/wall").at(".fault h2"))
           .hasText(new String[] {"Orders DB has no primary", "2 nodes are gone"});
-      assertThat(visit.at("h1")).hasText("Platform: Checkout is down.");
+      assertThat(visit.at("h1")).hasText("Platform is partly down.");
       assertThat(visit.at(".racks h2").nth(2)).hasText("Rack C: 2 of 40 gone");
       assertAllInSight(visit);
       visit.inspect("wall");
@@ -67,6 +67,19 @@ class ManyIT {
     }
   }
 
+  @Test
+  void overview_ofThreeFaults_namesOneCause_andHasASentenceForEach(Chromium chromium)
+      throws Exception {
+    try (RunningPage served = Platform.serve(temp, "orders-db", "order-api", "vault");
+        Visit visit = chromium.visit(served.origin())) {
+      assertThat(visit.open("/").at("h1"))
+          .hasText("Platform is partly down: Orders DB has no primary, and 2 more faults");
+      assertThat(visit.page().getByText("Orders DB explains the fault of Order API.")).isVisible();
+      assertThat(visit.page().getByText("(rule:").first()).isHidden();
+      visit.inspect("three-faults");
+    }
+  }
+
   /** Once the tap can no longer be undone, the open fault leads, although it is milder. */
   private static void acknowledgeTheWorst(Visit visit) {
     visit.resize(Visit.Size.PHONE).open("/").page().clock().install();
@@ -75,7 +88,7 @@ class ManyIT {
     visit.page().clock().fastForward(10_000);
 
     assertThat(visit.at("h1"))
-        .hasText("Platform: Checkout is down. Not acknowledged: 2 nodes are gone");
+        .hasText("Platform is partly down. Not acknowledged: 2 nodes are gone");
     assertThat(visit.at(".say .key")).hasAttribute("data-id", "lost_nodes");
     assertThat(visit.at(".first pre")).hasText("ssh node083 uptime");
     visit.picture("open-first");

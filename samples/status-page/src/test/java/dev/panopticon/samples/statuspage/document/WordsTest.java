@@ -51,8 +51,8 @@ class WordsTest {
           """
           ``                             | test works.
           disk: warning                  | test works, but disk has a warning (c).
-          disk: critical                 | test: disk is critical (c).
-          disk: critical, load: warning  | test: disk is critical (c), and 1 more fault.
+          disk: critical                 | test is partly down: disk is critical (c).
+          disk: critical, load: warning  | test is partly down: disk is critical (c), and 1 more fault.
           disk: critical, load: critical | test is down: disk is critical (c), and 1 more fault.
           disk: failed                   | Can’t tell whether test works: Prometheus leaves queries unanswered.
           disk: rejected                 | Can’t tell whether test works: a query of disk is rejected.
@@ -63,7 +63,7 @@ class WordsTest {
   }
 
   @Test
-  void sentence_withACount_countsEveryCriticalComponent() {
+  void sentence_namesNoSymptoms() {
     Cluster cluster =
         Given.cluster(
             Given.rated("db"),
@@ -72,8 +72,8 @@ class WordsTest {
             Given.rated("b").dependsOn("db", Impact.hard()),
             Given.rated("c").dependsOn("db", Impact.hard()));
 
-    assertThat(Headline.of(Given.evaluate(cluster, "db: critical"), "Prometheus").verdict())
-        .isEqualTo("test: 4 components are down");
+    assertThat(Headline.of(Given.evaluate(cluster, "db: critical"), "Prometheus").text())
+        .isEqualTo("test is partly down: db is critical (c)");
   }
 
   @Test
@@ -103,7 +103,7 @@ class WordsTest {
       textBlock =
           """
           ''   | Checking whether test works.
-          disk | test: disk is critical, and 1 more fault.
+          disk | test is partly down: disk is critical, and 1 more fault.
           """)
   void whatIf_beforeTheFirstRound_saysOnlyWhatIsKnown(String critical, String sentence) {
     ClusterStatus unknown = CLUSTER.evaluate(new Snapshot(Given.NOON, Map.of()));

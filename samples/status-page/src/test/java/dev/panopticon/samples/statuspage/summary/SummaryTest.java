@@ -91,8 +91,8 @@ class SummaryTest {
           1      | 1      | 1      | Platform works
           1      | 2      | 1      | Platform works, but Cache has a warning (Fill)
           1      | 0      | 1      | Platform still runs, but Cache is critical (Fill)
-          0      | 1      | 1      | Platform: Checkout is down, Orders DB has no primary
-          1      | 1      | 0      | Platform: Search has no index
+          0      | 1      | 1      | Platform is partly down: Orders DB has no primary
+          1      | 1      | 0      | Platform is partly down: Search has no index
           0      | 2      | 0      | Platform is down: Orders DB has no primary, and 2 more faults
           failed | 0      | 1      | Can’t tell whether Platform works: Cache is critical (Fill), and 1 more fault
           failed | 1      | 1      | Can’t tell whether Platform works: Prometheus leaves queries unanswered
@@ -169,7 +169,7 @@ class SummaryTest {
           db 1   | Shop is down: Orders DB has no primary    | 100 % of the requests to web fail.
           db 0.3 | Shop is failing: Orders DB has no primary | 30 % of the requests to web fail.
           db slow | Shop is failing: Orders DB has no primary | Users are affected: Web shop is slow (3 s, above the limit of 1 s).
-          0.3    | Shop is failing: Web shop fails requests             | 30 %, above the limit of 5 %; the checks of db and backup do not explain this, so its cause may not be measured.
+          0.3    | Shop is failing: Web shop fails requests             | Web shop fails requests (30 %, above the limit of 5 %); the checks of db and backup do not explain this, so its cause may not be measured.
           """)
   void headline_saysDownOnlyIfNothingIsServed_andEachThingOnce(
       String faults, String headline, String detail, @TempDir Path folder) throws IOException {
@@ -190,22 +190,6 @@ class SummaryTest {
       assertThat(Headline.detail(shop.play("db 0.3"), Optional.empty()))
           .isEqualTo("30 % of the requests to web fail. db was updated from 1 to 2, 40 s earlier.");
     }
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          db has no primary.                          | ''
-          db (pg) has no primary: db1 is gone.        | db1 is gone.
-          db has no primary on n1.                    | on n1.
-          db has no primary (0 of 3); one is slow.    | 0 of 3; one is slow.
-          db has no primary key.                      | db has no primary key.
-          No answer from db (n1).                     | No answer from db (n1).
-          """)
-  void detail_leavesOutTheHeadline(String sentence, String rest) {
-    assertThat(Headline.after("db has no primary", sentence)).isEqualTo(rest);
   }
 
   @ParameterizedTest
