@@ -8,6 +8,8 @@ module dev.panopticon.core {
   exports dev.panopticon.core.evidence to
       dev.panopticon.prometheus,
       dev.panopticon.rules;
+  exports dev.panopticon.core.incident to
+      dev.panopticon.prometheus;
   exports dev.panopticon.core.insight;
   exports dev.panopticon.core.lazy to
       dev.panopticon.prometheus,

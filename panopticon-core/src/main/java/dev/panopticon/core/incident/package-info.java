@@ -1,8 +1,8 @@
 /**
- * The one definition of an incident, for timelines and the status page. Not API: applications use
- * {@code Timeline}.
+ * The one model of an incident, which alerts, acknowledgements, timelines and the status page read.
+ * Not API: applications use {@code Timeline}.
  *
- * <p>Start with {@link dev.panopticon.core.incident.OpenIncident#next}.
+ * <p>Start with {@link dev.panopticon.core.incident.Incidents#next}.
  */
 @NullMarked
 package dev.panopticon.core.incident;

@@ -1,6 +1,7 @@
 package dev.panopticon.prometheus.alerting;
 
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.incident.Incidents;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
@@ -35,7 +36,7 @@ final class Acknowledgements {
   private final Map<String, Instant> exceeded = new HashMap<>();
 
   /** Compares the acknowledgements that were in effect before a round with its status. */
-  void update(Collection<AcknowledgedFaults> acknowledged, Round round) {
+  void update(Collection<AcknowledgedFaults> acknowledged, Round round, Incidents incidents) {
     ClusterStatus status = round.status();
     ended.retainAll(new HashSet<>(acknowledged));
     holding.clear();
@@ -52,7 +53,9 @@ final class Acknowledgements {
           holding.merge(id, one.severity(), Rating::worst);
         }
       }
-      if (isExceeded || one.isOver(status)) {
+      if (isExceeded
+          || (one.isOver(status)
+              && one.components().stream().noneMatch(incidents::keepsReturning))) {
         ended.add(one);
       }
     }
@@ -90,6 +93,11 @@ final class Acknowledgements {
    */
   boolean holds(String component, Rating severity) {
     return !severity.isWorseThan(holding.getOrDefault(component, Rating.HEALTHY));
+  }
+
+  /** Returns whether the outage of a component was acknowledged, and no longer is. */
+  boolean hasEnded(String component) {
+    return latest.containsKey(component) && !seenAt.containsKey(component);
   }
 
   /** Returns the time of the acknowledgement that silences a component in this round. */

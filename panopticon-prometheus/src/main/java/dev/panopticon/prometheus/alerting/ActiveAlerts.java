@@ -2,6 +2,7 @@ package dev.panopticon.prometheus.alerting;
 
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.incident.Incidents;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
 import java.time.Duration;
@@ -42,6 +43,7 @@ public final class ActiveAlerts {
   /** The checks that each firing alert has had. It can outlast them all, as under a silence. */
   private final Map<Alert.Name, Set<String>> reported = new HashMap<>();
 
+  private Incidents incidents = Incidents.none();
   private long changes;
   private boolean isSent;
   private @Nullable Round last;
@@ -111,7 +113,8 @@ public final class ActiveAlerts {
     if (isSent) {
       acknowledgements.clearExceeded();
     }
-    acknowledgements.update(acknowledged, round);
+    incidents = incidents.next(round.status());
+    acknowledgements.update(acknowledged, round, incidents);
     evaluate(round, now);
     return changes != before;
   }
@@ -119,7 +122,7 @@ public final class ActiveAlerts {
   private void evaluate(Round round, Instant now) {
     Map<Alert.Name, Alert> wanted = new LinkedHashMap<>();
     SourceState source = new SourceState(round.status());
-    for (Alert next : rules.next(round, firing.values(), betweenRounds, now)) {
+    for (Alert next : rules.next(round, incidents, firing.values(), betweenRounds, now)) {
       Alert open = firing.get(next.name());
       Alert alert = open == null ? reopenedIfUnnoticed(next, round, now) : next;
       Instant seenAt =
@@ -153,7 +156,10 @@ public final class ActiveAlerts {
     silenced.removeIf(name -> !firing.containsKey(name) && !resolved.containsKey(name));
   }
 
-  /** Such an alert starts anew, so that the return of its fault is not taken for a later one. */
+  /**
+   * Keeps the alerts of a group together. They start anew, so that the return of their fault is not
+   * taken for a later one.
+   */
   private void keepUnproven(Map<Alert.Name, Alert> wanted, ClusterStatus status, Instant now) {
     Set<String> failing =
         wanted.values().stream()
@@ -161,8 +167,15 @@ public final class ActiveAlerts {
                 alert -> !alert.evidence().checks().isEmpty() || !firing.containsKey(alert.name()))
             .map(alert -> alert.name().component())
             .collect(Collectors.toSet());
-    for (Alert alert : firing.values()) {
-      if (!failing.contains(alert.name().component()) && repairs.keeps(alert, status, now)) {
+    List<Alert> passing =
+        firing.values().stream().filter(one -> !failing.contains(one.name().component())).toList();
+    Set<String> unproven =
+        passing.stream()
+            .filter(alert -> repairs.keeps(alert, status, now))
+            .map(alert -> alert.name().fault())
+            .collect(Collectors.toSet());
+    for (Alert alert : passing) {
+      if (unproven.contains(alert.name().fault())) {
         wanted.put(alert.name(), alert.startedAt(now));
       }
     }

@@ -33,7 +33,7 @@ record Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence, I
    *
    * @param component a component's id, or {@code source}
    * @param nodes the lost nodes because of which the alert began; usually none
-   * @param cause the {@link #fault} of the guessed cause whose group it shares; usually empty
+   * @param cause the {@link #fault} of the cause whose group it shares; usually empty
    * @param reopened the time of the acknowledgement that this alert overrides, or the start of a
    *     later outage; usually empty
    * @param hasGroup false only for an alert that an older release began without the group labels
@@ -142,6 +142,11 @@ record Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence, I
 
   Rating severity() {
     return name.severity();
+  }
+
+  /** Returns whether it is a symptom in the group of its cause. */
+  boolean hasJoined() {
+    return !name.cause().isEmpty();
   }
 
   Alert startedAt(Instant start) {

@@ -6,6 +6,7 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Role;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.incident.Incidents;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Subject;
@@ -41,7 +42,12 @@ final class AlertRules {
    *
    * @param firing those that were firing before it
    */
-  List<Alert> next(Round round, Collection<Alert> firing, Duration betweenRounds, Instant now) {
+  List<Alert> next(
+      Round round,
+      Incidents incidents,
+      Collection<Alert> firing,
+      Duration betweenRounds,
+      Instant now) {
     ClusterStatus status = round.status();
     SourceState source = new SourceState(status);
     removed.update(round, source, now);
@@ -61,7 +67,17 @@ final class AlertRules {
     AlertTexts texts = new AlertTexts(round);
     ComponentAlerts.Context context =
         new ComponentAlerts.Context(
-            round, source, nodes, severities, acknowledgements, texts, ungrouped, alerts, now);
+            round,
+            incidents,
+            new IncidentGroups(round, incidents, severities, acknowledgements, alerts),
+            source,
+            nodes,
+            severities,
+            acknowledgements,
+            texts,
+            ungrouped,
+            alerts,
+            now);
     // The critical alerts about the same nodes are lowered together, which takes a trial.
     if (firing.stream()
         .anyMatch(one -> one.severity() == Rating.CRITICAL && !one.name().nodes().isEmpty())) {
@@ -88,8 +104,8 @@ final class AlertRules {
           .add(alert.with(removed.correct(alert.name(), alert.evidence(), status.cluster(), now)));
     }
     source(context, take(open, RootCause.SOURCE)).ifPresent(alerts::add);
-    // Root causes come first, because other alerts may join their groups. Those that have joined
-    // come last: an acknowledged cause keeps its alert for a round after it has recovered.
+    // Causes come first, because other alerts may join their groups. That includes those that have
+    // recovered, whose alerts may stay. The components that have joined a group come after them.
     Set<String> joined =
         firing.stream()
             .map(Alert::name)
@@ -98,13 +114,16 @@ final class AlertRules {
             .collect(Collectors.toSet());
     List<ComponentStatus> components = new ArrayList<>(status.components());
     components.sort(
-        Comparator.comparing((ComponentStatus one) -> one.role() != Role.ROOT_CAUSE)
+        Comparator.comparing(
+                (ComponentStatus one) ->
+                    one.role() != Role.ROOT_CAUSE
+                        && (!one.rating().isHealthy() || joined.contains(one.component().id())))
             .thenComparing(one -> joined.contains(one.component().id())));
     for (ComponentStatus component : components) {
       String id = component.component().id();
       List<Alert> own = take(open, id);
       if (!own.isEmpty() || !component.rating().isHealthy()) {
-        alerts.addAll(new ComponentAlerts(context, component).next(own));
+        alerts.addAll(ComponentAlerts.next(context, component, own));
       }
       if (own.isEmpty() && component.troubled().isEmpty() && !source.affects(component)) {
         acknowledgements.forget(id);

@@ -37,6 +37,9 @@ enum AlertState {
   /** The fault is repaired, but the faults that it caused in other components last. */
   RECOVERING(FIRE, RELABEL, RELABEL, UPDATE, UPDATE, UPDATE),
 
+  /** Its incident is still open, and is resolved as a whole. */
+  ATTACHED(FIRE, RELABEL, RELABEL, UPDATE, KEEP, KEEP),
+
   /** Another alert of the group stays critical, and would inhibit this one if it were lowered. */
   GROUPED(FIRE, RELABEL, RELABEL, UPDATE, UPDATE, END);
 

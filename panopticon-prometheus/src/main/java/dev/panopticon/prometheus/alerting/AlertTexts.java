@@ -159,10 +159,17 @@ final class AlertTexts {
           .filter(sentence -> !sentence.isEmpty())
           .collect(Collectors.joining(" "));
     }
-    String guess =
-        component.isExplainedByGuess()
-            ? " Probably because of " + Text.and(component.explainedBy()) + "."
-            : "";
+    List<String> causes = component.explainedBy();
+    String guess = "";
+    if (!causes.isEmpty() && IncidentGroups.planned(round).containsAll(causes)) {
+      guess =
+          " %s of the maintenance of %s."
+              .formatted(
+                  component.isExplainedByGuess() ? "Probably because" : "Because",
+                  Text.and(causes));
+    } else if (component.isExplainedByGuess()) {
+      guess = " Probably because of " + Text.and(causes) + ".";
+    }
     return component.checks().stream().anyMatch(check -> check.rating() == rating)
         ? summary.fault(new RootCause(id, rating, List.of(), List.of())) + guess
         : "%s is %s: %s".formatted(id, rating.word(), String.join("; ", component.because()));

@@ -3,6 +3,7 @@ package dev.panopticon.prometheus.alerting;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
+import dev.panopticon.core.incident.Incidents;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Subject;
@@ -18,15 +19,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
  * Finds the {@linkplain AlertState state} and the event of each alert of one component in a round.
  *
  * <p>The component has at most one alert for each loss of nodes, and one for all its other faults.
- * Only one of them can begin or get worse in a round: the one that {@link #nodesOfNewFaults} names.
+ * That one is divided while the component has both a fault of its own and symptoms of another
+ * incident. New faults go to the alert that {@link #nodesOfNewFaults} names.
  */
 final class ComponentAlerts {
+  /** Alerts that were found in Alertmanager may be two for one fault. The worse one stays. */
+  private static final Comparator<Alert> WORST =
+      Comparator.comparing(Alert::severity).thenComparing(alert -> alert.name().reopened());
+
   private final Context context;
   private final ComponentStatus component;
   private final String id;
@@ -47,6 +54,8 @@ final class ComponentAlerts {
    */
   record Context(
       Round round,
+      Incidents incidents,
+      IncidentGroups groups,
       SourceState source,
       NodeFaults nodes,
       AlertSeverities severities,
@@ -76,6 +85,10 @@ final class ComponentAlerts {
       };
     }
 
+    boolean hasJoined() {
+      return !name.cause().isEmpty();
+    }
+
     boolean moves() {
       return open.filter(alert -> !alert.name().cause().equals(name.cause())).isPresent();
     }
@@ -91,39 +104,109 @@ final class ComponentAlerts {
     }
   }
 
-  ComponentAlerts(Context context, ComponentStatus component) {
+  /** The failing checks that an alert is about. */
+  private enum Part {
+    /** Those of some lost nodes. It cannot begin or get worse. */
+    OLD_NODES,
+    /** Those that another incident explains. */
+    SYMPTOMS,
+    /** All that no other alert of the component reports. */
+    REST
+  }
+
+  private ComponentAlerts(Context context, ComponentStatus component, boolean hasAlerts) {
     this.context = context;
     this.component = component;
     this.id = component.component().id();
     this.failing = component.troubled().stream().filter(context.source()::showsFault).toList();
     this.fresh = failing.stream().filter(check -> !check.freshFault().isHealthy()).toList();
-    this.explaining = context.nodes().explaining(component);
     this.missed = context.nodes().missedBy(component);
+    boolean beginsWithNodes =
+        !hasAlerts
+            && component.own() == Rating.WARNING
+            && context.incidents().onlyReportsLostNodes(id);
+    this.explaining = context.nodes().explaining(component, beginsWithNodes);
   }
 
   /** Returns the alerts that fire after the round, given those that fired before it. */
-  List<Alert> next(List<Alert> open) {
-    // Alerts that were found in Alertmanager may be two for one fault. The worse one stays.
-    Comparator<Alert> worse =
-        Comparator.comparing(Alert::severity).thenComparing(alert -> alert.name().reopened());
+  static List<Alert> next(Context context, ComponentStatus component, List<Alert> open) {
+    ComponentAlerts alerts = new ComponentAlerts(context, component, !open.isEmpty());
+    return alerts.takenInByNodes(open).orElseGet(() -> alerts.next(open));
+  }
+
+  /** Moves an alert that began before its node was known to be lost, unless that would lower it. */
+  private Optional<List<Alert>> takenInByNodes(List<Alert> open) {
+    if (open.size() != 1 || explaining.isEmpty() || !context.groups().isTakenIn(component)) {
+      return Optional.empty();
+    }
+    Alert own = open.get(0);
+    if (!own.name().nodes().isEmpty()
+        || !own.evidence().unseen(component, context.source()).isHealthy()) {
+      return Optional.empty();
+    }
+    return new ComponentAlerts(context, component, true)
+        .next(List.of()).stream()
+            .filter(moved -> !own.severity().isWorseThan(moved.severity()))
+            .map(moved -> List.of(moved.startedAt(own.startsAt())))
+            .findFirst();
+  }
+
+  private List<Alert> next(List<Alert> open) {
+    Optional<Alert> joined = open.stream().filter(Alert::hasJoined).max(WORST);
+    boolean isDivided = isInTwoIncidents(joined, open);
+    if (isDivided) {
+      findings.add(find(List.of(), joined, Part.SYMPTOMS));
+    }
     Map<List<String>, Alert> byNodes = new LinkedHashMap<>();
     for (Alert alert : open) {
-      byNodes.merge(alert.name().nodes(), alert, (a, b) -> worse.compare(a, b) < 0 ? b : a);
+      if (!isDivided || !alert.hasJoined()) {
+        byNodes.merge(alert.name().nodes(), alert, BinaryOperator.maxBy(WORST));
+      }
     }
     List<String> nodes = nodesOfNewFaults(byNodes.keySet());
     Optional<Alert> receiving = Optional.ofNullable(byNodes.remove(nodes));
-    byNodes.forEach((lost, alert) -> findings.add(find(lost, Optional.of(alert), false)));
-    Finding last = find(nodes, receiving, true);
+    byNodes.forEach((lost, alert) -> findings.add(find(lost, Optional.of(alert), Part.OLD_NODES)));
+    Finding last = find(nodes, receiving, Part.REST);
     if (nodes.isEmpty() && receiving.isPresent() && last.after().isHealthy()) {
       // The component's own alert ends, and hands the faults of lost nodes over without a gap.
       findings.clear();
-      return next(List.copyOf(byNodes.values()));
+      List<Alert> rest = new ArrayList<>(byNodes.values());
+      joined.filter(alert -> isDivided).ifPresent(rest::add);
+      return next(rest);
     }
     findings.add(last);
     return findings.stream()
         .flatMap(finding -> apply(finding).stream())
         .sorted(Comparator.comparing(Alert::startsAt))
         .toList();
+  }
+
+  /**
+   * Returns whether the component has a fault of its own besides its symptoms of another incident.
+   * Whichever comes second gets an alert of its own, and leaves the first one alone.
+   */
+  private boolean isInTwoIncidents(Optional<Alert> joined, List<Alert> open) {
+    Optional<Alert> own =
+        open.stream().filter(one -> one.name().nodes().isEmpty() && !one.hasJoined()).max(WORST);
+    if (joined.isPresent()) {
+      return own.isPresent()
+          || (context.groups().isOpen(joined.get().name().cause())
+              && fresh.stream()
+                  .anyMatch(check -> !isSymptom(check) && !joined.get().evidence().has(check)));
+    }
+    return own.isPresent()
+        && failing.stream().anyMatch(check -> !isSymptom(check))
+        && fresh.stream()
+            .filter(check -> isSymptom(check) && !own.get().evidence().has(check))
+            .map(check -> context.severities().of(component, check))
+            .anyMatch(
+                severity ->
+                    severity.isWorseThan(own.get().severity())
+                        && context.groups().of(component, severity, joined).isPresent());
+  }
+
+  private boolean isSymptom(CheckStatus check) {
+    return !component.explainedBy(check).isEmpty();
   }
 
   /**
@@ -142,11 +225,16 @@ final class ComponentAlerts {
         .orElse(newlyLost);
   }
 
-  private Finding find(List<String> nodes, Optional<Alert> open, boolean getsNewFaults) {
+  private Finding find(List<String> nodes, Optional<Alert> open, Part part) {
     AlertEvidence last = open.map(Alert::evidence).orElse(AlertEvidence.NONE);
+    Optional<String> group =
+        part == Part.SYMPTOMS
+            ? context.groups().of(component, component.own(), open)
+            : Optional.empty();
     List<CheckStatus> checks =
         failing.stream()
             .filter(check -> nodes.isEmpty() ? !isReported(check) : isOf(nodes, last, check))
+            .filter(check -> part != Part.SYMPTOMS || (group.isPresent() && isSymptom(check)))
             .toList();
     AlertEvidence evidence =
         (nodes.isEmpty() ? last : withoutRecovered(last, nodes))
@@ -154,7 +242,10 @@ final class ComponentAlerts {
 
     Rating before = open.map(Alert::severity).orElse(Rating.HEALTHY);
     Rating inherited = context.severities().inherited(component);
-    if (nodes.isEmpty() ? !inherited.isWorseThan(worst()) : Collections.disjoint(nodes, missed)) {
+    if (part == Part.SYMPTOMS
+        || (nodes.isEmpty()
+            ? !inherited.isWorseThan(worst())
+            : Collections.disjoint(nodes, missed))) {
       inherited = Rating.HEALTHY;
     }
     Rating shown = inherited;
@@ -174,13 +265,24 @@ final class ComponentAlerts {
             : evidence.unseen(component, context.source());
     Rating severity =
         Rating.worst(
-            getsNewFaults ? due : Rating.HEALTHY, Rating.best(before, Rating.worst(shown, unseen)));
+            part == Part.OLD_NODES ? Rating.HEALTHY : due,
+            Rating.best(before, Rating.worst(shown, unseen)));
 
     String cluster = context.round().status().cluster().id();
+    String cause = "";
+    if (part == Part.SYMPTOMS) {
+      cause =
+          group
+              .filter(any -> open.isEmpty() || isMeasured(severity))
+              .or(() -> open.map(alert -> alert.name().cause()))
+              .orElse("");
+    } else if (nodes.isEmpty() && findings.stream().noneMatch(Finding::hasJoined)) {
+      cause = causeToJoin(open, severity);
+    }
     Alert.Name name =
         open.map(Alert::name)
             .orElseGet(() -> new Alert.Name(cluster, id, severity))
-            .with(severity, nodes, nodes.isEmpty() ? causeToJoin(open, severity) : "");
+            .with(severity, nodes, cause);
     boolean isUnseen = !before.isWorseThan(unseen) && before.isWorseThan(shown);
     AlertState state = state(open, name, isUnseen);
     boolean isHeld = state == AlertState.FIRING && !isFresh && isBrief(evidence);
@@ -234,41 +336,26 @@ final class ComponentAlerts {
   }
 
   /**
-   * Returns the group of a cause, or an empty string. An alert shares it for as long as the cause
-   * has a critical alert or waits for its hold time, and the component is not to blame for any
-   * fault itself. After that, it moves on to the group of a remaining cause.
+   * Returns the group of a cause, or an empty string. An alert shares it for as long as the
+   * component is not to blame for any fault itself. It only moves while its fault is measured.
    */
   private String causeToJoin(Optional<Alert> open, Rating severity) {
-    Optional<String> joined = open.map(alert -> alert.name().cause());
-    // To leave a group in which the cause has never fired would only repeat the notification.
-    if (joined
-        .filter(group -> group.isEmpty() || context.severities().isWaiting(group))
-        .isPresent()) {
-      return joined.orElseThrow();
+    if (open.isPresent()) {
+      String joined = open.get().name().cause();
+      // To leave a group in which the cause has never fired would only repeat the notification.
+      boolean stays =
+          joined.isEmpty()
+              ? !context.groups().isTakenIn(component)
+              : context.severities().isWaiting(joined);
+      if (stays || !isMeasured(severity)) {
+        return joined;
+      }
     }
-    if (joined.isPresent() && !isMeasured(severity)) {
-      return joined.get();
-    }
-    boolean isInGap = open.isPresent() && context.source().cause().isPresent();
-    if (!isInGap && fresh.stream().anyMatch(check -> component.explainedBy(check).isEmpty())) {
-      return "";
-    }
-
-    List<String> causes =
-        open.isPresent() ? component.explainedBy() : context.severities().guessedCauses(component);
-    List<String> groups =
-        Stream.concat(
-                context.after().stream()
-                    .map(Alert::name)
-                    .filter(other -> other.severity() == Rating.CRITICAL && other.cause().isEmpty())
-                    .filter(
-                        other ->
-                            causes.contains(other.component())
-                                || joined.equals(Optional.of(other.fault())))
-                    .map(Alert.Name::fault),
-                component.explainedBy().stream().filter(context.severities()::isWaiting))
-            .toList();
-    return joined.filter(groups::contains).or(() -> groups.stream().findFirst()).orElse("");
+    boolean isInGap =
+        open.filter(Alert::hasJoined).isPresent() && context.source().cause().isPresent();
+    return isInGap || fresh.stream().allMatch(this::isSymptom)
+        ? context.groups().of(component, severity, open).orElse("")
+        : "";
   }
 
   /** Returns whether the samples of this round show a fault that is at least this severe. */
@@ -287,6 +374,8 @@ final class ComponentAlerts {
       return AlertState.ACKNOWLEDGED;
     } else if (context.severities().isRecovering(component, before)) {
       return AlertState.RECOVERING;
+    } else if (context.groups().keeps(open.get().name(), component)) {
+      return AlertState.ATTACHED;
     }
     return before == Rating.CRITICAL && isWithCritical(name)
         ? AlertState.GROUPED
@@ -300,6 +389,9 @@ final class ComponentAlerts {
           && context.acknowledgements().exceeded(id).isEmpty()
           && context.nodes().isChanging(component);
     }
+    if (name.severity() == Rating.WARNING && isReportedByNodes(name)) {
+      return true;
+    }
     // A further node that changes no severity waits for hold times and for maintenance to end.
     return !name.severity().isWorseThan(worst())
         && (isInMaintenance()
@@ -307,12 +399,26 @@ final class ComponentAlerts {
                 .anyMatch(check -> check.measured().rating().isWorseThan(component.own())));
   }
 
+  /** Returns whether a team already has a critical alert for these nodes, which explain all. */
+  private boolean isReportedByNodes(Alert.Name name) {
+    Acknowledgements acknowledgements = context.acknowledgements();
+    return acknowledgements.exceeded(id).isEmpty()
+        && !context.nodes().explaining(component, false).isEmpty()
+        && criticalOfNodes(name)
+            .filter(other -> context.groups().isOfTeam(other, id))
+            .map(other -> acknowledgements.at(other.component()))
+            .anyMatch(at -> at.isEmpty() || at.equals(acknowledgements.at(id)));
+  }
+
   private boolean isWithCritical(Alert.Name name) {
-    return !name.cause().isEmpty()
-        || context.ungrouped().stream()
-            .map(Alert::name)
-            .filter(other -> other.severity() == Rating.CRITICAL && !other.component().equals(id))
-            .anyMatch(other -> !name.nodes().isEmpty() && other.nodes().equals(name.nodes()));
+    return !name.cause().isEmpty() || criticalOfNodes(name).findAny().isPresent();
+  }
+
+  private Stream<Alert.Name> criticalOfNodes(Alert.Name name) {
+    return context.ungrouped().stream()
+        .map(Alert::name)
+        .filter(other -> other.severity() == Rating.CRITICAL && !other.component().equals(id))
+        .filter(other -> !name.nodes().isEmpty() && other.nodes().equals(name.nodes()));
   }
 
   private boolean isInMaintenance() {
@@ -355,6 +461,7 @@ final class ComponentAlerts {
                     one.change() == Event.WORSE
                         || one.name().reopened().equals(acknowledged.toString()))
         && firing.stream()
+            .filter(one -> !one.hasJoined() || firing.stream().allMatch(Finding::hasJoined))
             .reduce((one, other) -> one.after().isWorseThan(other.after()) ? one : other)
             .equals(Optional.of(finding));
   }
@@ -371,8 +478,14 @@ final class ComponentAlerts {
       return Optional.empty();
     }
     Round round = context.round();
+    Instant began = finding.open().orElseThrow().startsAt();
     Instant limit =
-        finding.open().orElseThrow().startsAt().plus(round.status().cluster().together());
+        context
+            .incidents()
+            .returnedAt(id)
+            .filter(began::isBefore)
+            .orElse(began)
+            .plus(round.status().cluster().together());
     return round.state().faults().stream()
         .filter(fault -> fault.component().equals(id) && !fault.isFirstSeen())
         .filter(fault -> finding.evidence().checks().containsKey(fault.check()))
@@ -400,7 +513,7 @@ final class ComponentAlerts {
    * now, and one that moves keeps its start, to arrive before its old group is resolved.
    */
   private Instant start(Finding finding, Event event) {
-    if (event != Event.WORSE && finding.moves() && laterFault(finding).isEmpty()) {
+    if (finding.moves() && laterFault(finding).isEmpty()) {
       return finding.open().orElseThrow().startsAt();
     }
     boolean isAlone = finding.name().fault().equals(id) && !context.severities().isGuessed(id);

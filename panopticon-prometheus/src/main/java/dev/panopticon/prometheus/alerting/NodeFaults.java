@@ -59,12 +59,22 @@ final class NodeFaults {
     return partlyDownSince;
   }
 
-  /** Returns the lost nodes that together explain all faults of a component; often none. */
-  List<String> explaining(ComponentStatus component) {
+  /**
+   * Returns the lost nodes that together explain all faults of a component; often none.
+   *
+   * @param isOfTheirIncident whether any of its faults are taken to be due to the nodes it misses
+   */
+  List<String> explaining(ComponentStatus component, boolean isOfTheirIncident) {
     String id = component.component().id();
     boolean isOnlyAffected = component.troubled().isEmpty();
     List<String> nodes =
-        names(node -> (isOnlyAffected ? node.affected() : node.explains()).contains(id)).stream()
+        names(
+                node ->
+                    (isOnlyAffected
+                            ? node.affected()
+                            : isOfTheirIncident ? node.components() : node.explains())
+                        .contains(id))
+            .stream()
             .filter(node -> !inMaintenance.contains(node))
             .toList();
     return nodes.size() > MAX_NAMED ? List.of() : nodes;

@@ -1,6 +1,7 @@
 package dev.panopticon.prometheus.alerting;
 
 import dev.panopticon.core.cluster.Fault;
+import dev.panopticon.core.incident.Incidents;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.function.Consumer;
 public final class NotificationCount implements Consumer<Round> {
   private final AlertRules rules = new AlertRules(AlertSettings.DEFAULT, new Acknowledgements());
   private final Map<String, Row> rows = new TreeMap<>();
+  private Incidents incidents = Incidents.none();
   private List<Alert> firing = List.of();
   private Optional<Instant> last = Optional.empty();
 
@@ -39,7 +41,9 @@ public final class NotificationCount implements Consumer<Round> {
   @Override
   public void accept(Round round) {
     Instant at = round.status().at();
-    List<Alert> next = rules.next(round, firing, Duration.between(last.orElse(at), at), at);
+    incidents = incidents.next(round.status());
+    List<Alert> next =
+        rules.next(round, incidents, firing, Duration.between(last.orElse(at), at), at);
     Map<String, Alert> byGroup = new HashMap<>();
     for (Alert alert : next) {
       if (firing.stream().noneMatch(old -> covers(old.name(), alert.name()))) {

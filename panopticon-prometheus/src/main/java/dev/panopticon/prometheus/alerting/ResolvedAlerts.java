@@ -4,6 +4,7 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.text.Text;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +48,11 @@ final class ResolvedAlerts {
   private static String summary(String id, ClusterStatus status) {
     if (id.equals(RootCause.SOURCE)) {
       return "It is over: samples arrive again.";
+    }
+    List<String> causes = status.component(id).map(ComponentStatus::explainedBy).orElse(List.of());
+    if (!causes.isEmpty()) {
+      return "This alert has ended, but %s is not healthy yet. That is part of the incident of %s."
+          .formatted(id, Text.and(causes));
     }
     return status
         .component(id)

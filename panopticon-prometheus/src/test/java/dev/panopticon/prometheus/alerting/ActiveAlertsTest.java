@@ -139,16 +139,21 @@ class ActiveAlertsTest {
   }
 
   @Test
-  void take_deeperCauseComesToLight_isNotResolvedWhileNotHealthy() {
+  void take_deeperCauseComesToLight_takesTheAlertIntoItsGroup() {
     take("healthy", "critical");
     take("critical", "critical");
     assertThat(standing())
-        .containsExactly("firing consul critical since 2", "firing application critical since 1");
+        .containsExactly(
+            "firing consul critical since 2",
+            "firing application critical since 1",
+            "resolved application critical since 1 at 2");
 
     take("healthy", "healthy");
     assertThat(standing())
         .containsExactly(
-            "resolved consul critical since 2 at 3", "resolved application critical since 1 at 3");
+            "resolved application critical since 1 at 2",
+            "resolved consul critical since 2 at 3",
+            "resolved application critical since 1 at 3");
   }
 
   @Test

@@ -88,7 +88,7 @@ class AlertLifecycleTest {
           two nodes at once      | n2 n3                                 | db critical n2 n3, web critical n2 n3
           node is half back      | n3; -n3 db@n3; -db@n3                 | db warning n3, web warning n3; db warning n3; none
           node is lost in steps  | db@n3; n3                             | none; db warning n3, web warning n3
-          node is lost slowly    | db@n3; .; n3                          | none; db warning; db warning, web warning n3
+          node is lost slowly    | db@n3; .; n3                          | none; db warning; db warning n3, web warning n3
           outage does not wait   | db@n2 db@n3                           | db critical
           node and a gap         | n3; gap; -gap                         | db warning n3, web warning n3; db warning n3, web warning n3; db warning n3, web warning n3
           node and another fault | n3; leader; -leader                   | db warning n3, web warning n3; db warning n3, db critical, web warning n3; db warning n3, web warning n3

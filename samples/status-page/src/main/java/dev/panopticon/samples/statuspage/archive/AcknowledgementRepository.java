@@ -1,6 +1,7 @@
 package dev.panopticon.samples.statuspage.archive;
 
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.incident.Incidents;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.samples.statuspage.archive.AcknowledgementTable.Entry;
@@ -8,6 +9,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,13 +40,15 @@ public final class AcknowledgementRepository {
 
   /**
    * The acknowledgements that a fault has exceeded, until their components recover. The page may
-   * stop before that fault reaches Alertmanager, and must then report it after the next start.
+   * stop before that fault reaches Alertmanager, and must then report it after the next start. One
+   * that goes on for its other components has its negated id here.
    */
   private final Map<Long, AcknowledgedFaults> exceeded = new LinkedHashMap<>();
 
   /** The ids of those that an earlier run left, and that this run has not passed on yet. */
   private final Set<Long> inherited = new HashSet<>();
 
+  private Incidents incidents = Incidents.none();
   private volatile boolean isLoaded;
 
   AcknowledgementRepository(Database database, ActionRepository actions) {
@@ -144,14 +148,15 @@ public final class AcknowledgementRepository {
   }
 
   /**
-   * Ends the acknowledgements whose time is over, whose faults have recovered, or whose components
-   * have a fault that is worse or new.
+   * Ends the acknowledgements whose time is over, or whose incident is over. A component with a
+   * fault that is worse or new leaves its acknowledgement.
    *
    * @return what was acknowledged before this round. After a start, it includes once each
    *     acknowledgement that was exceeded earlier and still is
    */
   public synchronized List<AcknowledgedFaults> review(Round round, Instant now) {
     ClusterStatus status = round.status();
+    incidents = incidents.next(status);
     List<AcknowledgedFaults> before = new ArrayList<>();
     exceeded
         .values()
@@ -179,13 +184,41 @@ public final class AcknowledgementRepository {
             return entry;
           }
           before.add(faults);
-          if (faults.isExceededBy(status)) {
-            exceeded.put(entry.id(), faults);
-          }
           Entry known = entry.with(faults);
-          return known.covers(status, now) ? known : known.ended(now, "");
+          if (!faults.isExceededBy(status)) {
+            boolean isOver =
+                faults.isOver(status)
+                    && faults.components().stream().noneMatch(incidents::keepsReturning);
+            return isOver || given.isExpired(now) ? known.ended(now, "") : known;
+          }
+          Optional<AcknowledgedFaults> rest =
+              unexceeded(faults, round).filter(any -> !given.isExpired(now));
+          rest.ifPresent(before::add);
+          exceeded.put(rest.isPresent() ? -entry.id() : entry.id(), faults);
+          return rest.map(known::with).orElseGet(() -> known.ended(now, ""));
         });
     return before;
+  }
+
+  /**
+   * Returns the part of an acknowledgement that new faults leave alone. That is neither their
+   * components, nor the symptoms of those.
+   */
+  private static Optional<AcknowledgedFaults> unexceeded(AcknowledgedFaults faults, Round round) {
+    ClusterStatus status = round.status();
+    List<String> exceeded = faults.exceeded(status);
+    List<String> rest =
+        faults.components().stream()
+            .filter(id -> !exceeded.contains(id))
+            .flatMap(id -> status.component(id).stream())
+            .filter(one -> !one.own().isHealthy() || one.isRecovering())
+            .filter(one -> Collections.disjoint(one.explainedBy(), exceeded))
+            .map(one -> one.component().id())
+            .toList();
+    return Optional.of(rest)
+        .filter(ids -> !ids.isEmpty())
+        .map(ids -> AcknowledgedFaults.of(round, ids, faults.at()))
+        .filter(part -> !part.isExceededBy(status) && !part.isOver(status));
   }
 
   /** Notes which acknowledgements have an active silence in Alertmanager. */

@@ -61,7 +61,16 @@ final class AcknowledgementTable {
     }
 
     Entry with(AcknowledgedFaults covered) {
-      return new Entry(given, Optional.of(covered), actor, silencedAt, endedAt, endedBy);
+      Acknowledgement current =
+          new Acknowledgement(
+              id(),
+              covered.components(),
+              given.by(),
+              given.comment(),
+              given.at(),
+              given.until(),
+              given.isSilenced());
+      return new Entry(current, Optional.of(covered), actor, silencedAt, endedAt, endedBy);
     }
 
     Entry silenced(boolean isSilenced, Instant now) {
@@ -74,8 +83,14 @@ final class AcknowledgementTable {
     }
   }
 
-  /** Returns the stored acknowledgements, the oldest first. */
+  /**
+   * Returns the stored acknowledgements, the oldest first, with the components they still cover.
+   */
   List<Entry> read() {
+    return rows().stream().map(entry -> entry.faults().map(entry::with).orElse(entry)).toList();
+  }
+
+  private List<Entry> rows() {
     return database.read(
         "select a.id, coalesce(o.covers, a.component), a.given_by, a.comment, a.at, a.until_at,"
             + " f.faults, coalesce(o.given_by, a.given_by) from acknowledgement a"

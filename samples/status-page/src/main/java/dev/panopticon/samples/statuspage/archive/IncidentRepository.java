@@ -5,8 +5,8 @@ import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
-import dev.panopticon.core.incident.OpenIncident;
-import dev.panopticon.core.incident.OpenIncident.Previous;
+import dev.panopticon.core.incident.Incidents;
+import dev.panopticon.core.incident.TrackedIncident;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.VisibleText;
 import dev.panopticon.core.watch.Round;
@@ -25,15 +25,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The incidents, as {@link OpenIncident} defines them: one for each cause. Thread-safe. */
+/** The incidents, as {@link Incidents} defines them: one for each cause. Thread-safe. */
 public final class IncidentRepository {
   private static final int MAX_INCIDENTS = 200;
   private static final int MAX_VOTERS = 12;
@@ -42,6 +46,12 @@ public final class IncidentRepository {
       DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private final Database database;
+
+  /** The incidents after the last round. Like their rows, they only change in a transaction. */
+  private Incidents tracked = Incidents.none();
+
+  /** The key in the database for the number of each tracked incident. */
+  private final Map<Integer, Long> rows = new HashMap<>();
 
   IncidentRepository(Database database) {
     this.database = database;
@@ -123,33 +133,66 @@ public final class IncidentRepository {
 
   /** Saves a round; part of a transaction. */
   void save(Summary summary, Alerting alerting, Instant at) throws SQLException {
-    List<Incident> ended = new ArrayList<>(open());
-    List<Previous<Incident>> previous =
-        ended.stream().map(one -> new Previous<>(one, one.from(), one.faults())).toList();
-    for (OpenIncident<Incident> now :
-        OpenIncident.next(previous, summary.status(), summary.causes(), at)) {
-      List<Incident> parts = now.continues();
-      ended.removeAll(parts);
-      long number;
-      if (parts.isEmpty()) {
-        number = add(at, Optional.empty(), peak(summary, now));
-        track(number, now.faults(), involved(now));
-      } else {
-        number = parts.get(0).number();
-        update(parts, summary, now);
+    List<Incident> open = open();
+    resumeUnlessTracked(open);
+    tracked = tracked.next(summary.status(), summary.causes(), at);
+    for (TrackedIncident now : tracked.all()) {
+      if (now.to().isEmpty()) {
+        saveOpen(now, summary, alerting);
       }
-      Set<String> alerted = new HashSet<>(now.faults());
-      now.cause().map(Cause::components).ifPresent(alerted::addAll);
-      Instant from = parts.isEmpty() ? at : parts.get(0).from();
-      tell(number, Story.of(summary, involved(now), now.cause()).with(alerting, alerted, from));
+      for (Incident one : open) {
+        if (now.to().isPresent() && Objects.equals(rows.get(now.number()), one.number())) {
+          end(one, alerting, at);
+        }
+      }
     }
-    for (Incident one : ended) {
-      database.update("update incident set to_at = ? where id = ?", at, one.number());
-      // The alert of its last round was sent after that round.
-      Story last = Story.EMPTY.with(alerting, one.faults(), one.from());
-      if (last.alerted().isPresent() && story(one).isPresent()) {
-        tell(one.number(), last);
-      }
+    rows.keySet().retainAll(tracked.all().stream().map(TrackedIncident::number).toList());
+  }
+
+  /** Continues from the database after a start, a replay, or a transaction that has failed. */
+  private void resumeUnlessTracked(List<Incident> open) {
+    Map<Long, Long> known = new HashMap<>();
+    tracked.all().stream()
+        .filter(one -> one.to().isEmpty())
+        .forEach(one -> known.put(rows.get(one.number()), one.from().toEpochMilli()));
+    if (!known.equals(
+        open.stream()
+            .collect(Collectors.toMap(Incident::number, one -> one.from().toEpochMilli())))) {
+      tracked =
+          Incidents.resumed(
+              open.stream().map(one -> new Incidents.Stored(one.from(), one.faults())).toList());
+      rows.clear();
+      open.forEach(one -> rows.put(rows.size(), one.number()));
+    }
+  }
+
+  private void saveOpen(TrackedIncident now, Summary summary, Alerting alerting)
+      throws SQLException {
+    List<Incident> parts =
+        now.numbers().stream()
+            .filter(rows::containsKey)
+            .flatMap(number -> where("id = ?", rows.get(number)).stream())
+            .toList();
+    long number;
+    if (parts.isEmpty()) {
+      number = add(now.from(), Optional.empty(), peak(summary, now));
+      track(number, now.faults(), involved(now));
+    } else {
+      number = parts.get(0).number();
+      update(parts, summary, now);
+    }
+    rows.put(now.number(), number);
+    Set<String> alerted = new HashSet<>(now.faults());
+    now.cause().map(Cause::components).ifPresent(alerted::addAll);
+    tell(number, Story.of(summary, involved(now), now.cause()).with(alerting, alerted, now.from()));
+  }
+
+  private void end(Incident one, Alerting alerting, Instant at) throws SQLException {
+    database.update("update incident set to_at = ? where id = ?", at, one.number());
+    // The alert of its last round was sent after that round.
+    Story last = Story.EMPTY.with(alerting, one.faults(), one.from());
+    if (last.alerted().isPresent() && story(one).isPresent()) {
+      tell(one.number(), last);
     }
   }
 
@@ -192,9 +235,12 @@ public final class IncidentRepository {
   }
 
   /** Continues the first of these incidents. The addresses of the others lead to it from now on. */
-  private void update(List<Incident> parts, Summary summary, OpenIncident<Incident> now)
+  private void update(List<Incident> parts, Summary summary, TrackedIncident now)
       throws SQLException {
     Incident kept = parts.get(0);
+    if (kept.to().isPresent()) {
+      database.update("update incident set to_at = null where id = ?", kept.number());
+    }
     Peak peak = kept.peak();
     Set<String> involved = involved(now);
     parts.forEach(part -> involved.addAll(part.involved()));
@@ -220,12 +266,14 @@ public final class IncidentRepository {
     if (kept.involved().isEmpty()) {
       involved.clear();
     }
-    if (!now.faults().equals(kept.faults()) || !involved.equals(kept.involved())) {
-      track(kept.number(), now.faults(), involved);
+    // Its last faults stay while it only waits for the end of its symptoms.
+    Set<String> faults = now.faults().isEmpty() ? kept.faults() : now.faults();
+    if (!faults.equals(kept.faults()) || !involved.equals(kept.involved())) {
+      track(kept.number(), faults, involved);
     }
   }
 
-  private static Set<String> involved(OpenIncident<Incident> now) {
+  private static Set<String> involved(TrackedIncident now) {
     Set<String> ids = new TreeSet<>(now.faults());
     now.cause().map(Cause::components).ifPresent(ids::addAll);
     now.cause().map(Cause::affected).ifPresent(ids::addAll);
@@ -241,7 +289,7 @@ public final class IncidentRepository {
   }
 
   /** The headline of the page is about the worst cause, so others have their own sentence. */
-  private static Peak peak(Summary summary, OpenIncident<Incident> now) {
+  private static Peak peak(Summary summary, TrackedIncident now) {
     Cause cause = now.cause().orElseThrow();
     boolean isWorst = cause.id().equals(summary.causes().get(0).id());
     return new Peak(

@@ -63,6 +63,23 @@ class IncidentRepositoryTest {
     }
   }
 
+  @Test
+  void outage_thatHasReturnedTwice_staysOneIncident() {
+    try (RecordingArchive page = new RecordingArchive(folder)) {
+      String down = "load: critical";
+      page.take(down, "", down, "", down, "", down);
+      assertThat(page.incidents().get(0).to()).isEmpty();
+      page.take("", down, "", "", "", down);
+
+      assertThat(describe(page.incidents()))
+          .containsExactly(
+              "20260101-120210 [load] critical 130-",
+              "20260101-120050 [load] critical 50-100",
+              "20260101-120030 [load] critical 30-40",
+              "20260101-120010 [load] critical 10-20");
+    }
+  }
+
   /** It stored one incident that ended, and one with both faults that is open and acknowledged. */
   @Test
   void database_ofC7ba3f29_keepsItsIncidents_andContinuesTheOpenOne() throws IOException {

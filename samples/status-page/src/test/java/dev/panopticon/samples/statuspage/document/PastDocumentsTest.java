@@ -173,7 +173,10 @@ class PastDocumentsTest {
   @ParameterizedTest
   @CsvSource({"011, 201", "021, 100"})
   void incidents_beyondOnePage_areAllListedOnce(String faults, int times) {
-    play(((faults + " 111 ").repeat(times) + (times == 100 ? "011" : "")).strip());
+    // A fault that returns within minutes would continue its incident.
+    play(
+        ((faults + " 111 ").repeat(times) + (times == 100 ? "011" : "")).strip(),
+        Duration.ofMinutes(6));
 
     List<String> ids = new ArrayList<>();
     List<Boolean> more = new ArrayList<>();

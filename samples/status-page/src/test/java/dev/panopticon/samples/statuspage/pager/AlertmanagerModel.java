@@ -30,6 +30,7 @@ final class AlertmanagerModel {
   private final Map<Map<String, String>, Alert> alerts = new LinkedHashMap<>();
 
   private final Map<Group, Instant> nextFlush = new LinkedHashMap<>();
+  private final Set<Group> unflushed = new HashSet<>();
   private final Map<Group, Notification> lastSent = new HashMap<>();
   private final Map<String, Silence> silences = new LinkedHashMap<>();
   private int createdSilences;
@@ -81,10 +82,15 @@ final class AlertmanagerModel {
       // An update can resolve an alert, but cannot make a firing one expire earlier.
       boolean keepsEnd = old != null && end.isAfter(clock.instant()) && old.end().isAfter(end);
       alerts.put(labels, new Alert(alert, keepsEnd ? old.end() : end));
-      // A new group does not wait if its alert is as old as group_wait.
+      // A new group stops waiting for an alert that is as old as group_wait.
       boolean isOld = !time(alert, "startsAt").plus(groupInterval).isAfter(clock.instant());
-      nextFlush.putIfAbsent(
-          routing.group(labels), clock.instant().plus(isOld ? Duration.ZERO : groupInterval));
+      Group group = routing.group(labels);
+      if (nextFlush.putIfAbsent(group, clock.instant().plus(groupInterval)) == null) {
+        unflushed.add(group);
+      }
+      if (isOld && unflushed.contains(group)) {
+        nextFlush.put(group, clock.instant());
+      }
     }
     return new Response(200, "");
   }
@@ -192,6 +198,7 @@ final class AlertmanagerModel {
     Set<Map<String, String>> firing = new HashSet<>();
     Set<Map<String, String>> resolved = new HashSet<>();
     nextFlush.remove(group);
+    unflushed.remove(group);
     for (Map<String, String> alert : List.copyOf(alerts.keySet())) {
       if (routing.group(alert).equals(group)) {
         if (!isMuted(alert)) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /**
  * What really happens in one part of a story. Times are in seconds from the start of the story.
@@ -22,7 +23,19 @@ record Outage(Kind kind, int start, int end, int gapStart, int gapEnd, int next)
     DEAD_INSTANCE("web", "warning"),
     FAILED_REQUESTS("web", "critical"),
     FLAKY_STORE("redis", "critical"),
-    FLAKY_PROBE("blackbox", "critical");
+    FLAKY_PROBE("blackbox", "critical"),
+
+    /** A fifth of the requests fail. After twelve minutes most do. */
+    WORSENING_REQUESTS("web", "critical"),
+
+    /** The store is dead, and after twelve minutes the service dies too, for four. */
+    SECOND_FAULT("redis", "critical"),
+
+    /** The store is stopped in a maintenance, so that requests and the probe fail. */
+    PLANNED_STOP("redis", "critical"),
+
+    /** The store is down for one minute in three. */
+    RETURNING_STORE("redis", "critical");
 
     final String component;
     final String severity;
@@ -30,6 +43,11 @@ record Outage(Kind kind, int start, int end, int gapStart, int gapEnd, int next)
     Kind(String component, String severity) {
       this.component = component;
       this.severity = severity;
+    }
+
+    /** Returns whether it is for an {@link IncidentStory}, and not for a random {@link Story}. */
+    boolean isScripted() {
+      return compareTo(WORSENING_REQUESTS) >= 0;
     }
 
     /** Such a fault spares every fourth scrape. */
@@ -42,13 +60,17 @@ record Outage(Kind kind, int start, int end, int gapStart, int gapEnd, int next)
     }
   }
 
-  /** Draws two outages of each kind, one of them with a gap. One outage lasts six hours. */
+  /**
+   * Draws two outages of each kind, one of them with a gap. One outage lasts six hours. The
+   * scripted ones follow.
+   */
   static List<Outage> draw(Random random) {
     List<Outage> outages = new ArrayList<>();
-    int longest = random.nextInt(2 * Kind.values().length);
+    List<Kind> drawn = Stream.of(Kind.values()).filter(kind -> !kind.isScripted()).toList();
+    int longest = random.nextInt(2 * drawn.size());
     int start = 5 * MINUTE;
     for (boolean hasGap : List.of(false, true)) {
-      List<Kind> kinds = new ArrayList<>(List.of(Kind.values()));
+      List<Kind> kinds = new ArrayList<>(drawn);
       Collections.shuffle(kinds, random);
       for (Kind kind : kinds) {
         int end =
@@ -61,6 +83,11 @@ record Outage(Kind kind, int start, int end, int gapStart, int gapEnd, int next)
         start = next;
       }
     }
+    for (Kind kind : Stream.of(Kind.values()).filter(Kind::isScripted).toList()) {
+      int end = start + MINUTE * (kind == Kind.PLANNED_STOP ? 7 : 22);
+      outages.add(new Outage(kind, start, end, start, start, end + 8 * MINUTE));
+      start = end + 8 * MINUTE;
+    }
     return outages;
   }
 
@@ -72,7 +99,19 @@ record Outage(Kind kind, int start, int end, int gapStart, int gapEnd, int next)
     return second >= start && second < end;
   }
 
+  /** Returns whether it has lasted so long that it has become worse. */
+  boolean isLateAt(int second) {
+    return lastsAt(second) && second >= start + 12 * MINUTE;
+  }
+
+  boolean hasSecondFaultAt(int second) {
+    return kind == Kind.SECOND_FAULT && isLateAt(second) && second < start + 16 * MINUTE;
+  }
+
   boolean failsAt(int second) {
+    if (kind == Kind.RETURNING_STORE) {
+      return lastsAt(second) && (second - start) / MINUTE % 3 == 0;
+    }
     return lastsAt(second) && !(kind.isFlaky() && (second - start) / SCRAPE_SECONDS % 4 == 3);
   }
 

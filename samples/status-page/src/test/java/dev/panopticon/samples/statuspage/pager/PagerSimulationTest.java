@@ -90,6 +90,13 @@ class PagerSimulationTest {
           a hold time runs out in a gap              | disk low, wait, prometheus down, wait, acknowledge db
           removed after its recovery                | fail cache node2, settle, acknowledge cache, repair cache node2, wait, rules cut-off
           removed before its alert is taken over    | disk low, wait, page down, disk ok, page up, alertmanager unreachable, wait, rules cut-off
+          a symptom of a lost node with warnings    | fail db node1, settle, acknowledge web, lose node3
+          the same, behind a slow query             | lose node3, fail cache node2, wait, timeout cache
+          a warning outlasts its own incident       | lose node3, release bad, settle, release good, settle, disk full
+          a warning begins with a lost node         | lose node3, disk low, settle, return node3
+          a warning follows a lost node             | lose node2, settle, acknowledge db, disk low, settle, return node2
+          a symptom follows an outage of its own    | fail web node3, lose node1, settle, repair cache node1, lose node3, wait, repair host node3
+          a lost node follows a fault of its own    | disk low, settle, disk full, lose node3, wait, fail host node2, disk low
           """)
   void rareSequence_keepsTheRule(String name, String events) {
     List<Routing> routings =

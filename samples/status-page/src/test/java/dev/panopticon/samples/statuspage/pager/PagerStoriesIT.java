@@ -44,6 +44,10 @@ class PagerStoriesIT {
       }
     }
 
+    site.outages.stream()
+        .filter(outage -> outage.kind().isScripted())
+        .forEach(outage -> mistakes.addAll(new IncidentStory(site, outage).play()));
+
     assertThat(mistakes).withFailMessage(() -> String.join("\n", mistakes)).isEmpty();
   }
 }

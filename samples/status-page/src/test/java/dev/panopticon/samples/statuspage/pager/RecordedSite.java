@@ -45,8 +45,8 @@ final class RecordedSite {
     Instant end = Instant.now().truncatedTo(ChronoUnit.DAYS);
     Instant start = end.minusSeconds(length);
     samples = new RemoteWrite(end);
-    addService("web", "web1", at -> false);
-    addService("web", "web2", at -> fails(Outage.Kind.DEAD_INSTANCE, at));
+    addService("web", "web1", this::hasSecondFault);
+    addService("web", "web2", at -> fails(Outage.Kind.DEAD_INSTANCE, at) || hasSecondFault(at));
     addService("mail", "mail1", at -> fails(Outage.Kind.DEAD_SERVICE, at));
     addRedis();
     addProbe();
@@ -70,15 +70,39 @@ final class RecordedSite {
     return at >= 0 && outages.stream().anyMatch(one -> one.kind() == kind && one.failsAt(at));
   }
 
+  private boolean hasSecondFault(int at) {
+    return outages.stream().anyMatch(one -> one.hasSecondFaultAt(at));
+  }
+
+  private boolean hasWorsened(int at) {
+    return outages.stream()
+        .anyMatch(one -> one.kind() == Outage.Kind.WORSENING_REQUESTS && one.isLateAt(at));
+  }
+
+  private boolean isStoreDown(int at) {
+    return Stream.of(
+            Outage.Kind.DEAD_STORE,
+            Outage.Kind.SECOND_FAULT,
+            Outage.Kind.PLANNED_STOP,
+            Outage.Kind.RETURNING_STORE)
+        .anyMatch(kind -> fails(kind, at));
+  }
+
+  private double failedShareOfWeb(int at) {
+    if (isStoreDown(at) || fails(Outage.Kind.FAILED_REQUESTS, at) || hasWorsened(at)) {
+      return 0.9;
+    }
+    return fails(Outage.Kind.WORSENING_REQUESTS, at) ? 0.2 : 0;
+  }
+
+  private boolean probeFails(int at) {
+    return fails(Outage.Kind.FLAKY_PROBE, at) || fails(Outage.Kind.PLANNED_STOP, at);
+  }
+
   private void addService(String job, String host, IntPredicate isDead) {
     String target = "job=%s team=payments instance=%s:8000".formatted(job, host);
     add("up", target, at -> isDead.test(at) ? 0 : 1);
-    IntToDoubleFunction failing =
-        at ->
-            job.equals("web")
-                    && (fails(Outage.Kind.DEAD_STORE, at) || fails(Outage.Kind.FAILED_REQUESTS, at))
-                ? 0.9
-                : 0;
+    IntToDoubleFunction failing = at -> job.equals("web") ? failedShareOfWeb(at) : 0;
     Map.of("/busy", 8.0, "/rare", 0.1)
         .forEach(
             (route, rate) -> {
@@ -103,8 +127,7 @@ final class RecordedSite {
 
   private void addRedis() {
     String target = "job=redis team=payments instance=cache1:9121";
-    IntPredicate isDead =
-        at -> fails(Outage.Kind.DEAD_STORE, at) || fails(Outage.Kind.FLAKY_STORE, at);
+    IntPredicate isDead = at -> isStoreDown(at) || fails(Outage.Kind.FLAKY_STORE, at);
     add("up", target, at -> 1);
     add("redis_up", target, at -> isDead.test(at) ? 0 : 1);
     add(
@@ -131,7 +154,7 @@ final class RecordedSite {
     String target = "job=blackbox team=payments instance=https://www.shop.example";
     add("up", target, at -> 1);
     add("probe_duration_seconds", target, at -> 0.1);
-    add("probe_success", target, at -> fails(Outage.Kind.FLAKY_PROBE, at) ? 0 : 1);
+    add("probe_success", target, at -> probeFails(at) ? 0 : 1);
   }
 
   /** Adds a series that has no samples while Prometheus is stopped. */

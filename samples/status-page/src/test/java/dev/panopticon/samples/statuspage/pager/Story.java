@@ -65,7 +65,7 @@ final class Story {
   List<String> play() {
     List<String> mistakes = new ArrayList<>();
     int second = 0;
-    for (Outage outage : site.outages) {
+    for (Outage outage : site.outages.stream().filter(one -> !one.kind().isScripted()).toList()) {
       replicas.forEach(replica -> replica.plan = draw(outage));
       for (; second < outage.next(); second += Outage.SCRAPE_SECONDS) {
         step(outage, second);

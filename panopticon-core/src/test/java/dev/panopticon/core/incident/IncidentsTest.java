@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A round is written as four signs, two minutes apart: {@code up} of the third instance of host, db
  * and cache, and the disk of a backup server. 0 is a fault, and x a failed query.
  */
-class OpenIncidentTest {
+class IncidentsTest {
   private static final Duration STEP = Duration.ofMinutes(2);
   private static final List<String> JOBS = List.of("host", "db", "cache");
   private static final Query DISK = Query.of("disk");
