@@ -43,7 +43,9 @@ record Episodes(Instant latest, int returns, Duration longestPause) {
    */
   Duration patience(Instant end, Duration holdTime) {
     Duration hold = Collections.min(List.of(holdTime, MAX_HOLD_TIME));
-    boolean isBrief = !end.isAfter(latest.plus(hold.multipliedBy(HOLD_TIMES_OF_A_BRIEF_FAULT)));
+    boolean isBrief =
+        Duration.between(latest, end).compareTo(hold.multipliedBy(HOLD_TIMES_OF_A_BRIEF_FAULT))
+            <= 0;
     Duration least = isBrief || returns > 0 ? hold.plus(hold.dividedBy(2)) : Duration.ZERO;
     Duration learned = keepsReturning() ? longestPause.multipliedBy(2) : Duration.ZERO;
     return Collections.min(List.of(Collections.max(List.of(least, learned)), MAX_PAUSE));

@@ -8,6 +8,7 @@ import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.incident.IncidentState.Action;
 import dev.panopticon.core.incident.IncidentState.Event;
 import dev.panopticon.core.rating.Rating;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -68,7 +69,7 @@ public final class Incidents {
     next.all.removeIf(
         one ->
             one.state() == IncidentState.CLOSED
-                && at.isAfter(one.to().orElseThrow().plus(Episodes.MAX_PAUSE)));
+                && Duration.between(one.to().orElseThrow(), at).compareTo(Episodes.MAX_PAUSE) > 0);
     if (!status.rating().isHealthy()) {
       next.follow(causes, status, at);
     }

@@ -118,7 +118,7 @@ public final class TrackedIncident {
     } else if (unrepairedAt.isBefore(at) && hasUnseenSymptom(status, at)) {
       state = IncidentState.UNPROVEN;
     } else {
-      state = at.isBefore(from.plus(SETTLING)) ? IncidentState.NEW : IncidentState.ESTABLISHED;
+      state = isWithin(SETTLING, from, at) ? IncidentState.NEW : IncidentState.ESTABLISHED;
     }
   }
 
@@ -128,7 +128,7 @@ public final class TrackedIncident {
     if (state == IncidentState.CLOSED || worst != Rating.CRITICAL || at.isBefore(end)) {
       return false;
     }
-    return at.isBefore(end.plus(episodes.patience(end, holdTime)))
+    return isWithin(episodes.patience(end, holdTime), end, at)
         || (state == IncidentState.PAUSED
             && checks(status, blamed)
                 .anyMatch(check -> check.measured().freshFault() == Rating.CRITICAL));
@@ -139,7 +139,7 @@ public final class TrackedIncident {
         .flatMap(symptom -> symptom.in(status))
         .filter(check -> check.rating() == Rating.UNKNOWN || !Signs.isOwn(check.measured()))
         .map(check -> Signs.shortestRange(check.check()).isZero() ? Duration.ZERO : REFILLING)
-        .anyMatch(range -> at.isBefore(unrepairedAt.plus(range).plus(MAX_UNSEEN)));
+        .anyMatch(range -> isWithin(range.plus(MAX_UNSEEN), unrepairedAt, at));
   }
 
   /** Takes a cause of this round. Only the first one, which is the worst, describes it. */
@@ -210,6 +210,10 @@ public final class TrackedIncident {
   void release(String component) {
     faults.remove(component);
     takenIn.remove(component);
+  }
+
+  private static boolean isWithin(Duration limit, Instant start, Instant at) {
+    return Duration.between(start, at).compareTo(limit) < 0;
   }
 
   private static Stream<CheckStatus> checks(ClusterStatus status, Collection<String> components) {

@@ -7,7 +7,6 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +24,7 @@ final class IncidentGroups {
   private final Collection<Alert> after;
 
   /** The causes whose alerts maintenance keeps back. */
-  private final Set<String> planned = new HashSet<>();
+  private final Set<String> planned;
 
   /**
    * Reads a round.
@@ -43,7 +42,7 @@ final class IncidentGroups {
     this.severities = severities;
     this.acknowledgements = acknowledgements;
     this.after = after;
-    planned.addAll(planned(round));
+    this.planned = Set.copyOf(planned(round));
   }
 
   /** Returns the ids of the root causes that maintenance mutes. */

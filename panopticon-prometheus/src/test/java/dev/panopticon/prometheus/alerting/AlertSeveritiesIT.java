@@ -91,7 +91,7 @@ class AlertSeveritiesIT {
           new disk elsewhere     | disk=1 memcached@3=1 +1                  | host warning, memcached warning
           new disk on its node   | disk@3=1 memcached@3=1 +1                | host warning
           old fault, new outage  | heap=1 +30; db=2 +1; db=0 +1             | app warning; db critical, app warning; app warning
-          former root cause      | heap=1 +1; db=2 +1; db=0 heap=0 +1       | app warning; db critical, app warning; none
+          former root cause      | heap=1 +1; db=2 +1; db=0 heap=0 +1       | app warning; db critical, app warning with db; none
           guess                  | redis=2 errors=2 +3                      | redis critical, app critical with redis
           silent exporter        | db=2 errors=2 +1; search=2 +1             | db critical; db critical, search critical
           guess is less severe   | redis=1 errors=2 +3                      | redis warning, app critical
@@ -100,18 +100,18 @@ class AlertSeveritiesIT {
           aftermath and restart  | db=2 errors=2 +3; db=0 restart +1        | db critical; db critical
           aftermath is too long  | db=2 errors=2 +3; db=0 +5                | db critical; app critical
           cause never in effect  | queue=2 errors=2 +1; queue=0 +1          | none; app critical with queue
-          guess in maintenance   | mute:redis redis=2 errors=2 +3; redis=0 +1 | app critical; app critical
-          cause in maintenance   | mute:queue queue=2 errors=2 +5           | app critical
+          guess in maintenance   | mute:redis redis=2 errors=2 +3; redis=0 +1 | app critical with redis; app critical with redis
+          cause in maintenance   | mute:queue queue=2 errors=2 +5           | app critical with queue
           acknowledged before    | redis=2 +1 ack:redis; errors=2 +3        | redis critical; redis critical, app critical with redis
           certain, acknowledged before | db=2 +1 ack:db; errors=2 +3       | db critical; db critical, app critical
           certain, acknowledged after | db=2 errors=2 +3; ack:db +1        | db critical; db critical
           guess of a warning     | redis=2 errors=1 +3                      | redis critical
           guess and restart      | redis=2 errors=2 +3; restart +1          | redis critical, app critical with redis; redis critical, app critical with redis
           guess was wrong        | redis=2 errors=2 +3; redis=0 +5          | redis critical, app critical with redis; app critical
-          guess and own fault    | redis=2 errors=2 +3; heap=1 +1           | redis critical, app critical with redis; redis critical, app critical
+          guess and own fault    | redis=2 errors=2 +3; heap=1 +1           | redis critical, app critical with redis; redis critical, app critical with redis, app warning
           acknowledged after     | redis=2 errors=2 +3; ack:redis +1        | redis critical, app critical with redis; redis critical, app critical with redis
-          cause of another check | queue=2 heap=1 +30; mute:redis redis=2 errors=2 +3 | queue critical, app warning; queue critical, app critical
-          unrelated loud cause   | queue=2 +30; mute:redis redis=2 errors=2 +3 | queue critical; queue critical, app critical
+          cause of another check | queue=2 heap=1 +30; mute:redis redis=2 errors=2 +3 | queue critical, app warning with queue; queue critical, app critical with queue
+          unrelated loud cause   | queue=2 +30; mute:redis redis=2 errors=2 +3 | queue critical; queue critical, app critical with redis
           """)
   void alerts_afterEachStep(String name, String steps, String expected) {
     round();
