@@ -58,7 +58,8 @@ checks:
     runbook: >-
       First: read the log of the instance before its last start, and look for a lack of memory. Notifications are
       late, duplicated or lost.
-    query: resets((-process_start_time_seconds{job="${alertmanager_job}"})[10m:10s])
+    # Only a restart makes this fall. A start time that creeps with the clock rises too slowly.
+    query: resets((time() / 3 - process_start_time_seconds{job="${alertmanager_job}"})[10m:10s])
     healthy: value <= 4   # the vendor's mixin: five within 10 minutes, critical for half of the instances
     combine: { healthy: all, warning: any }
     for: 5m               # as in the vendor's mixin

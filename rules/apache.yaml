@@ -62,5 +62,6 @@ checks:
     valid: busy + idle + unstarted > 0
     healthy: value <= apache_workers
     warning: value < 1
+    silent: unknown       # apache_up is also 1 if the status page is forbidden
     combine: *one
     for: 2m               # ours: a short peak is normal

@@ -86,17 +86,20 @@ checks:
     runbook: >-
       First: `openssl s_client -connect example.org:443 -servername example.org </dev/null | openssl x509 -noout -dates`,
       then look at what should have renewed the certificate.
-    # The chain that a client accepts. An expired certificate has no series: `reachable` rates it.
+    # The chain that a client accepts, or else the earliest certificate. One that is refused has no series.
     queries:
       success: probe_success{job="${probe_job}"}
       end:
         - probe_ssl_last_chain_expiry_timestamp_seconds{job="${probe_job}"}
         - probe_ssl_earliest_cert_expiry{job="${probe_job}"}    # gRPC probes have only this one
+      earliest: probe_ssl_earliest_cert_expiry{job="${probe_job}"}
     join-on: [instance]
     absent: -1            # no TLS
-    value: (end - now) / 86400
-    # Before 1970 means that the module does not verify certificates. 0 is a gRPC probe without TLS.
-    healthy: end <= 0 || value >= probe_certificate_healthy
+    # With insecure_skip_verify, the chain ends in the year 1, and this takes `earliest` instead.
+    value: (max(end, min(earliest, 0 - end)) - now) / 86400
+    idle: success == 0 && end == -1    # a failed probe has seen no certificate
+    # 0 is a gRPC probe without TLS.
+    healthy: max(end, earliest) <= 0 || value >= probe_certificate_healthy
     warning: value >= probe_certificate_warning
     combine: worst
     silent: unknown

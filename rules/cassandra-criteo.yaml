@@ -29,7 +29,11 @@ roles:
   host: { description: the machines of the nodes, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: store, id: cassandra }
+init:
+  kind: store
+  id: cassandra
+  membership: >-
+    label_replace(last_over_time(cassandra_stats{name="org:apache:cassandra:net:failuredetector:downendpointcount",cluster!=""}[1d]), "member_of", "$1", "cluster", "(.+)")
 needs:
   exporter: cassandra_exporter (Criteo) with its shipped configuration
   versions: 2.3

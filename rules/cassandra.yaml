@@ -33,7 +33,10 @@ roles:
   host: { description: the machines of the nodes, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: store }
+init:
+  kind: store
+  membership: >-
+    label_replace(last_over_time(cassandra_endpoint_active{endpoint!=""}[1d]), "member_of", "$1", "endpoint", "(.+)")
 needs:
   exporter: cassandra-exporter (Instaclustr)
   versions: 0.9.7 to 0.9.14, with Cassandra up to 4.1

@@ -33,7 +33,10 @@ roles:
   host: { description: the machines of the monitors and OSDs, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: platform }
+init:
+  kind: platform
+  membership: >-
+    label_replace(last_over_time(ceph_mon_metadata{public_addr!=""}[1d]), "member_of", "$1", "public_addr", "(.+)")
 needs:
   exporter: the prometheus module of the Ceph manager
   versions: Pacific (16.2.7) to Tentacle (20.2)   # older modules do not expose which alarms are raised

@@ -24,7 +24,11 @@ roles:
   host: { description: the machines of the servers, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: platform }
+init:
+  kind: platform
+  membership: >-          # only a leader reports its tolerance
+    2 * (max_over_time(consul_autopilot_failure_tolerance[1d]) > 0) + 1
+    or min_over_time(consul_server_isLeader[1d])
 needs:
   exporter: telemetry of the Consul agent with disable_hostname and prometheus_retention_time
   versions: 1.13 to 1.17

@@ -60,7 +60,10 @@ checks:
 for: 1m                   # ours: an election and the restart of a server take less, and all checks feel them
 # The state of each member needs version 0.6, and what only the leader knows comes from the servers'
 # own metrics: see consul-servers.yaml. Missing metrics would make this component unknown.
-init: { kind: platform }
+init:
+  kind: platform
+  membership: >-
+    label_replace(last_over_time(consul_health_node_status{check="serfHealth",node!=""}[1d]), "member_of", "$1", "node", "(.+)")
 needs:
   exporter: consul_exporter
   versions: 0.3.0 or newer

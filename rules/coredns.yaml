@@ -35,9 +35,6 @@ init:
   kind: platform
   scales: true
   used-by-pods: true
-  when: absent(last_over_time(coredns_plugin_enabled{name="kubernetes"}[1d]))
-  disable: plugin
-  reason: it does not serve Kubernetes; set coredns_plugin and delete this line
   left-out: >-            # its pods are available, but have never answered: the kube-dns of GKE lacks this port
     max by (job) (max_over_time(up{job=~"coredns|kube-dns"}[1d])) == 0
     and on () kube_deployment_status_replicas_available{deployment=~"coredns|kube-dns"} > 0

@@ -62,7 +62,12 @@ roles:
   host: { description: the machines of the nodes, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: store }
+init:
+  kind: store
+  membership: >-          # single servers often keep the default name
+    label_replace(last_over_time(elasticsearch_cluster_health_number_of_nodes{cluster!=""}[1d]), "member_of", "$1", "cluster", "(.+)")
+    and on (job, instance) max_over_time(elasticsearch_cluster_health_number_of_nodes[1d]) > 1
+    or max_over_time(elasticsearch_cluster_health_number_of_nodes[1d])
 needs:
   exporter: elasticsearch_exporter, with --es.all if one exporter serves all nodes
   versions: 1.1 to 1.11; frozen nodes need 1.9 or "frozen" in their name, and disks of Elasticsearch before 8.5 need 1.4

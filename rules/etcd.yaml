@@ -33,7 +33,12 @@ roles:
   host: { description: the machines of the members, optional: true }
 depends-on:
   host: warn
-init: { kind: platform }
+init:
+  kind: platform
+  membership: >-          # the ids of both ends of each connection
+    label_replace(last_over_time(etcd_network_active_peers{Local!=""}[1d]), "member_of", "$1", "Local", "(.+)")
+    or label_replace(last_over_time(etcd_network_active_peers{Remote!=""}[1d]), "member_of", "$1", "Remote", "(.+)")
+    or min_over_time(etcd_server_is_leader[1d]) unless on (job, instance) last_over_time(etcd_network_active_peers[1d])
 needs:
   exporter: etcd's own /metrics
   versions: 3.4 to 3.7

@@ -43,6 +43,10 @@ depends-on:
 init:
   kind: store
   clients: hikaricp_connections_max or jdbc_connections_max or r2dbc_pool_max_allocated_connections
+  membership: >-
+    label_replace(last_over_time(mysql_galera_status_info{wsrep_cluster_state_uuid!=""}[1d]), "member_of", "$1", "wsrep_cluster_state_uuid", "(.+)")
+    and on (job, instance) max_over_time(mysql_global_status_wsrep_cluster_size[1d]) > 1
+    or max_over_time(mysql_global_status_wsrep_cluster_size[1d]) > 0
 needs:
   exporter: mysqld_exporter with the collectors global_status and global_variables
   versions: 0.13 to 0.20, with Galera 3 and 4

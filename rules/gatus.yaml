@@ -10,7 +10,7 @@ runbook: >-
 parameters:
   gatus_hold:
     default: 2m           # ours: by default, Gatus keeps each result for a minute
-    description: how long an endpoint must fail; twice its interval
+    description: how long an endpoint must fail; longer than its interval, which `panopticon init` measures
   gatus_certificate_healthy: { type: number, default: 21, min: 0, description: days that a certificate must remain valid to be healthy }
   gatus_certificate_warning: { type: number, default: 3, min: 0, description: days below which a certificate is critical }
   gatus_job:

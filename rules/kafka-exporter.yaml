@@ -40,7 +40,11 @@ roles:
 depends-on:
   host: warn
   coordinator: hard
-init: { kind: store, id: kafka }
+init:
+  kind: store
+  id: kafka
+  membership: >-
+    label_replace(last_over_time(kafka_broker_info{address!=""}[1d]), "member_of", "$1", "address", "(.+)")
 needs:
   exporter: kafka_exporter
   versions: 1.3 to 1.9

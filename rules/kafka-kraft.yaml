@@ -27,6 +27,9 @@ init:
   kind: platform
   clusters-by: [namespace, strimzi_io_cluster]
   roles-by: [strimzi_io_broker_role, strimzi_io_controller_role, container]
+  membership: >-          # each cluster has one leader
+    count by (job, instance) (kafka_server_raftmetrics_current_state{current_state="leader"})
+    or 0 * last_over_time(kafka_server_raftmetrics_current_leader[1d])
 needs:
   exporter: jmx_exporter with Strimzi's rules
   versions: Kafka 3.3 to 4.3

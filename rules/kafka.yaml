@@ -40,6 +40,9 @@ init:
   kind: store
   clusters-by: [namespace, strimzi_io_cluster]
   roles-by: [strimzi_io_broker_role, strimzi_io_controller_role, container]
+  membership: >-          # each cluster has one active controller
+    kafka_controller_kafkacontroller_activecontrollercount
+    or 0 * last_over_time(kafka_server_replicamanager_underreplicatedpartitions[1d])
 needs:
   exporter: jmx_exporter with Strimzi's rules
   versions: Kafka 2.4 to 4.3

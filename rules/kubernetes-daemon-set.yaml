@@ -20,7 +20,7 @@ checks:
     fault: have pods that are not scraped
     unit: pods
     query: >-
-      sum(min_over_time(kube_daemonset_status_number_ready{daemonset=~"${daemon_sets}"}[5m]))
+      sum(max by (namespace, daemonset) (min_over_time(kube_daemonset_status_number_ready{daemonset=~"${daemon_sets}"}[5m])))
       - on () group_right () count by (job) (up{job="${daemon_set_job}"})
     by: job
     voters: 0

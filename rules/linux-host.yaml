@@ -305,6 +305,26 @@ checks:
     combine: worst
     for: 15m              # as in the exporter's mixin
     hover: 6h
+  bonds:
+    title: Links of network bonds
+    fault: have a network bond that has lost a link
+    unit: links
+    runbook: >-
+      First: `grep -A1 'Slave Interface' /proc/net/bonding/*` shows which link is down. Check its cable and its port on the
+      switch. Losing the last link cuts the machine off.
+    queries:
+      boot:   # every machine has it, with or without a bond
+        - node_boot_time_seconds{job="${host_job}"}
+        - node_boot_time{job="${host_job}"}
+      links: node_bonding_slaves{job="${host_job}"}
+      active: node_bonding_active{job="${host_job}"}
+    join-on: [instance]
+    fold: sum
+    absent: 0
+    healthy: active >= links
+    else: warning
+    combine: worst
+    for: 5m               # as in the exporter's mixin
   raid:
     title: Software RAID disks
     fault: have a degraded RAID

@@ -90,11 +90,13 @@ checks:
     queries:
       itself: up{job=~"${loki_job}"}          # there may be no compactor
       last: loki_boltdb_shipper_compact_tables_operation_last_successful_run_timestamp_seconds{job=~"${loki_job}"}
+      started: process_start_time_seconds{job=~"${loki_job}"}
     by: whole-cluster
     fold: max             # 0 on those that are not the compactor
     absent: 4e9           # no compactor: nothing is overdue
     value: now - last
     silent: unknown       # up reports why
-    healthy: value < 10800                    # as in Loki's mixin
+    # As in Loki's mixin. Before the first compaction, the time counts from the start.
+    healthy: value < 10800 || last == 0 && started <= now && now - started < 10800
     else: warning         # ours: Loki still takes and finds lines
     for: 1h               # as in the mixin; the first compaction takes a while

@@ -31,7 +31,10 @@ roles:
   host: { description: the machines of the nodes, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: store }
+init:
+  kind: store
+  membership: >-
+    max_over_time(minio_cluster_nodes_online_total[1d])
 needs:
   exporter: MinIO itself
   versions: 2024-01-28 to 2025-10; since 2024-05-10, only minio-trends.yaml sees a lost key server
@@ -68,7 +71,7 @@ checks:
     voters: any
     join-on: [pool, set]
     value: online - needed
-    healthy: value >= minio_spare
+    healthy: value >= minio_spare || online == 1 && needed == 1    # a set of one drive cannot have a spare one
     warning: value >= 0
     combine: *any
     for: 5m               # as in `up`; `health` reports sooner that a set is lost

@@ -38,7 +38,12 @@ roles:
   host: { description: the machines of the members, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: store, id: mongodb }
+init:
+  kind: store
+  id: mongodb
+  membership: >-          # the name of a set is often rs0
+    label_replace(last_over_time(mongodb_replset_member_health{name!=""}[1d]), "member_of", "$1", "name", "(.+)")
+    or count by (job, instance) (last_over_time(mongodb_replset_member_health{state="PRIMARY"}[1d]))
 needs:
   exporter: mongodb_exporter (dcu) with -mongodb.collect.replset
   versions: 1.0.0, and Debian's build of May 2018

@@ -34,7 +34,11 @@ roles:
   host: { description: the machines of the members, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: store }
+init:
+  kind: store
+  membership: >-          # the name of a set is often rs0
+    label_replace(last_over_time(mongodb_rs_members_state{member_idx!=""}[1d]), "member_of", "$1", "member_idx", "(.+)")
+    or count by (job, instance) (last_over_time(mongodb_rs_members_state{member_state="PRIMARY"}[1d]))
 needs:
   exporter: mongodb_exporter (Percona) with --collect-all, or --collector.replicasetstatus and --collector.diagnosticdata
   versions: 0.40 to 0.53; 0.41 or newer with arbiters, 0.43 or newer with MongoDB 8.0

@@ -4,8 +4,7 @@
 # MONITOR.
 # Limits: A primary without its exporter is critical, because nothing else shows that it takes writes. A read-only
 # primary with writable replicas is only a warning, except on MariaDB or with --collect.slave_hosts. A replica that is
-# down for maintenance remains a warning of one-primary. `panopticon init` finds the job by its replicas, so include
-# this file by hand for a single server.
+# down for maintenance remains a warning of one-primary.
 panopticon: 1
 component: mysql
 title: MySQL
@@ -46,6 +45,12 @@ init:
   kind: store
   clients: hikaricp_connections_max or jdbc_connections_max or r2dbc_pool_max_allocated_connections
   single: mysql_up        # a server without replicas
+  membership: >-          # a primary does not know its replicas
+    label_replace(last_over_time(mysql_slave_status_slave_sql_running{master_host!=""}[1d]), "peer_at", "$1", "master_host", "(.+)")
+    or label_replace(last_over_time(mysql_slave_status_replica_sql_running{source_host!=""}[1d]), "peer_at", "$1", "source_host", "(.+)")
+    or label_replace(last_over_time(mysql_slave_status_replica_sql_running{master_host!=""}[1d]), "peer_at", "$1", "master_host", "(.+)")
+    or 1 - min_over_time(mysql_global_variables_read_only[1d]) unless on (job, instance) (last_over_time(mysql_slave_status_slave_sql_running[1d]) or last_over_time(mysql_slave_status_replica_sql_running[1d])
+    or last_over_time(mysql_global_status_wsrep_local_state[1d]))
 needs:
   exporter: mysqld_exporter
   versions: 0.14 to 0.20; 0.16 or newer for replicas of MySQL 8.4

@@ -35,7 +35,11 @@ roles:
   nats: { description: the servers of NATS, optional: true, played-by: nats }
 depends-on:
   nats: hard
-init: { kind: store }
+init:
+  kind: store
+  membership: >-
+    label_replace(last_over_time(jetstream_server_jetstream_disabled{meta_leader!=""}[1d]), "member_of", "$1", "meta_leader", "(.+)")
+    or label_replace(last_over_time(nats_server_jetstream_disabled{meta_leader!=""}[1d]), "member_of", "$1", "meta_leader", "(.+)")
 needs:
   exporter: prometheus-nats-exporter, with -varz and -jsz=all
   versions: 0.13 to 0.20

@@ -26,7 +26,11 @@ roles:
   host: { description: the machines of the servers, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: store }
+init:
+  kind: store
+  membership: >-
+    1 + max_over_time(gnatsd_varz_remotes[1d])
+    or 1 + max_over_time(nats_varz_remotes[1d])
 needs:
   exporter: prometheus-nats-exporter, with -varz and -connz
   versions: 0.13 to 0.20

@@ -24,7 +24,12 @@ roles:
 depends-on:
   host: warn
   discovery: soft         # work can be placed without it
-init: { kind: platform }
+init:
+  kind: platform
+  membership: >-          # only a leader reports its tolerance
+    2 * (max_over_time(nomad_nomad_autopilot_failure_tolerance[1d]) > 0) + 1
+    or 1 + 0 * nomad_nomad_autopilot_healthy
+    or 0 * last_over_time(nomad_nomad_blocked_evals_total_blocked[1d])
 needs:
   exporter: telemetry of the Nomad agent with prometheus_metrics and disable_hostname
   versions: 1.0 to 2.0

@@ -41,7 +41,12 @@ roles:
   host: { description: the machines of the nodes, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: store }
+init:
+  kind: store
+  membership: >-          # single servers often keep the default name
+    label_replace(last_over_time(opensearch_cluster_nodes_number{cluster!=""}[1d]), "member_of", "$1", "cluster", "(.+)")
+    and on (job, instance) max_over_time(opensearch_cluster_nodes_number[1d]) > 1
+    or max_over_time(opensearch_cluster_nodes_number[1d])
 needs:
   exporter: the prometheus-exporter plugin of OpenSearch
   versions: 1.0 to 3.8

@@ -42,6 +42,8 @@ init:
   kind: store
   joins: postgres-exporter
   clients: hikaricp_connections_max or jdbc_connections_max or r2dbc_pool_max_allocated_connections
+  membership: >-
+    label_replace(last_over_time(patroni_postgres_running{scope!=""}[1d]), "member_of", "$1", "scope", "(.+)")
 needs:
   exporter: Patroni
   versions: 3.0.4 to 4.1

@@ -128,7 +128,8 @@ checks:
     runbook: >-
       First: read the log before the last start, and look for a lack of memory. A server that restarts has gaps in its
       data, and answers no queries while it replays its log.
-    query: resets((-process_start_time_seconds{job="${prometheus_job}"})[30m:10s])
+    # Only a restart makes this fall. A start time that creeps with the clock rises too slowly.
+    query: resets((time() / 3 - process_start_time_seconds{job="${prometheus_job}"})[30m:10s])
     healthy: value <= 4   # the vendor's mixin: five within 30 minutes, critical if a group of servers restarts
     combine: *any
     for: 5m               # as in the vendor's mixin

@@ -47,7 +47,11 @@ roles:
   host: { description: the machines of the nodes, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: store, id: rabbitmq }
+init:
+  kind: store
+  id: rabbitmq
+  membership: >-
+    label_replace(last_over_time(rabbitmq_running{node!=""}[1d]), "member_of", "$1", "node", "(.+)")
 needs:
   exporter: rabbitmq_exporter (kbudde)
   versions: 1.0.0, with RabbitMQ 3 only

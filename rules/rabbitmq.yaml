@@ -49,7 +49,10 @@ roles:
   host: { description: the machines of the nodes, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: store }
+init:
+  kind: store
+  membership: >-
+    label_replace(last_over_time(rabbitmq_identity_info{rabbitmq_cluster!=""}[1d]), "member_of", "$1", "rabbitmq_cluster", "(.+)")
 needs:
   exporter: rabbitmq_prometheus
   versions: 3.8.17 to 4.3
@@ -211,7 +214,7 @@ checks:
     join-on: [instance]
     absent: 0
     value: used
-    healthy: alarm == 0 && used <= rabbitmq_descriptors * most
+    healthy: alarm == 0 && (used <= rabbitmq_descriptors * most || most == 0)
     warning: alarm == 0 && used < most   # ours: then it refuses connections
     else: critical
     combine: worst

@@ -26,7 +26,10 @@ roles:
   host: { description: the machines of the nodes, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: store }
+init:
+  kind: store
+  membership: >-
+    max_over_time(redis_cluster_known_nodes[1d])
 needs:
   exporter: redis_exporter
   versions: 1.10 to 1.88

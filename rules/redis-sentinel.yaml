@@ -28,7 +28,10 @@ roles:
   host: { description: the machines of the sentinels, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: platform }
+init:
+  kind: platform
+  membership: >-          # the name of a master is often the default
+    label_replace(last_over_time(redis_sentinel_master_status{master_address!=""}[1d]), "member_of", "$1", "master_address", "(.+)")
 needs:
   exporter: redis_exporter with --redis.addr=redis://localhost:26379, next to each sentinel
   versions: 1.44 to 1.88

@@ -40,6 +40,11 @@ init:
   disable: [one-master, replicas]
   require-all: reachable
   reason: these servers are independent
+  membership: >-          # the replication id needs a recent exporter
+    label_replace(last_over_time(redis_instance_info{redis_mode="standalone",master_replid!=""}[1d]), "member_of", "$1", "master_replid", "(.+)")
+    or label_join(last_over_time(redis_master_link_up[1d]), "peer_at", ":", "master_host", "master_port")
+    and on (job, instance) last_over_time(redis_instance_info{redis_mode="standalone"}[1d])
+    or 1 + max_over_time(redis_connected_slaves[1d]) and on (job, instance) last_over_time(redis_instance_info{redis_mode="standalone",role="master"}[1d])
 needs:
   exporter: redis_exporter
   versions: 1.10 to 1.88

@@ -24,7 +24,10 @@ roles:
   host: { description: the machines of the nodes, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: platform }
+init:
+  kind: platform
+  membership: >-
+    label_replace(last_over_time(swarm_node_info{swarm_id!=""}[1d]), "member_of", "$1", "swarm_id", "(.+)")
 needs:
   exporter: Docker's engine with metrics-addr
   versions: 18.09 to 29

@@ -32,7 +32,11 @@ roles:
 depends-on:
   host: warn
   storage: hard
-init: { kind: platform }
+init:
+  kind: platform
+  membership: >-          # a sealed node has no name
+    label_replace(last_over_time(vault_core_unsealed{exported_cluster!=""}[1d]), "member_of", "$1", "exported_cluster", "(.+)")
+    or label_replace(last_over_time(vault_core_unsealed{exported_cluster="",cluster!=""}[1d]), "member_of", "$1", "cluster", "(.+)")
 needs:
   exporter: Vault itself with prometheus_retention_time and disable_hostname (standbys also with unauthenticated_metrics_access)
   versions: 1.13 to 2.0, and OpenBao 2

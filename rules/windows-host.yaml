@@ -106,7 +106,7 @@ checks:
     join-on: [instance]
     absent: 0             # older exporters have the collector `memory` turned off
     value: used
-    healthy: used <= windows_commit_healthy * most
+    healthy: used <= windows_commit_healthy * most || most == 0
     warning: used <= windows_commit_warning * most
     combine: worst
     for: 5m               # as in `memory`; Windows enlarges its page file first

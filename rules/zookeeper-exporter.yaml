@@ -37,7 +37,12 @@ roles:
   host: { description: the machines of the servers, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: platform, id: zookeeper }
+init:
+  kind: platform
+  id: zookeeper
+  membership: >-
+    1 + max_over_time(zk_synced_followers[1d])
+    or 0 * last_over_time(zk_up[1d])
 needs:
   exporter: zookeeper-exporter (dabealu), with mntr in 4lw.commands.whitelist
   versions: 0.1.5 to 0.1.13

@@ -39,7 +39,10 @@ roles:
   host: { description: the machines of the servers, optional: true, played-by: linux-host }
 depends-on:
   host: warn
-init: { kind: platform }
+init:
+  kind: platform
+  membership: >-
+    max_over_time(quorum_size[1d])
 needs:
   exporter: ZooKeeper's own PrometheusMetricsProvider
   versions: 3.6 to 3.9

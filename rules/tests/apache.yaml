@@ -86,3 +86,7 @@ tests:
     parameters: *p
     set: { 'apache_workers{state="busy"}': 50, 'apache_workers{state="idle"}': 0, 'apache_scoreboard{state="open_slot"}': 0 }
     expect: { apache/workers: critical }
+  the status page is forbidden, which says nothing about the workers:
+    parameters: { apache_servers: 2 }
+    remove: [apache_workers, apache_scoreboard]
+    expect: { apache/server: healthy, apache/workers: unknown }

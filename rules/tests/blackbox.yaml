@@ -49,11 +49,31 @@ tests:
       - { at: 15s, set: { 'probe_success{instance="https://shop.example.org"}': 0 }, expect: { blackbox: healthy } }
       - { at: 74s, expect: { blackbox: healthy } }
       - { at: 75s, expect: { blackbox: critical } }
-  everyday event, a module that verifies no certificates, and one that has expired:
+  outage, a module that verifies no certificates, and one that has expired:
     parameters: *p
     set: { 'probe_ssl_last_chain_expiry_timestamp_seconds{instance="https://shop.example.org"}': -62135596800 }
     add: { 'probe_ssl_earliest_cert_expiry{job="blackbox",instance="https://shop.example.org"}': 1796083200 }
+    expect: { blackbox/certificates: critical, blackbox/reachable: healthy }
+  everyday event, a module that verifies no certificates, and one that is valid for long:
+    parameters: *p
+    set: { 'probe_ssl_last_chain_expiry_timestamp_seconds{instance="https://shop.example.org"}': -62135596800 }
+    add: { 'probe_ssl_earliest_cert_expiry{job="blackbox",instance="https://shop.example.org"}': 1803012800 }
     expect: { cluster: healthy }
+  the root of the accepted chain expires before the certificates that are sent:
+    parameters: *p
+    set: { 'probe_ssl_last_chain_expiry_timestamp_seconds{instance="https://shop.example.org"}': 1798828800 }
+    add: { 'probe_ssl_earliest_cert_expiry{job="blackbox",instance="https://shop.example.org"}': 1803012800 }
+    expect: { blackbox/certificates: warning }
+  failed probes do not end the warning of a certificate:
+    parameters: *p
+    set: { 'probe_ssl_last_chain_expiry_timestamp_seconds{instance="https://shop.example.org"}': 1798828800 }
+    steps:
+      - { at: 2m, expect: { blackbox/certificates: warning } }
+      - at: 3m
+        set: { 'probe_success{instance="https://shop.example.org"}': 0 }
+        remove: 'probe_ssl_last_chain_expiry_timestamp_seconds{instance="https://shop.example.org"}'
+        expect: { blackbox/certificates: warning }
+      - { at: 10m, expect: { blackbox/certificates: warning } }
   a certificate three weeks before its end:
     parameters: *p
     set: { 'probe_ssl_last_chain_expiry_timestamp_seconds{instance="https://shop.example.org"}': 1799643200 }

@@ -466,3 +466,11 @@ tests:
     parameters: *three
     set: { node_filesystem_size_bytes: 2e6, node_filesystem_avail_bytes: 1001, 'node_filesystem_avail_bytes{instance="h1:9100"}': 1000 }
     expect: { linux-host/space-left/h1: critical, linux-host/space-left/h2: healthy }
+  a bond has lost one of its two links:
+    parameters: *three
+    add:
+      'node_bonding_slaves{job="node",instance="h1:9100",master="bond0"}': 2
+      'node_bonding_active{job="node",instance="h1:9100",master="bond0"}': 1
+      'node_bonding_slaves{job="node",instance="h2:9100",master="bond0"}': 2
+      'node_bonding_active{job="node",instance="h2:9100",master="bond0"}': 2
+    expect: { linux-host/bonds/h1: warning, linux-host/bonds/h2: healthy }

@@ -115,3 +115,18 @@ tests:
     remove: 'loki_distributor_replication_factor{instance="l3:3100"}'
     set: { 'loki_ring_members{state="ACTIVE"}': 2 }
     expect: { cluster: healthy }
+  no compaction since a start just less than 3 hours ago:
+    parameters: *usual
+    set: { loki_boltdb_shipper_compact_tables_operation_last_successful_run_timestamp_seconds: 0 }
+    add: { 'process_start_time_seconds{job="loki",instance="l1:3100"}': 1799989201 }
+    expect: { loki/compaction: healthy }
+  no compaction since a start 3 hours ago:
+    parameters: *usual
+    set: { loki_boltdb_shipper_compact_tables_operation_last_successful_run_timestamp_seconds: 0 }
+    add: { 'process_start_time_seconds{job="loki",instance="l1:3100"}': 1799989200 }
+    expect: { loki/compaction: warning }
+  a late compaction is not excused by the start of another instance:
+    parameters: *usual
+    set: { loki_boltdb_shipper_compact_tables_operation_last_successful_run_timestamp_seconds: 1799989200 }
+    add: { 'process_start_time_seconds{job="loki",instance="l1:3100"}': 1799999400 }
+    expect: { loki/compaction: warning }

@@ -188,3 +188,11 @@ tests:
     remove: ['{instance=~"m[234]:9000"}', 'minio_cluster_health_status{server="m1:9000"}']
     add: { 'minio_cluster_health_status{job="minio",instance="m1:9000",server="m3:9000"}': 1 }
     expect: { cluster: healthy }
+  a single drive has no spare one:
+    parameters: { minio_nodes: 4 }
+    set: { minio_cluster_health_erasure_set_online_drives: 1, minio_cluster_health_erasure_set_write_quorum: 1 }
+    expect: { minio/drives: healthy }
+  the single drive is lost:
+    parameters: { minio_nodes: 4 }
+    set: { minio_cluster_health_erasure_set_online_drives: 0, minio_cluster_health_erasure_set_write_quorum: 1 }
+    expect: { minio/drives: critical }

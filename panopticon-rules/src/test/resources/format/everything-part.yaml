@@ -37,6 +37,7 @@ init:
   clusters-by: [cluster]
   roles-by: role
   labels-of: part_info
+  membership: part_members
   disable: [a]
   require-all: [b]
   when: count(up) > 1

@@ -57,7 +57,7 @@ class PackKindsTest {
     Files.writeString(
         folder.resolve("copy.yaml"),
         Files.readString(Path.of("etcd.yaml"))
-            .replace("init: { kind: platform }", "")
+            .replaceFirst("(?m)^init:.*\n(  .*\n)*", "")
             .replace("component: etcd", "component: " + id));
     String rules =
         """

@@ -60,13 +60,20 @@ record Counters(Site site) {
       return false;
     }
     // A pack reads only the first of its counters that has series.
-    boolean readsRoutes = ofPack.stream().noneMatch(one -> one.route().isEmpty());
+    boolean readsRoutes = ofPack.stream().allMatch(one -> readsRoute(known, one));
     boolean readsDurations =
         site.applications().metrics(job).stream()
             .map(metric -> metric.name().replaceFirst("_(sum|count)$", "{"))
             .anyMatch(start -> known.durations().stream().anyMatch(one -> one.startsWith(start)));
     return (!best.route().isEmpty() && !readsRoutes)
         || (!best.durations().isEmpty() && !readsDurations);
+  }
+
+  /** A pack leaves out probes by the label that it takes for the route. */
+  private static boolean readsRoute(Pack known, ServiceCounter counter) {
+    return !counter.route().isEmpty()
+        && known.countersOf(counter.metric().name()).stream()
+            .anyMatch(text -> text.contains("," + counter.route() + "!~"));
   }
 
   /** Returns whether a job's known counter has had only probes, while another one has had work. */

@@ -267,7 +267,7 @@ record PackParameters(Site site, List<Part> all) {
     String own =
         Ids.ofUnknownJob(job.replaceFirst(".*/", ""))
             .replaceFirst("(-metrics)?(-" + Pattern.quote(namespace) + ")?$", "")
-            .replaceFirst("^" + pack.id() + "(-|$)", "");
+            .replaceFirst("^%1$s(-|$)|-%1$s(?=-|$)".formatted(pack.id()), "");
     String system = pack.about().title();
     return (own.equalsIgnoreCase(system) ? system : system + " " + own).strip()
         + (namespace.isEmpty() ? "" : " in " + namespace);

@@ -6,6 +6,7 @@ import dev.panopticon.core.promql.PromqlExpression;
 import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.sample.Selector;
 import dev.panopticon.rules.draft.pack.Ids;
+import dev.panopticon.rules.draft.pack.Pack;
 import dev.panopticon.rules.draft.part.Draft;
 import dev.panopticon.rules.draft.part.Part;
 import dev.panopticon.rules.draft.site.Job;
@@ -119,7 +120,20 @@ final class Counterparts {
   }
 
   private static boolean isNamesake(WrittenPart old, Part component) {
-    return old.id().equals(component.id());
+    return ids(component).contains(old.id());
+  }
+
+  /** Returns the id of a component, and the one that it had while ids could repeat a word. */
+  private static Set<String> ids(Part component) {
+    Set<String> ids = new HashSet<>(Set.of(component.id()));
+    for (Pack pack : component.packs()) {
+      for (Job job : component.jobs()) {
+        if (Ids.ofJob(pack.id(), job.name()).equals(component.id())) {
+          ids.add(Ids.formerlyOfJob(pack.id(), job.name()));
+        }
+      }
+    }
+    return ids;
   }
 
   List<WrittenPart> askingAbout(Part component) {
@@ -143,7 +157,7 @@ final class Counterparts {
 
   /** Earlier versions named a component after its pack or its job. */
   private boolean isDisabled(Part component) {
-    Set<String> names = new HashSet<>(Set.of(component.id()));
+    Set<String> names = ids(component);
     component.packs().stream().limit(1).forEach(pack -> names.add(pack.about().component()));
     component.jobs().forEach(job -> names.add(Ids.of(job.name())));
     return names.stream()

@@ -31,8 +31,15 @@ public final class Fitting {
    */
   public static Draft apply(ServerQueries server, Draft draft, Cluster loaded, Snapshot snapshot)
       throws RefusalException {
+    Set<String> neverUp =
+        draft.parts().stream()
+            .filter(one -> one.wasNeverUp(draft.site()) && !draft.follows(one))
+            .filter(one -> !one.links().isBehindProxy())
+            .map(Part::id)
+            .collect(Collectors.toSet());
     Map<String, Map<String, Value>> unseen =
-        new UnseenMetrics(snapshot, draft.site().inventory().leftOut()).find(server, loaded);
+        new UnseenMetrics(snapshot, draft.site().inventory().leftOut(), scope(draft)::contains)
+            .find(server.source(), loaded, neverUp);
     Set<String> ofParts =
         draft.parts().stream()
             .flatMap(one -> draft.componentOf(one, loaded).stream())
@@ -82,6 +89,13 @@ public final class Fitting {
     return changed;
   }
 
+  /** Returns the labels that select the series of the site, or of a part of a job. */
+  private static Set<String> scope(Draft draft) {
+    Set<String> scope = new HashSet<>(draft.site().where().keySet());
+    draft.site().jobs().forEach(job -> scope.addAll(job.where().keySet()));
+    return scope;
+  }
+
   private static List<String> unfinished(LatencyLimits limits, Cluster loaded, Snapshot snapshot) {
     List<String> unanswered = UnseenMetrics.unanswered(loaded, snapshot);
     List<String> all = new ArrayList<>();
@@ -99,9 +113,7 @@ public final class Fitting {
    */
   private static List<String> blindChecks(
       ServerQueries server, Draft draft, Cluster loaded, Snapshot snapshot) {
-    Set<String> scope = new HashSet<>(draft.site().where().keySet());
-    draft.site().jobs().forEach(job -> scope.addAll(job.where().keySet()));
-    NoData dead = new NoData(snapshot, scope::contains);
+    NoData dead = new NoData(snapshot, scope(draft)::contains);
     dead.ask(
         server.source(),
         List.of(),

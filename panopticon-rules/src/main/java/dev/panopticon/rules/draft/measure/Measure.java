@@ -19,9 +19,9 @@ public final class Measure {
 
   /** Returns a draft with the numbers of instances, the windows, and the limits of batch jobs. */
   public static Draft numbers(ServerQueries server, Draft draft) throws RefusalException {
-    return GatewayLimits.add(
-        server,
-        BatchLimits.add(server, ShortWindows.measure(server, Sizes.measure(server, draft))));
+    Draft timed =
+        ProbeIntervals.measure(server, ShortWindows.measure(server, Sizes.measure(server, draft)));
+    return GatewayLimits.add(server, BatchLimits.add(server, timed));
   }
 
   /**

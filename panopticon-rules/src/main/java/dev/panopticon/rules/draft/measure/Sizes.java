@@ -1,5 +1,7 @@
 package dev.panopticon.rules.draft.measure;
 
+import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.promql.MatcherInserter;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.draft.part.Count;
 import dev.panopticon.rules.draft.part.Draft;
@@ -26,6 +28,7 @@ public final class Sizes {
   private static final String MINUTELY = "max_over_time(min_over_time((%s)[330s:1m])[1h:1m])";
 
   private static final int USUAL_REPLICAS = 3;
+  private static final int MAX_RETIRED = 200;
 
   private Sizes() {}
 
@@ -35,10 +38,22 @@ public final class Sizes {
         server.askAll(
             draft.withReplaced().stream()
                 .flatMap(part -> part.counts().stream())
-                .map(Count::query)
+                .map(count -> query(count, draft.site()))
                 .flatMap(Sizes::withPast)
                 .toList());
     return draft.map(part -> withNumbers(part, draft.site(), answers));
+  }
+
+  /** Returns the query without the retired instances, or as many of them as fit into it. */
+  private static String query(Count count, Site site) {
+    List<String> retired =
+        count.jobs().stream()
+            .flatMap(job -> site.facts(job).retired().stream())
+            .limit(MAX_RETIRED)
+            .toList();
+    return retired.isEmpty()
+        ? count.query()
+        : MatcherInserter.insert(new LabelMatcher("instance", retired).negated(), count.query());
   }
 
   private static Stream<String> withPast(String query) {
@@ -51,7 +66,7 @@ public final class Sizes {
       int number =
           Math.max(
               1,
-              withPast(count.query())
+              withPast(query(count, site))
                   .flatMap(query -> answers.getOrDefault(query, List.of()).stream())
                   .mapToInt(sample -> (int) sample.value())
                   .max()

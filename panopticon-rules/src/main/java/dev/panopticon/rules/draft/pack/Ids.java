@@ -15,8 +15,26 @@ public final class Ids {
     return id.isEmpty() || !Character.isLetter(id.charAt(0)) ? "job-" + id : id;
   }
 
-  /** Returns the id for one of several jobs of a system: {@code redis-sessions}. */
+  /**
+   * Returns the id for one of several jobs of a system, with each word once: {@code redis-sessions}
+   * or {@code shop-redis}.
+   */
   public static String ofJob(String system, String job) {
+    String name = ofUnknownJob(job);
+    boolean namesSystem = ("-" + name).contains("-" + system);
+    return words(namesSystem ? name : system + "-" + name).stream()
+        .filter(word -> !word.isEmpty())
+        .reduce((id, word) -> isRepeated(word, id) ? id : id + "-" + word)
+        .orElseThrow();
+  }
+
+  /** The numbers of an address may be equal. */
+  private static boolean isRepeated(String word, String id) {
+    return Character.isLetter(word.charAt(0)) && words(id).contains(word);
+  }
+
+  /** Returns the id that earlier versions gave to one of several jobs of a system. */
+  public static String formerlyOfJob(String system, String job) {
     String name = ofUnknownJob(job);
     return name.startsWith(system) ? name : system + "-" + name;
   }

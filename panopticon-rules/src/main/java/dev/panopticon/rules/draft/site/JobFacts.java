@@ -18,6 +18,7 @@ import java.util.Set;
  * @param backends its backends, by the name of the pack that knows it as a proxy
  * @param conditions the packs whose condition {@code when} it meets
  * @param lists the values that its packs find for their list parameters
+ * @param retired its instances that were renamed or given up
  * @param wasNeverUp whether every scrape of the last week has failed
  */
 public record JobFacts(
@@ -28,13 +29,23 @@ public record JobFacts(
     Map<String, List<Backend>> backends,
     Set<String> conditions,
     Map<String, List<String>> lists,
+    List<String> retired,
     boolean wasNeverUp) {
   static final JobFacts NONE =
       new JobFacts(
-          Optional.empty(), List.of(), Set.of(), Set.of(), Map.of(), Set.of(), Map.of(), false);
+          Optional.empty(),
+          List.of(),
+          Set.of(),
+          Set.of(),
+          Map.of(),
+          Set.of(),
+          Map.of(),
+          List.of(),
+          false);
 
   /** Copies the collections. */
   public JobFacts {
+    retired = List.copyOf(retired);
     lastSuccesses = List.copyOf(lastSuccesses);
     calls = Collections.unmodifiableSet(new LinkedHashSet<>(calls));
     clientOf = Collections.unmodifiableSet(new LinkedHashSet<>(clientOf));

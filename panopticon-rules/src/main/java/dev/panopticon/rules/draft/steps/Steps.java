@@ -11,7 +11,9 @@ import dev.panopticon.rules.draft.site.RefusalException;
 import dev.panopticon.rules.draft.site.Scrapes;
 import dev.panopticon.rules.draft.site.Site;
 import dev.panopticon.rules.draft.site.Target;
+import dev.panopticon.rules.draft.split.Clusters;
 import dev.panopticon.rules.draft.split.Split;
+import dev.panopticon.rules.draft.survey.MembershipSurvey;
 import dev.panopticon.rules.draft.survey.ServerQueries;
 import dev.panopticon.rules.draft.survey.Survey;
 import java.util.List;
@@ -41,6 +43,7 @@ public final class Steps {
     Scrapes scrapes = survey.scrapes();
     List<Target> targets = Split.byLabels(scrapes);
     targets = Split.byWorkloads(scrapes, targets, survey.independentStores(scrapes, targets));
+    targets = Clusters.split(targets, MembershipSurvey.run(server, scrapes));
     return survey.site(scrapes, targets);
   }
 

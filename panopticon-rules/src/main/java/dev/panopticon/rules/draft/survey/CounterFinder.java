@@ -71,6 +71,7 @@ final class CounterFinder {
                 .thenComparing(one -> ranks.getOrDefault(one.metric().name(), 0))
                 .thenComparing(one -> one.route().isEmpty())
                 .thenComparing(one -> -one.count())
+                .thenComparing(one -> one.durations().isEmpty())
                 .thenComparing(one -> one.metric().name().length())
                 .thenComparing(one -> one.metric().name()))
         .toList();
@@ -201,7 +202,7 @@ final class CounterFinder {
 
   /** Returns the histogram that shares the most words with the start of a counter's name. */
   private String durations(Metric counter) {
-    String stem = counter.name().replaceFirst("(_http)?_[^_]+(_total|_count)$", "");
+    String stem = counter.name().replaceFirst("(_http)?_[^_]+(_total_by_.+|_total|_count)$", "");
     return metrics.stream()
         .filter(one -> one.name().endsWith(SUM) && one.name().startsWith(stem))
         .filter(one -> shapes.matches("durations", histogram(one)) && !hasWord("minor", one))

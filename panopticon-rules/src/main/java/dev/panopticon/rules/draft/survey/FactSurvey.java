@@ -38,6 +38,7 @@ record FactSurvey(
     Catalogue catalogue,
     Inventory inventory,
     Applications applications,
+    RetiredTargets retired,
     Map<String, String> omissions) {
   private static final String CONNECTIONS = "count by (job, instance, __name__) (%s <= 1)";
 
@@ -64,6 +65,7 @@ record FactSurvey(
               calls.backends(job, withAdditions(packs)),
               conditions(job, packs),
               lists(job, packs),
+              retired.instances(job, inventory.targets(List.of(job))),
               wasNeverUp(job)));
     }
     return facts;

@@ -44,6 +44,7 @@ public final class Survey {
   private final Catalogue catalogue;
   private final TargetReader reader;
   private final List<Found> now;
+  private final RetiredTargets retired;
 
   /**
    * Starts a survey.
@@ -56,6 +57,7 @@ public final class Survey {
     this.catalogue = catalogue;
     this.reader = new TargetReader(server, MachineLabel.find(server));
     this.now = new PackSelectors(server, catalogue).now();
+    this.retired = RetiredTargets.find(reader);
   }
 
   private static void requireOneCluster(ServerQueries server) throws RefusalException {
@@ -79,7 +81,7 @@ public final class Survey {
 
   /** Asks for the scraped targets. */
   public Scrapes scrapes() throws RefusalException {
-    List<Target> targets = reader.read(Job.UP, "up{%s}".formatted(Job.NO_SIDECAR));
+    List<Target> targets = retired.markIn(reader.read(Job.UP, "up{%s}".formatted(Job.NO_SIDECAR)));
     Set<String> ofSystems = catalogue.ofSystems();
     Map<List<String>, Set<String>> systems = new HashMap<>();
     for (Found one : now) {
@@ -159,7 +161,7 @@ public final class Survey {
     }
     Applications applications = applications(inventory, omissions);
     Map<Job, JobFacts> facts =
-        new FactSurvey(server, catalogue, inventory, applications, omissions).run();
+        new FactSurvey(server, catalogue, inventory, applications, retired, omissions).run();
     return new Site(
         server.where(),
         catalogue,

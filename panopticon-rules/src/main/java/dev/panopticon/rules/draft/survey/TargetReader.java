@@ -74,7 +74,7 @@ record TargetReader(ServerQueries server, Optional<String> machineLabel) {
     return List.copyOf(distinct.values());
   }
 
-  private Target target(String presence, Sample sample, State state) {
+  Target target(String presence, Sample sample, State state) {
     Labels labels = labels(sample);
     String host = machineLabel.map(labels::value).orElse("");
     return new Target(Job.whole(labels.value("job"), presence), labels, host, state);

@@ -1,7 +1,10 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.evidence.SwitchedOff;
+import dev.panopticon.core.promql.PromqlExpression;
+import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.source.SizeBudget;
@@ -10,6 +13,7 @@ import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Problems;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +49,7 @@ final class UnmeasuredChecks {
             new Dependencies(ignored))
         .readMember()
         .checks()
-        .forEach(check -> needed.put(check.id(), needed(check.question())));
+        .forEach(check -> needed.put(check.id(), needed(check)));
     return enabled.keys().stream()
         .map(
             id ->
@@ -54,15 +58,39 @@ final class UnmeasuredChecks {
         .toList();
   }
 
-  /** With {@code absent}, only the first input that measures anything needs samples. */
-  private static List<List<Query>> needed(Question question) {
-    return question.inputs().stream()
-        .map(
-            input ->
-                input.alternatives().stream().flatMap(UnmeasuredChecks::probes).distinct().toList())
-        .filter(probes -> !probes.isEmpty())
-        .limit(question.absent().isPresent() ? 1 : question.inputs().size())
-        .toList();
+  /**
+   * With {@code absent}, only the first input that measures anything needs samples, and those that
+   * give the value or make it valid.
+   */
+  private static List<List<Query>> needed(Check check) {
+    List<List<Query>> needed = new ArrayList<>();
+    for (Question.Input input : check.question().inputs()) {
+      List<Query> probes =
+          input.alternatives().stream().flatMap(UnmeasuredChecks::probes).distinct().toList();
+      boolean isNeeded =
+          needed.isEmpty()
+              || check.question().absent().isEmpty()
+              || (!check.isSymptom()
+                  && (RatedInputs.isInValue(input, check) || RatedInputs.isInValid(input, check)));
+      if (isNeeded && !probes.isEmpty()) {
+        needed.add(probes);
+      }
+    }
+    return needed;
+  }
+
+  /** Returns the first selector of each part of a query that can have samples by itself. */
+  private static Stream<PromqlExpression.Selector> leading(PromqlExpression expression) {
+    if (expression instanceof PromqlExpression.Selector selector) {
+      return Stream.of(selector).filter(one -> one.name().filter("up"::equals).isEmpty());
+    }
+    String operator = expression instanceof PromqlExpression.Binary binary ? binary.operator() : "";
+    return expression.operands().stream()
+        .limit(operator.equals("unless") ? 1 : Long.MAX_VALUE)
+        .map(operand -> leading(operand).toList())
+        .filter(selectors -> !selectors.isEmpty())
+        .limit(operator.equals("or") ? Long.MAX_VALUE : 1)
+        .flatMap(List::stream);
   }
 
   /**
@@ -71,8 +99,10 @@ final class UnmeasuredChecks {
    */
   private static Stream<Query> probes(Query query) {
     String text = query.text().strip().replaceAll("(?<!!)=\"\\$\\{name}\"", "!=\"\"");
-    return Queries.selectors(text).stream()
-        .filter(selector -> selector.name().filter("up"::equals).isEmpty())
+    if (Queries.selectors(text).isEmpty()) {
+      return Stream.empty(); // also if it cannot be parsed
+    }
+    return leading(PromqlParser.parse(text))
         .map(selector -> text.substring(selector.start(), selector.end()))
         .map(selector -> Query.of(selector.equals(text) ? text : "group(" + selector + ")"));
   }

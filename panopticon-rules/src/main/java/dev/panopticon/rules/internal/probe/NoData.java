@@ -77,6 +77,9 @@ public final class NoData {
   private final Snapshot snapshot;
   private final Predicate<String> isScope;
 
+  /** Whether the metrics of presence and those of faults can be dead too. */
+  private final boolean isExact;
+
   /** The probes for which the source has had no series for a day. */
   private final Set<String> unseen = new HashSet<>();
 
@@ -89,8 +92,20 @@ public final class NoData {
    *     where} do
    */
   public NoData(Snapshot snapshot, Predicate<String> isScope) {
+    this(snapshot, isScope, false);
+  }
+
+  private NoData(Snapshot snapshot, Predicate<String> isScope, boolean isExact) {
     this.snapshot = snapshot;
     this.isScope = isScope;
+    this.isExact = isExact;
+  }
+
+  /**
+   * Starts a search for any selector that has matched nothing for a day, even one of {@code up}.
+   */
+  public static NoData ofExactSelectors(Snapshot snapshot) {
+    return new NoData(snapshot, label -> true, true);
   }
 
   /**
@@ -177,10 +192,10 @@ public final class NoData {
 
   /** Returns the queries of an input, without the fallbacks. */
   private List<Part> alternatives(Input input) {
-    return parsed.computeIfAbsent(input, NoData::parse);
+    return parsed.computeIfAbsent(input, this::parse);
   }
 
-  private static List<Part> parse(Input input) {
+  private List<Part> parse(Input input) {
     try {
       return input.alternatives().stream()
           .map(query -> new Part(query, PromqlParser.parse(query.text())))
@@ -192,7 +207,7 @@ public final class NoData {
   }
 
   /** Returns whether an expression has the same value whatever happens. */
-  private static boolean isFallback(Part part) {
+  private boolean isFallback(Part part) {
     if (part.expression() instanceof Parentheses parentheses) {
       return isFallback(part.to(parentheses.operand()));
     }
@@ -206,7 +221,7 @@ public final class NoData {
       return isFallback(part.to(binary.left())) && isFallback(part.to(binary.right()));
     }
     return Queries.selectors(part.expression()).stream()
-        .allMatch(selector -> PRESENCE.contains(selector.name().orElse("")));
+        .allMatch(selector -> !isExact && PRESENCE.contains(selector.name().orElse("")));
   }
 
   /** Returns whether an input has no samples now, or has some that may come from a fallback. */
@@ -215,7 +230,7 @@ public final class NoData {
         .allMatch(part -> isEmpty(snapshot.answer(part.query())) || containsFallback(part));
   }
 
-  private static boolean containsFallback(Part query) {
+  private boolean containsFallback(Part query) {
     return query.expression().all().stream()
         .anyMatch(
             part ->
@@ -253,7 +268,8 @@ public final class NoData {
       return List.of();
     }
     if (expression instanceof Selector selector) {
-      return unseen.contains(probe(part)) && !selector.name().orElse("").matches(OF_FAULTS)
+      return unseen.contains(probe(part))
+              && (isExact || !selector.name().orElse("").matches(OF_FAULTS))
           ? List.of(part)
           : List.of();
     }

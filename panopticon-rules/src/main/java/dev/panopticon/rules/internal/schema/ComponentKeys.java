@@ -285,6 +285,13 @@ final class ComponentKeys {
             Notation.PROMQL,
             "`up`",
             "The series that have the labels of `clusters-by` and `roles-by`."),
+        Key.optional(
+            "membership",
+            Notation.PROMQL,
+            "What each instance has said about its cluster within a day. Each cluster in a job "
+                + "becomes a component. A sample has a name that the members share in the label "
+                + "`member_of`, or the address of another member in `peer_at`. Any other sample is "
+                + "the least number of members: 1 for a single server, and 0 if it is not known."),
         Key.optional("disable", names, "The checks to disable."),
         Key.optional("require-all", names, "The checks that every instance must pass."),
         Key.optional(

@@ -2,8 +2,21 @@ package dev.panopticon.samples.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.rules.draft.ClusterDraft;
+import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.rules.draft.pack.Catalogue;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Generation;
@@ -17,10 +30,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,7 +66,7 @@ class InitPacksIT {
 
   /**
    * The packs without queries, the hosts of the lab (for which {@code init} takes linux-host.yaml),
-   * two additions to other packs, and the families, which it takes only for many services.
+   * the additions to other packs, and the families, which it takes only for many services.
    */
   private static final Set<String> NOT_FOUND =
       Set.of(
@@ -60,8 +77,56 @@ class InitPacksIT {
           "mongodb-oplog.yaml",
           "kubernetes-deployments.yaml",
           "kubernetes-pods.yaml",
+          "kubernetes-ready-pods.yaml",
           "kubernetes-stateful-sets.yaml",
-          "spring-services.yaml");
+          "spring-services.yaml",
+          "workload.yaml");
+
+  /** The labels whose values differ between two clusters. */
+  private static final String IDENTITIES =
+      "instance|master_host|master_address|client_addr|server|scope|Local|Remote"
+          + "|endpoint|node|zk_host|meta_leader|swarm_id|cluster|address"
+          + "|rabbitmq_cluster|public_addr";
+
+  /** For a metric of each instance, a further one and its label that names the cluster. */
+  private static final Map<String, List<String>> IDENTITY_SERIES =
+      Map.of(
+          "rabbitmq_build_info", List.of("rabbitmq_identity_info", "rabbitmq_cluster"),
+          "kafka_brokers", List.of("kafka_broker_info", "address"),
+          "minio_cluster_health_status", List.of("minio_cluster_nodes_online_total", "server"),
+          "ceph_health_status", List.of("ceph_mon_metadata", "public_addr"));
+
+  private static final int MINIO_NODES = 4;
+
+  /** The metrics by which jobs, packs and members are found. */
+  private static final Set<String> FINDING_METRICS =
+      Stream.concat(
+              Stream.of("up", "kube_deployment_spec_replicas"),
+              Catalogue.read().packs().stream()
+                  .flatMap(
+                      pack ->
+                          Stream.concat(
+                              pack.selectors().stream(),
+                              Stream.of(pack.hints().members(), pack.hints().single()))))
+          .flatMap(selectors -> Stream.of(selectors.split(" or ", -1)))
+          .map(selector -> selector.replaceFirst("\\{.*", ""))
+          .collect(Collectors.toSet());
+
+  /**
+   * These series also vanish with a leader, a connection, a controller, a pod, a disk or the
+   * settings of a replica. Their lack stays a fault, because a real one looks the same.
+   */
+  private static final Set<String> MISSED =
+      Set.of(
+          "leader_uptime",
+          "zk_synced_followers",
+          "kafka_topic_partition_leader",
+          "pg_stat_replication_pg_wal_lsn_diff",
+          "erlang_vm_dist_node_state",
+          "controller_runtime_active_workers",
+          "kube_deployment_status_replicas_available",
+          "node_md_disks",
+          "mysql_global_variables_read_only");
 
   @TempDir private Path folder;
   private ServerProcess prometheus;
@@ -123,6 +188,120 @@ class InitPacksIT {
     assertThat(output).contains("shop: HEALTHY", "classpath:patroni.yaml", "patroni, 3");
     assertThat(output.contains("\n  patroni:\n")).as(output).isEqualTo(isSeparate);
     assertThatTheFileFits(scene);
+  }
+
+  /** The packs whose instances say which cluster they are in. */
+  static Stream<String> packsOfClusters() {
+    return Catalogue.read().packs().stream()
+        .filter(pack -> !pack.hints().membership().isEmpty())
+        .map(pack -> pack.about().file())
+        .filter(file -> TestSize.includes(file, 8));
+  }
+
+  @ParameterizedTest
+  @MethodSource("packsOfClusters")
+  void init_twoClustersInOneJob_getAComponentEach(String pack)
+      throws IOException, InterruptedException, DraftException {
+    List<Sample> both = new ArrayList<>();
+    for (String team : List.of("orders-", "search-")) {
+      for (Sample sample : withIdentities(samples(pack))) {
+        Map<String, String> labels = new HashMap<>(sample.labels().asMap());
+        labels.replaceAll(
+            (label, value) ->
+                (label.matches(IDENTITIES) && !value.isEmpty()) || value.endsWith(":27017")
+                    ? team + value
+                    : value);
+        Sample renamed = Sample.of(Labels.of(labels), sample.value());
+        both.add(sample.time().map(renamed::at).orElse(renamed));
+      }
+    }
+    send("two-" + pack, both);
+
+    ClusterStatus status = firstStatus("two-" + pack);
+
+    assertThat(status.rating()).as(status + file()).isEqualTo(Rating.HEALTHY);
+    assertThat(file().split(Pattern.quote("classpath:" + pack), -1)).as(file()).hasSize(3);
+  }
+
+  /** Adds the series that only name a cluster, which no check reads. */
+  private static List<Sample> withIdentities(List<Sample> samples) {
+    List<Sample> all = new ArrayList<>(samples);
+    for (Sample sample : samples) {
+      List<String> series = IDENTITY_SERIES.get(sample.labels().metric());
+      if (series != null) {
+        Labels labels = sample.labels().with(Labels.NAME, series.get(0));
+        all.add(Sample.of(labels.with(series.get(1), "main"), MINIO_NODES));
+      }
+    }
+    return all;
+  }
+
+  /** The packs are chosen once, so the metrics by which they are found stay. */
+  @ParameterizedTest
+  @MethodSource("basePacks")
+  void init_eachMetricIsMissingInTurn_isHealthyAndNamesWhatIsNotMeasured(String pack)
+      throws IOException, InterruptedException, DraftException {
+    send("without-" + pack, samples(pack));
+    Set<String> metrics = new TreeSet<>();
+    samples(pack).forEach(sample -> metrics.add(sample.labels().metric()));
+    metrics.removeAll(FINDING_METRICS);
+    AtomicReference<String> missing = new AtomicReference<>("none");
+    Map<String, String> faults = new TreeMap<>();
+    try (PrometheusSource server = server()) {
+      SampleSource source = queries -> without(missing.get(), server, queries);
+      ClusterDraft draft = ClusterDraft.of("shop", source, Map.of("scene", "without-" + pack));
+      Cluster first = load(draft);
+      Cluster found = first.discover(source);
+      for (String metric : metrics) {
+        missing.set(metric);
+        Snapshot snapshot = source.fetch(found.queries());
+        if (!found.evaluate(snapshot).rating().isHealthy()) {
+          ClusterDraft fitted = draft.fittedTo(first, snapshot);
+          ClusterStatus status = load(fitted).evaluate(source);
+          if (status.rating().isHealthy()) {
+            assertThat(fitted.summary()).anyMatch(line -> line.startsWith("switched off"));
+          } else {
+            faults.put(
+                metric, status.rootCauses().stream().map(RootCause::reasons).toList().toString());
+          }
+        }
+      }
+      metrics.retainAll(MISSED);
+      assertThat(faults.keySet()).as(faults.toString()).isEqualTo(metrics);
+    }
+  }
+
+  /** Asks for a metric that does not exist in place of the given one. */
+  private static Snapshot without(String metric, SampleSource source, Collection<Query> queries) {
+    Map<Query, Query> asked = new HashMap<>();
+    for (Query query : queries) {
+      String text = query.text().replaceAll("\\b" + metric + "(?=[{\\[]|$)", "missing_metric");
+      asked.put(query, text.equals(query.text()) ? query : Query.of(text));
+    }
+    Snapshot snapshot = source.fetch(Set.copyOf(asked.values()));
+    Map<Query, Answer> answers = new HashMap<>();
+    asked.forEach((query, other) -> answers.put(query, snapshot.answer(other)));
+    return new Snapshot(snapshot.at(), answers);
+  }
+
+  private ClusterStatus firstStatus(String scene) throws IOException, DraftException {
+    try (PrometheusSource source = server()) {
+      ClusterDraft draft = ClusterDraft.of("shop", source, Map.of("scene", scene));
+      Cluster first = load(draft);
+      return load(draft.fittedTo(first, source.fetch(first.plan()))).evaluate(source);
+    }
+  }
+
+  private PrometheusSource server() {
+    return PrometheusSource.at(prometheus.uri()).withDeadline(Duration.ofMinutes(1));
+  }
+
+  private Cluster load(ClusterDraft draft) throws IOException {
+    return RuleFiles.load(Files.writeString(folder.resolve("cluster.yaml"), draft.text()));
+  }
+
+  private String file() throws IOException {
+    return Files.readString(folder.resolve("cluster.yaml"));
   }
 
   /** Sends samples as of now. Values that are moments keep their distance from the scrape. */
@@ -223,8 +402,19 @@ class InitPacksIT {
           two-clusters | cloudnative-pg-orders:; cloudnative-pg-users:; where: { pod: b-1 }
           two-jobs     | consul-east:; where: { job: west }
           managed-dns  | Left out: coredns never answered
-          own-dns      | plugin: { enabled: false }
+          own-dns      | plugin: { enabled: unmeasured }
           pods         | stack: main
+          failed-over  | redis-a:; redis-b:; instance: ["a1:9121", "a2:9121"]
+          addresses    | postgres-orders:; postgres-search:; postgres-wiki:; where: { instance: "wiki:9187" }
+          singles      | etcd-a:; etcd-b:; nats-a:; nats-b:; mongodb-a:; consul-servers-b:; rabbitmq-b:
+          ensembles    | zookeeper-blue:; where: { ensemble: green }
+          shop-stores  | shop-memcached:; title: "Memcached shop"; memcached-blog:
+          renamed      | Left out: app; hosts: 1
+          given-up     | voters: 1
+          creeping     | service_job: shop
+          only-tmpfs   | space: { enabled: unmeasured }
+          no-kubelets  | kubelets: { enabled:; kubernetes_nodes: 1
+          slow-gatus   | gatus_hold: 7m
           """)
   void init_soundSystem_isHealthyAndPassesCheck(String scene, String phrases)
       throws IOException, InterruptedException {
@@ -233,10 +423,15 @@ class InitPacksIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"dead-dns", "failing"})
+  @CsvSource({"dead-dns", "failing", "split-brain", "fell-silent", "dead-master"})
   void init_fault_isCriticalAndNotOfferedToBeDisabled(String scene)
       throws IOException, InterruptedException {
     assertThat(init(scene)).contains("shop: CRITICAL").doesNotContain("If this is intended");
+  }
+
+  @Test
+  void init_jobThatWasNeverUp_isAFaultWithoutUsers() throws IOException, InterruptedException {
+    assertThat(init("never-up")).contains("shop: CRITICAL").doesNotContain("sers are affected");
   }
 
   @Test
