@@ -33,8 +33,7 @@ public final class TrackedIncident {
   /** After a gap, ranges take this long to fill. */
   private static final Duration REFILLING = Duration.ofMinutes(5);
 
-  /** A failing check of another component that the cause has explained. */
-  private record Symptom(String component, String check) {
+  private record CheckId(String component, String check) {
     Stream<CheckStatus> in(ClusterStatus status) {
       return checks(status, List.of(component)).filter(one -> one.check().id().equals(check));
     }
@@ -54,7 +53,12 @@ public final class TrackedIncident {
   /** The components whose warnings began with their report of its lost nodes. */
   private final Set<String> observers = new HashSet<>();
 
-  private final Set<Symptom> symptoms = new HashSet<>();
+  /** The checks of its causes that were critical. One that has left the rules cannot fail again. */
+  private final Set<CheckId> outages = new HashSet<>();
+
+  /** The failing checks of other components that its cause has explained. */
+  private final Set<CheckId> symptoms = new HashSet<>();
+
   private IncidentState state = IncidentState.NEW;
   private Instant from;
   private Optional<Instant> to = Optional.empty();
@@ -93,6 +97,7 @@ public final class TrackedIncident {
     symptoms.stream()
         .filter(one -> one.in(status).anyMatch(check -> !check.rating().isHealthy()))
         .forEach(next.symptoms::add);
+    outages.stream().filter(one -> one.in(status).findAny().isPresent()).forEach(next.outages::add);
     next.to = to;
     next.episodes = episodes;
     next.worst = worst;
@@ -125,7 +130,7 @@ public final class TrackedIncident {
   /** A fault that is measured again keeps the pause going until its hold time has decided. */
   private boolean mayReturn(ClusterStatus status, Instant at) {
     Instant end = to.orElseThrow();
-    if (state == IncidentState.CLOSED || worst != Rating.CRITICAL || at.isBefore(end)) {
+    if (state == IncidentState.CLOSED || outages.isEmpty() || at.isBefore(end)) {
       return false;
     }
     return isWithin(episodes.patience(end, holdTime), end, at)
@@ -152,17 +157,21 @@ public final class TrackedIncident {
       worst = next.rating();
       unrepairedAt = at;
     }
-    checks(status, next.components())
-        .filter(check -> check.rating() == Rating.CRITICAL)
-        .map(check -> check.check().holdTimes().worse())
-        .forEach(time -> holdTime = Collections.max(List.of(holdTime, time)));
+    for (String id : next.components()) {
+      for (CheckStatus check : status.component(id).orElseThrow().troubled()) {
+        if (check.rating() == Rating.CRITICAL && next.rating() == Rating.CRITICAL) {
+          outages.add(new CheckId(id, check.check().id()));
+          holdTime = Collections.max(List.of(holdTime, check.check().holdTimes().worse()));
+        }
+      }
+    }
     Rating severity = next.rating();
     for (RootCause root : next.isSource() ? List.<RootCause>of() : next.roots()) {
       for (String id : root.takesDown()) {
         ComponentStatus other = status.component(id).orElseThrow();
         for (CheckStatus check : other.troubled()) {
           if (other.explainedBy(check).contains(root.id())) {
-            symptoms.add(new Symptom(id, check.check().id()));
+            symptoms.add(new CheckId(id, check.check().id()));
             severity = Rating.worst(severity, check.rating());
           }
         }

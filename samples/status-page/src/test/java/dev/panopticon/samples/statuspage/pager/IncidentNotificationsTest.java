@@ -32,10 +32,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * query=0} makes a query fail: 1 passes, 2 is a warning, and with a question mark it times out.
  */
 class IncidentNotificationsTest {
-  private static final Cluster RULES =
-      RuleFiles.parse(
-          "shop.yaml",
-          """
+  private static final String RULES =
+      """
           panopticon: 1
           cluster: shop
           voters: 1
@@ -55,8 +53,7 @@ class IncidentNotificationsTest {
             probe:
               checks:
                 reachable: { fault: cannot reach the site, query: probe, healthy: value == 1, recover-for: 1m }
-          """,
-          Map.of());
+          """;
 
   /** A name, a script, and its notifications. A minus marks a resolved alert. */
   private static final String TABLE =
@@ -159,6 +156,11 @@ class IncidentNotificationsTest {
         store: store web
         store: -store -web
 
+      a disabled check cannot return
+        300 store=0 120 disable 30
+        store: store
+        store: -store
+
       a return after an acknowledgement
         store=0 web=0 60 acknowledge 45 store=1 web=1 75 store=0 web=0 120
         store: store web
@@ -167,6 +169,7 @@ class IncidentNotificationsTest {
       """
           .replace("FLAP", "store=0 web=0 105 store=1 web=1 75");
 
+  private Cluster rules = RuleFiles.parse("shop.yaml", RULES, Map.of());
   private Instant now = Instant.parse("2026-01-01T12:00:00Z");
   private final InstantSource clock = () -> now;
   private final AlertmanagerModel alertmanager =
@@ -224,6 +227,12 @@ class IncidentNotificationsTest {
         case "acknowledge" ->
             assertThat(page.acknowledge("store", now.plusSeconds(7_200))).contains("store");
         case "maintain" -> page.maintain("store", false, now.plusSeconds(7_200));
+        case "disable" ->
+            rules =
+                RuleFiles.parse(
+                    "shop.yaml",
+                    RULES + "override: { store/answers: { enabled: false } }\n",
+                    Map.of());
         case "end" -> page.endMaintenance();
         case "restart" -> {
           page.setRunning(false);
@@ -246,8 +255,8 @@ class IncidentNotificationsTest {
   private void poll() {
     now = now.plusSeconds(15);
     Map<Query, Answer> answers =
-        RULES.queries().stream().collect(Collectors.toMap(query -> query, this::samples));
-    shown.add(page.poll(RULES, new Snapshot(now, answers)));
+        rules.queries().stream().collect(Collectors.toMap(query -> query, this::samples));
+    shown.add(page.poll(rules, new Snapshot(now, answers)));
     for (Notification one : alertmanager.flush()) {
       received.add(
           Stream.concat(
