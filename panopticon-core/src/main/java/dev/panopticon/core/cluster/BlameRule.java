@@ -231,6 +231,53 @@ enum BlameRule {
   },
 
   /**
+   * Requests fail, and a service that the component may need became slow within two minutes of
+   * that. The failures are probably timeouts, although latency alone is only a warning. In a
+   * request check, the mean must be at least twice the limit, or twice that of the last five
+   * minutes. If each of the two may need the other, both must be slow, and the candidate slower,
+   * because a caller that gives up answers sooner than its callee.
+   */
+  SLOW_DEPENDENCY(Certainty.GUESS, "it is slow, and FAULT may time out while waiting for it") {
+    @Override
+    boolean isFor(Trouble fault) {
+      CheckStatus check = fault.check();
+      return check != null && Signs.countsFailures(check.check());
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.slowServices().mayTimeOut(fault);
+    }
+
+    /** The latencies show which of the two waits for the other. */
+    @Override
+    Set<Veto> waived() {
+      return EnumSet.of(Veto.MUTUAL);
+    }
+  },
+
+  /**
+   * A service that a proxy or probe reaches has failed requests, and within two minutes of that, a
+   * service began to fail in a stack that no proxy or probe reaches. Somebody must call that stack,
+   * so it is probably the first service, unless its calls are known. This is for sites with a
+   * namespace for each service. Stacks that each have an entrance stay apart.
+   */
+  INNER_STACK(Certainty.GUESS, "it has no entrance of its own, and FAULT began to fail with it") {
+    @Override
+    boolean isFor(Trouble fault) {
+      CheckStatus check = fault.check();
+      return check != null
+          && Signs.countsFailures(check.check())
+          && fault.component().isServiceOfStack();
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.innerStacks().mayExplain(fault);
+    }
+  },
+
+  /**
    * An earlier cause has ended, but the range of the fault's query, plus its hold time, still
    * covers the outage. The cause remains a root cause for that long, and is marked as recovering.
    * It is a guess if it was one before, and then yields to a new version or configuration of the
@@ -316,13 +363,18 @@ enum BlameRule {
     },
 
     /**
-     * The candidate began more than {@code together} (10 minutes) before the fault, or more than 2
-     * minutes after it. A cause that was accepted stays accepted, and unknown starts always fit.
+     * The candidate began more than 2 minutes after the fault, or the failing check went on passing
+     * for more than {@code together} (10 minutes) while the candidate lasted. So an old fault can
+     * still explain a symptom that had no requests before, or was not measured. A component whose
+     * own requests fail in this round is never too old for a symptom, unless that has just spread
+     * to another backend or probed target. A cause that was accepted stays accepted, and unknown
+     * starts always fit.
      */
     TIME(/* isOnlyForGuesses= */ false) {
       @Override
       boolean rejects(Trouble cause, Trouble fault, Troubles all) {
-        return !Timing.fits(cause, fault, all.cluster().together());
+        return !Timing.fits(
+            cause, fault, all.cluster().together(), () -> all.failsRequests(cause, fault));
       }
     },
 
@@ -389,6 +441,17 @@ enum BlameRule {
             && !cause.component().representsMachines()
             && effect != null
             && Signs.isLiveness(effect.check());
+      }
+    },
+
+    /**
+     * The fault is of a proxy, and one of its failing backends belongs to no component. A candidate
+     * that reaches the proxy only through services with known backends does not explain that one.
+     */
+    OTHER_BACKEND(/* isOnlyForGuesses= */ false) {
+      @Override
+      boolean rejects(Trouble cause, Trouble fault, Troubles all) {
+        return all.backends().hasFailureBeyond(cause, fault);
       }
     },
 

@@ -175,15 +175,24 @@ final class Diagnosis {
    * Returns the faults that wait for a hold time although they explain a symptom that is in effect.
    */
   List<Fault> confirmed() {
-    return upcoming.graph.troubles().stream()
-        .filter(Diagnosis::isWaiting)
+    List<Trouble> explaining =
+        upcoming.graph.troubles().stream()
+            .filter(Diagnosis::isWaiting)
+            .filter(
+                cause ->
+                    upcoming
+                        .graph
+                        .effectsOf(cause)
+                        .anyMatch(
+                            effect -> isSymptomInEffect(effect) && !isFurtherGuess(cause, effect)))
+            .toList();
+    // A fault whose own cause goes on waiting would take effect as a second cause.
+    return explaining.stream()
         .filter(
-            cause ->
-                upcoming
-                    .graph
-                    .effectsOf(cause)
-                    .anyMatch(
-                        effect -> isSymptomInEffect(effect) && !isFurtherGuess(cause, effect)))
+            fault ->
+                upcoming.rootsOf(fault).isEmpty()
+                    || upcoming.rootsOf(fault).stream()
+                        .anyMatch(root -> !isWaiting(root) || explaining.contains(root)))
         .flatMap(trouble -> Stream.ofNullable(trouble.history()))
         .toList();
   }
@@ -196,6 +205,7 @@ final class Diagnosis {
     List<Trouble> roots = upcoming.rootsOf(symptom);
     return roots.contains(cause)
         && upcoming.isGuess(cause, symptom)
+        && isExplainedInEffect(symptom)
         && roots.stream()
             .anyMatch(
                 other ->
@@ -203,6 +213,13 @@ final class Diagnosis {
                         && other.isCritical()
                         && !isWaiting(other)
                         && !other.component().equals(cause.component()));
+  }
+
+  /** A symptom that only a waiting fault explains would itself be reported as a cause. */
+  private boolean isExplainedInEffect(Trouble symptom) {
+    return faults.getOrDefault(symptom.component().id(), List.of()).stream()
+        .anyMatch(
+            one -> Objects.equals(one.check(), symptom.check()) && inEffect.graph.isExplained(one));
   }
 
   /**

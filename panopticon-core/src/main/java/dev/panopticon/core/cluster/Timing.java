@@ -2,12 +2,14 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.HoldTimes;
+import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.traffic.Window;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
 
 /** The rules about when one fault can explain another. */
 final class Timing {
@@ -22,22 +24,60 @@ final class Timing {
 
   /**
    * Returns whether a trouble started at the right time, or is already known as the fault's cause.
+   *
+   * @param failsRequests whether the requests to the trouble's own component fail in this round
    */
-  static boolean fits(Trouble trouble, Trouble fault, Duration together) {
+  static boolean fits(
+      Trouble trouble, Trouble fault, Duration together, BooleanSupplier failsRequests) {
     Fault cause = trouble.history();
     Fault effect = fault.history();
     if (cause == null
         || effect == null
         || !trouble.isOpen()
-        || (cause.isFirstSeen() && effect.isFirstSeen())) {
+        || (cause.isFirstSeen() && effect.isFirstSeen())
+        || isKnownCause(trouble, fault)) {
       return true;
     }
     Duration lead = Duration.between(cause.since(), effect.since());
     // A fault that was there from the beginning started before it was first seen.
-    boolean isTooOld =
-        lead.compareTo(together) > 0 || (cause.isFirstSeen() && lead.equals(together));
-    return (!isTooOld && lead.negated().compareTo(MAX_CAUSE_DELAY) <= 0)
-        || isKnownCause(trouble, fault);
+    boolean isOld = lead.compareTo(together) > 0 || (cause.isFirstSeen() && lead.equals(together));
+    if (!isOld) {
+      return lead.negated().compareTo(MAX_CAUSE_DELAY) <= 0;
+    }
+    return fault.isSymptom()
+        && !hasSpreadToAnother(fault, effect)
+        && (failsRequests.getAsBoolean() || wasNotSeenWorking(fault, effect));
+  }
+
+  /** Returns whether a backend or probed target fails that worked while others already failed. */
+  private static boolean hasSpreadToAnother(Trouble fault, Fault history) {
+    CheckStatus check = fault.check();
+    return check != null
+        && history.recentInstances().size() < history.instances().size()
+        && Signs.hasIndependentVoters(check.check())
+        && fault
+            .failingVoters()
+            .map(VoterStatus::voter)
+            .anyMatch(history.recentInstances()::contains);
+  }
+
+  /**
+   * Returns whether a symptom has failed since it was first measured, or since the first requests
+   * after a pause.
+   */
+  private static boolean wasNotSeenWorking(Trouble fault, Fault history) {
+    List<VoterStatus> failing = fault.failingVoters().toList();
+    return !failing.isEmpty()
+        && (history.isFirstSeen()
+            || failing.stream().allMatch(voter -> Window.hasOnlyFirstFailures(voter.values())));
+  }
+
+  /** Returns whether two faults began together, or nothing is known that speaks against it. */
+  static boolean mayHaveBegunTogether(Trouble trouble, Trouble fault) {
+    return trouble.history() == null
+        || fault.history() == null
+        || (trouble.isFirstSeen() && fault.isFirstSeen())
+        || beganTogether(trouble, fault);
   }
 
   /** Returns whether a fault was seen to begin within about a scrape of another, or soon after. */

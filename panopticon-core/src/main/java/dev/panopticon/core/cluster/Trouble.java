@@ -1,6 +1,7 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Position;
@@ -10,6 +11,7 @@ import dev.panopticon.core.text.Conventions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +99,24 @@ record Trouble(
   /** Returns whether it shows no more than that instances or their samples are missing. */
   boolean showsOnlyAbsence() {
     return check != null && (Signs.isLiveness(check.check()) || !Signs.provesFault(check));
+  }
+
+  /** Returns the voters whose samples show the fault in this round. */
+  Stream<VoterStatus> failingVoters() {
+    return check == null
+        ? Stream.empty()
+        : check.measured().voters().stream().filter(VoterStatus::provesFault);
+  }
+
+  /** Returns whether requests or probes fail in this round. */
+  boolean showsFailures() {
+    return check != null
+        && Signs.countsFailures(check.check())
+        && failingVoters().findAny().isPresent();
+  }
+
+  boolean isLatency() {
+    return check != null && Signs.isLatency(check.check());
   }
 
   boolean isAllDown() {

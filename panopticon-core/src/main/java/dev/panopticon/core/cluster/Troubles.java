@@ -5,6 +5,7 @@ import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.lazy.Memoized;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
@@ -65,6 +66,10 @@ final class Troubles {
 
   private int lastSearched = -1;
 
+  private final ProxyBackends backends;
+  private final Supplier<SlowServices> slowServices;
+  private final Supplier<InnerStacks> innerStacks;
+
   /**
    * Collects the troubles.
    *
@@ -124,6 +129,9 @@ final class Troubles {
       }
     }
 
+    backends = new ProxyBackends(cluster, checks);
+    slowServices = new Memoized<>(() -> new SlowServices(topology, faults()));
+    innerStacks = new Memoized<>(() -> new InnerStacks(cluster, faults()));
     faults().forEach(fault -> repeated.put(fault.index(), workloads.repeatedBy(fault)));
     ofWorkloadList = faults().stream().filter(one -> one.means(Meaning.WORKLOAD_LIST)).toList();
     afterChanges =
@@ -155,6 +163,23 @@ final class Troubles {
 
   Cluster cluster() {
     return cluster;
+  }
+
+  ProxyBackends backends() {
+    return backends;
+  }
+
+  SlowServices slowServices() {
+    return slowServices.get();
+  }
+
+  InnerStacks innerStacks() {
+    return innerStacks.get();
+  }
+
+  /** Returns whether the requests to a trouble's component fail now, as badly as another fault. */
+  boolean failsRequests(Trouble cause, Trouble fault) {
+    return of(cause.component()).anyMatch(own -> own.isAsBadAs(fault) && own.showsFailures());
   }
 
   /** Returns the current troubles in the order of the rule files, followed by the ended causes. */

@@ -44,7 +44,12 @@ public record Position(
    * @param interrupted queries that have a sample if the service was just down or restarted
    */
   public record Proxy(
-      String id, Set<String> checks, List<Query> unreached, List<Query> interrupted) {}
+      String id, Set<String> checks, List<Query> unreached, List<Query> interrupted) {
+    /** Returns the id of the copy that a service gets of one of its proxy's checks. */
+    public static String copyId(String proxy, String check) {
+      return proxy + "-" + check;
+    }
+  }
 
   /** Returns whether two lists of stacks have one in common. */
   public static boolean overlap(List<String> one, List<String> other) {

@@ -93,6 +93,27 @@ public final class Signs {
         || check.queries().stream().anyMatch(Signs::readsProbes);
   }
 
+  /** Returns whether a check rates how long requests take. */
+  public static boolean isLatency(Check check) {
+    return check.isSymptom()
+        && check.unit().filter(unit -> unit.name().equals("seconds")).isPresent();
+  }
+
+  /** Returns whether a symptom counts failures, as opposed to the speed or number of requests. */
+  public static boolean countsFailures(Check check) {
+    Meaning meaning = Meaning.of(check);
+    return (meaning == Meaning.REQUESTS || meaning == Meaning.PROBE) && !isLatency(check);
+  }
+
+  /**
+   * Returns whether the voters of a check fail for reasons of their own, as the backends of a proxy
+   * or the targets of a probe do. The instances of one service usually fail together.
+   */
+  public static boolean hasIndependentVoters(Check check) {
+    return !Conventions.NODE_LABELS.containsAll(check.voters().by())
+        || check.queries().stream().anyMatch(Signs::readsProbes);
+  }
+
   private static boolean readsProbes(Query query) {
     return PromqlParser.tryParse(query.text()).stream()
         .flatMap(whole -> whole.selectors().stream())

@@ -7,6 +7,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.text.Numbers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -58,6 +59,11 @@ public record FailureRule(
   private static final double FADING = 1.5;
 
   private static final int SCRAPES_PER_WINDOW = 3;
+
+  /** A run of successes ends a fault if it is this long, and chance gives it this rarely. */
+  private static final int MIN_SUCCESSES = 5;
+
+  private static final double UNLIKELY = 0.001;
 
   @Override
   public Rating rate(Numbers numbers) {
@@ -163,6 +169,29 @@ public record FailureRule(
 
   private static double succeeded(Window in, Numbers numbers) {
     return in.requests(numbers) - in.failed(numbers);
+  }
+
+  /**
+   * Returns whether the last five minutes have only successes, and so many that this would be very
+   * unlikely if the failures before them had gone on.
+   *
+   * @param values the results of a voter's queries, by name
+   * @param age the time since the fault was first measured
+   */
+  public static boolean haveFailuresStopped(Map<String, Double> values, Duration age) {
+    double successes = values.getOrDefault(MEDIUM.name(Window.REQUESTS), 0.0);
+    double failures = values.getOrDefault(LONG.name(Window.FAILED), 0.0);
+    double all = values.getOrDefault(LONG.name(Window.REQUESTS), 0.0);
+    if (successes < MIN_SUCCESSES
+        || failures <= 0
+        || values.getOrDefault(MEDIUM.name(Window.FAILED), 0.0) > NOTHING) {
+      return false;
+    }
+    // The fault began some minutes before it was measured. Earlier requests say nothing about it.
+    double part = (double) age.plus(MEDIUM.length()).toSeconds() / LONG.length().toSeconds();
+    double during = Math.max(failures, all * Math.min(1, part) - successes);
+    double share = (failures + 1) / (during + 2);
+    return Math.pow(1 - share, successes) < UNLIKELY;
   }
 
   @Override

@@ -5,6 +5,7 @@ import static dev.panopticon.core.traffic.Window.MEDIUM;
 import dev.panopticon.core.rating.Rating;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,6 +47,17 @@ public record LatencyRule(Duration window, Limits limits, double outliers) imple
   private Window latest(Numbers numbers) {
     Window recent = Window.recent(window);
     return recent.requests(numbers) >= FEW ? recent : MEDIUM;
+  }
+
+  /**
+   * Returns whether a mean is at least twice the limit, or twice that of the last five minutes.
+   *
+   * @param values the results of a voter's queries, by name
+   */
+  public boolean hasMultiplied(double mean, Map<String, Double> values) {
+    double requests = values.getOrDefault(MEDIUM.name(Window.REQUESTS), 0.0);
+    double seconds = values.getOrDefault(MEDIUM.name(Window.SECONDS), 0.0);
+    return mean >= 2 * limits.healthy() || (seconds > 0 && mean * requests >= 2 * seconds);
   }
 
   /** Returns the largest of the usual bounds of buckets that is within a limit. */

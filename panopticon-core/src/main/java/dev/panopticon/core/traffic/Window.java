@@ -75,6 +75,19 @@ public record Window(Duration length, Map<String, String> names) {
     return medium >= ENOUGH ? MEDIUM.length : LONG.length;
   }
 
+  /**
+   * Returns whether the only requests of half an hour came in the last five minutes, and failed.
+   *
+   * @param values the results of a voter's queries, by name
+   */
+  public static boolean hasOnlyFirstFailures(Map<String, Double> values) {
+    double failed = values.getOrDefault(MEDIUM.name(FAILED), 0.0);
+    // Prometheus extrapolates the counts of the two windows differently.
+    return failed > 0
+        && values.getOrDefault(LONG.name(REQUESTS), 0.0) <= 1.1 * failed + 1
+        && values.getOrDefault(MEDIUM.name(REQUESTS), 0.0) <= failed + FailureRule.HALF;
+  }
+
   /** Returns the name of the query that counts something in this window. */
   public String name(String counted) {
     return Objects.requireNonNull(names.get(counted), counted);

@@ -4,6 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus.Evidence;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.traffic.FailureRule;
 import dev.panopticon.core.traffic.Window;
@@ -11,12 +12,14 @@ import dev.panopticon.core.watch.TrackerState.CheckMemory;
 import dev.panopticon.core.watch.TrackerState.Tracked;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.stream.Stream;
 
 /**
- * Lets quiet routes and instances recover together with their service.
+ * Lets quiet services, routes and instances recover before their failures have left the window.
  *
- * <p>Their long windows hold the failures of an outage for up to half an hour. Once the requests of
- * the whole service have shown the repair, a few successes of their own are evidence enough.
+ * <p>Their long windows hold the failures of an outage for up to half an hour. A long run of
+ * successes shows the repair. Once the requests of the whole service have shown it, a few successes
+ * of a route or an instance are evidence enough.
  *
  * @param before the state of the previous round
  * @param part a check that may count the component's requests by route or instance
@@ -27,6 +30,22 @@ record EndedOutage(TrackerState before, Component component, Check part, Instant
 
   /** Returns whether a voter succeeds now, and its failures belong to an outage that is over. */
   boolean clears(VoterStatus voter) {
+    return recoversWithItsService(voter) || hasRunOfSuccesses(voter);
+  }
+
+  private boolean hasRunOfSuccesses(VoterStatus voter) {
+    return Window.ofQuietVoter(voter.values()).equals(Window.LONG.length())
+        && ownFault()
+            .anyMatch(
+                fault ->
+                    FailureRule.haveFailuresStopped(
+                        voter.values(),
+                        fault.isFirstSeen()
+                            ? Window.LONG.length()
+                            : Duration.between(fault.since(), at)));
+  }
+
+  private boolean recoversWithItsService(VoterStatus voter) {
     Duration window = Window.ofQuietVoter(voter.values());
     return !window.isZero()
         && part.question().names().contains(FAILED)
@@ -61,9 +80,13 @@ record EndedOutage(TrackerState before, Component component, Check part, Instant
   }
 
   private boolean hasRepairedCause() {
+    return ownFault().anyMatch(FaultHistory::hasEndedCause);
+  }
+
+  private Stream<Fault> ownFault() {
     return before.faults().stream()
-        .filter(fault -> fault.component().equals(component.id()))
-        .anyMatch(fault -> fault.check().equals(part.id()) && FaultHistory.hasEndedCause(fault));
+        .filter(
+            fault -> fault.component().equals(component.id()) && fault.check().equals(part.id()));
   }
 
   private Subject subject(Check check) {

@@ -1,5 +1,6 @@
 package dev.panopticon.core.watch;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Records when each fault started. */
@@ -118,7 +120,26 @@ final class FaultHistory {
             recent,
             failing,
             isHarmless,
-            old == null || isNew ? repaired.get() : old.causes()));
+            old == null
+                ? repaired.get()
+                : isNew
+                    ? afterNewStart(old, measured.check(), hasSpread, repaired.get())
+                    : old.causes()));
+  }
+
+  /**
+   * Returns the causes of a fault that has got worse, spread or returned. A symptom keeps those
+   * that still last, unless it has reached another backend or target.
+   */
+  private static List<Fault.Cause> afterNewStart(
+      Fault old, Check check, boolean hasSpread, List<Fault.Cause> repaired) {
+    if (!check.isSymptom() || (hasSpread && Signs.hasIndependentVoters(check))) {
+      return repaired;
+    }
+    return Stream.concat(
+            old.causes().stream().filter(cause -> cause.ended().isEmpty()), repaired.stream())
+        .distinct()
+        .toList();
   }
 
   /**

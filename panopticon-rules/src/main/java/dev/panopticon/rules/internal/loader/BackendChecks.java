@@ -132,7 +132,7 @@ record BackendChecks(
     Map<String, Mapping> originals = new HashMap<>();
     proxy.checks().forEach(one -> originals.put(one.check().id(), one.map().without("runbook")));
     for (String name : backends.section("checks").keys()) {
-      String id = behind.name() + "-" + name;
+      String id = Position.Proxy.copyId(behind.name(), name);
       if ((originals.containsKey(name) || changes.section(name).has("query"))
           && checks.stream().noneMatch(one -> one.id().equals(id))) {
         Mapping keys =
