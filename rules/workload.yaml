@@ -3,6 +3,7 @@
 # Discovery fills in the jobs, the number of instances, and the parameters whose names start with "workload".
 panopticon: 1
 component: workload
+extends: kubernetes-pod-reasons.yaml
 title: Kubernetes workload
 description: A deployment or stateful set. It is found while Panopticon runs, and forgotten after Kubernetes has removed it.
 runbook: >-

@@ -19,6 +19,8 @@ backends:
   unless: part_refused > 0
   by: name
   found-by: part_up
+reasons:
+  full: { query: part_disk_full, where: { disk: data }, fault: "its disk {{ $labels.disk }} is full", runbook: Delete old files., checks: [up] }
 changes: { version: part_build_info, rollout: part_generation, reload: part_reload_time, restart: part_start_time }
 init:
   kind: store

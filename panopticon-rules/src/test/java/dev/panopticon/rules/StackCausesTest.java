@@ -48,6 +48,8 @@ class StackCausesTest {
       the only restart | cart: stack: a; pay: stack: a | 50 pay restart, 60 pay errors, 90 cart errors | pay
       the only release | cart: stack: a; pay: stack: a; tax: stack: a | 50 pay release, 60 pay errors, 60 cart errors, 60 tax errors | pay
       evidence before names | web: stack: a; pay: stack: a | 50 web restart, 60 pay errors, 60 web errors | web
+      an old fault whose requests still fail | web: stack: a; pay: stack: a | 60 pay errors, 900 web errors | pay
+      but not an old fault of a store | web: stack: a; db: stack: a | 60 db errors, 900 web errors | web db
       two restarts | cart: stack: a; pay: stack: a | 50 pay restart, 50 cart restart, 60 pay errors, 60 cart errors | cart pay
       an old restart | cart: stack: a; pay: stack: a | 50 pay restart, 300 pay errors, 300 cart errors | cart pay
       a release that worked | cart: stack: a; pay: stack: a | 50 pay release, 300 pay errors, 300 cart errors | cart pay

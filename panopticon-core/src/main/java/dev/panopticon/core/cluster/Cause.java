@@ -173,6 +173,19 @@ public final class Cause {
   }
 
   /**
+   * Returns why the component fails, such as {@code its container app is OOMKilled}. The {@link
+   * #sentence()} includes this clause. It is empty if no {@link Reason} applies, or if none was
+   * {@linkplain ClusterStatus#withReasons looked up}.
+   */
+  public String reason() {
+    return status
+        .component(id())
+        .flatMap(ComponentStatus::reason)
+        .map(FoundReason::fault)
+        .orElse("");
+  }
+
+  /**
    * Returns a sentence on what changed just before it began; empty if nothing is known. Without a
    * change of its own, this can be a harmless one of an affected service, which the user need not
    * roll back.

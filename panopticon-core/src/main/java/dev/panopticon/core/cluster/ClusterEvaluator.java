@@ -23,11 +23,14 @@ final class ClusterEvaluator {
   private final Map<String, List<CheckStatus>> checks;
   private final Map<String, Fault> history;
   private final Map<String, RecentChange> changes;
-  private final Map<String, String> failingHosts;
+  private final Findings findings;
   private final boolean isHypothetical;
   private final Supplier<Nodes> nodes;
   private final RatingTable ratings;
   private final Supplier<Diagnosis> diagnosis = new Memoized<>(this::diagnose);
+
+  /** What was looked up about root causes, by their ids. It only changes their descriptions. */
+  private record Findings(Map<String, String> failingHosts, Map<String, FoundReason> reasons) {}
 
   /**
    * Computes the ratings. Roles and root causes are only computed when they are read.
@@ -43,7 +46,14 @@ final class ClusterEvaluator {
       Map<String, RecentChange> changes,
       boolean isHypothetical,
       Supplier<Nodes> nodes) {
-    this(scenario, checks, history, changes, Map.of(), isHypothetical, nodes);
+    this(
+        scenario,
+        checks,
+        history,
+        changes,
+        new Findings(Map.of(), Map.of()),
+        isHypothetical,
+        nodes);
   }
 
   private ClusterEvaluator(
@@ -51,10 +61,10 @@ final class ClusterEvaluator {
       Map<String, List<CheckStatus>> checks,
       Map<String, Fault> history,
       Map<String, RecentChange> changes,
-      Map<String, String> failingHosts,
+      Findings findings,
       boolean isHypothetical,
       Supplier<Nodes> nodes) {
-    this.failingHosts = failingHosts;
+    this.findings = findings;
     this.nodes = nodes;
     this.isHypothetical = isHypothetical;
     this.scenario = scenario;
@@ -68,21 +78,41 @@ final class ClusterEvaluator {
   ClusterEvaluator withHistory(List<Fault> faults) {
     Map<String, Fault> byKey = new LinkedHashMap<>();
     faults.forEach(fault -> byKey.put(Fault.key(fault.component(), fault.check()), fault));
-    return new ClusterEvaluator(
-        scenario, checks, byKey, changes, failingHosts, isHypothetical, nodes);
+    return new ClusterEvaluator(scenario, checks, byKey, changes, findings, isHypothetical, nodes);
   }
 
   ClusterEvaluator withChanges(Map<String, RecentChange> found) {
-    return new ClusterEvaluator(
-        scenario, checks, history, found, failingHosts, isHypothetical, nodes);
+    return new ClusterEvaluator(scenario, checks, history, found, findings, isHypothetical, nodes);
   }
 
   ClusterEvaluator withFailingHosts(Map<String, String> found) {
-    return new ClusterEvaluator(scenario, checks, history, changes, found, isHypothetical, nodes);
+    return new ClusterEvaluator(
+        scenario,
+        checks,
+        history,
+        changes,
+        new Findings(found, findings.reasons()),
+        isHypothetical,
+        nodes);
+  }
+
+  ClusterEvaluator withReasons(Map<String, FoundReason> found) {
+    return new ClusterEvaluator(
+        scenario,
+        checks,
+        history,
+        changes,
+        new Findings(findings.failingHosts(), found),
+        isHypothetical,
+        nodes);
+  }
+
+  Optional<FoundReason> reason(String component) {
+    return Optional.ofNullable(findings.reasons().get(component));
   }
 
   Optional<String> failingHost(String component) {
-    return Optional.ofNullable(failingHosts.get(component));
+    return Optional.ofNullable(findings.failingHosts().get(component));
   }
 
   /** Returns what changed before a fault of a component that has this start. */
@@ -107,7 +137,7 @@ final class ClusterEvaluator {
           checks(component).stream().map(check -> replacement.apply(component, check)).toList());
     }
     return new ClusterEvaluator(
-        scenario, replaced, history, changes, failingHosts, isHypothetical, nodes);
+        scenario, replaced, history, changes, findings, isHypothetical, nodes);
   }
 
   private RatingTable ratings(Function<CheckStatus, Rating> rating) {

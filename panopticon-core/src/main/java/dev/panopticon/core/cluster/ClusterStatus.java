@@ -7,6 +7,7 @@ import dev.panopticon.core.lazy.Memoized;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Replicas;
+import dev.panopticon.core.sample.SampleSource;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -201,6 +202,17 @@ public final class ClusterStatus {
    */
   public ClusterStatus withFailingHosts(Map<String, String> hosts) {
     return hosts.isEmpty() ? this : evaluator.withFailingHosts(Map.copyOf(hosts)).combine();
+  }
+
+  /**
+   * Returns this status with the {@linkplain Cause#reason() reasons} of its causes. It queries the
+   * source only if a root cause has {@linkplain Component#reasons() possible reasons}, and does so
+   * for ten causes at most. No rating changes. A watch and {@code PrometheusSource.lookBack} do
+   * this themselves.
+   */
+  public ClusterStatus withReasons(SampleSource source) {
+    Map<String, FoundReason> found = FoundReason.lookUp(this, source);
+    return found.isEmpty() ? this : evaluator.withReasons(found).combine();
   }
 
   /**

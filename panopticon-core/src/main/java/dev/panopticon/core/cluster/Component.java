@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +37,7 @@ public final class Component {
   private final boolean representsMachines;
   private final Position position;
   private final Map<RecentChange.Kind, Query> changes;
+  private final List<Reason> reasons;
 
   private Component(Builder builder) {
     id = builder.id;
@@ -49,6 +51,7 @@ public final class Component {
     representsMachines = builder.representsMachines;
     position = builder.position;
     changes = Collections.unmodifiableMap(new EnumMap<>(builder.changes));
+    reasons = List.copyOf(builder.reasons.values());
   }
 
   /**
@@ -172,6 +175,11 @@ public final class Component {
     return position.kind() == Kind.SERVICE && !stacks().isEmpty();
   }
 
+  /** Returns the possible reasons for its faults, in the order in which they are tried. */
+  public List<Reason> reasons() {
+    return reasons;
+  }
+
   @Override
   public String toString() {
     return "component " + id;
@@ -183,6 +191,7 @@ public final class Component {
     private final List<Check> checks = new ArrayList<>();
     private final List<Dependency> dependencies = new ArrayList<>();
     private final Map<RecentChange.Kind, Query> changes = new EnumMap<>(RecentChange.Kind.class);
+    private final Map<String, Reason> reasons = new LinkedHashMap<>();
     private About about = About.nothing();
     private String displayGroup = "";
     private Map<String, String> labels = Map.of();
@@ -296,6 +305,12 @@ public final class Component {
       return this;
     }
 
+    /** Adds possible reasons for its faults, except those whose ids it already has. */
+    public Builder reasons(List<Reason> possible) {
+      possible.forEach(reason -> reasons.putIfAbsent(reason.id(), reason));
+      return this;
+    }
+
     /**
      * Copies the checks, dependencies and labels of {@code base} into this builder, like {@code
      * extends} in a rule file. Nothing that the builder already has is replaced.
@@ -331,7 +346,7 @@ public final class Component {
       }
       labels = CustomLabels.add(base.labels(), labels);
       representsMachines |= base.representsMachines();
-      return changes(base.changes());
+      return changes(base.changes()).reasons(base.reasons());
     }
 
     /**

@@ -92,6 +92,7 @@ final class ComponentFaults {
   /** Returns the fault that decides the rating. */
   String main() {
     return decidingFault()
+        + status.reason().map(reason -> "; " + reason.fault()).orElse("")
         + status
             .failingHost()
             .filter(host -> !host.split("\\.", -1)[0].equals(status.component().id()))
@@ -108,7 +109,11 @@ final class ComponentFaults {
               check ->
                   capitalized(clauses.of(check)) + "; the effects of an earlier fault also last")
           .orElseGet(
-              () -> "The fault of %s has ended, but its effects have not yet".formatted(name));
+              () ->
+                  (status.reason().isPresent()
+                          ? "%s has not recovered"
+                          : "The fault of %s has ended, but its effects have not yet")
+                      .formatted(name));
     }
     if (failing.isEmpty() || rating.isWorseThan(failing.get(0).rating())) {
       return rating.isWorseThan(status.own())
@@ -186,7 +191,7 @@ final class ComponentFaults {
           ? where + "; suspect the service itself"
           : where;
     }
-    if (status.failingHost().isPresent()) {
+    if (status.failingHost().isPresent() || status.reason().isPresent()) {
       return where;
     }
     List<String> unseen = unmeasured.calleesOf(status.component());
@@ -219,6 +224,10 @@ final class ComponentFaults {
   String runbook() {
     if (status.isRecovering()) {
       return "";
+    }
+    String ofReason = status.reason().map(FoundReason::runbook).orElse("");
+    if (!ofReason.isBlank()) {
+      return ofReason;
     }
     List<CheckStatus> checks = new ArrayList<>(failing.subList(0, Math.min(1, failing.size())));
     if (checks.stream().anyMatch(check -> check.measured().isBlind())) {

@@ -105,6 +105,11 @@ public final class ComponentStatus {
         .toList();
   }
 
+  /** Returns the reason for its fault, if one was looked up and applies. */
+  Optional<FoundReason> reason() {
+    return evaluator.reason(component.id());
+  }
+
   /** Returns what changed just before the worst fault of this component, if that is known. */
   Optional<RecentChange> change() {
     return since().flatMap(start -> evaluator.change(component.id(), start));
@@ -124,10 +129,11 @@ public final class ComponentStatus {
    * components still last. For example, a database works again, but the five-minute error rate of
    * its clients is still high. The component remains a root cause during that time, although its
    * {@linkplain #rating() rating} may already be healthy. The result is false while one of its own
-   * checks still fails, as after a partial repair.
+   * checks still fails, as after a partial repair, or while a {@link Reason} still applies.
    */
   public boolean isRecovering() {
     return isBlamedForEndedFault()
+        && reason().isEmpty()
         && troubled().stream()
             .filter(Signs::isOwn)
             .allMatch(check -> check.measured().rating().isHealthy());

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class InnerStacks {
   private final Topology topology;
 
-  /** The services that a proxy or a probe may reach directly. */
+  /** The services that a proxy or a probe lists as its dependencies. */
   private final Set<Component> entrances;
 
   /** The faults of the services in stacks without an entrance. */
@@ -25,7 +25,9 @@ final class InnerStacks {
         cluster.components().stream()
             .filter(
                 one -> one.position().kind() == Kind.PROXY || one.position().kind() == Kind.PROBE)
-            .flatMap(one -> topology.components(topology.usedBy(one)))
+            .flatMap(one -> one.dependencies().stream())
+            .filter(edge -> !edge.impact().equals(Impact.none()))
+            .flatMap(edge -> cluster.component(edge.on()).stream())
             .filter(Component::isServiceOfStack)
             .collect(Collectors.toSet());
     Set<String> entered =

@@ -8,6 +8,8 @@ import dev.panopticon.core.lazy.WeakCache;
 import dev.panopticon.core.promql.PromqlParser;
 import dev.panopticon.core.promql.RangeDurations;
 import dev.panopticon.core.rating.Combination;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.text.Conventions;
@@ -148,6 +150,17 @@ public final class Signs {
     return check.isRecorded()
         ? votes.warning() + votes.critical() > 0
         : check.voters().stream().anyMatch(VoterStatus::provesFault);
+  }
+
+  /** Returns whether a check counts no target of a workload, while Kubernetes counts ready pods. */
+  public static boolean hasReadyPodsButNoTarget(CheckStatus check, List<CheckStatus> siblings) {
+    CheckStatus now = check.measured();
+    return now.rating() == Rating.UNKNOWN
+        && now.check().bands().otherwise() == Rating.UNKNOWN
+        && now.voters().stream()
+            .anyMatch(one -> one.vote() == Vote.UNKNOWN && one.value().orElse(1) == 0)
+        && siblings.stream()
+            .anyMatch(one -> isReadiness(one.check()) && one.measured().rating().isHealthy());
   }
 
   /** Returns whether an exporter does not answer, and no sample shows a fault of the system. */

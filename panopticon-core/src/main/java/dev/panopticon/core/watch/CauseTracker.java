@@ -94,6 +94,7 @@ public final class CauseTracker {
     return last.rating() != now.rating()
         || last.isRecovering() != now.isRecovering()
         || !last.nodes().equals(now.nodes())
+        || (last.reason().isEmpty() && !now.reason().isEmpty())
         || (last.change().isEmpty() && !now.change().isEmpty());
   }
 

@@ -50,6 +50,7 @@ final class ChangeFinder {
   private static final int MAX_COMPONENTS = 20;
 
   private final FailingHosts hosts = new FailingHosts();
+  private final ReasonAnswers reasons = new ReasonAnswers();
   private Map<String, Lookup> known = Map.of();
 
   /**
@@ -117,7 +118,7 @@ final class ChangeFinder {
       }
     }
     known = next;
-    return hosts.addTo(revise(status, changes), past, isLate);
+    return hosts.addTo(reasons.addTo(revise(status, changes), past, isLate), past, isLate);
   }
 
   /**

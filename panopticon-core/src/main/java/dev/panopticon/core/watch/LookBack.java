@@ -86,7 +86,7 @@ public final class LookBack {
         .map(
             last ->
                 (appliesHoldTimes ? lookBack.held(last) : status).withFaults(last.state().faults()))
-        .map(Removals::blamed)
+        .map(Disappearances::blamed)
         .map(timed -> new ChangeFinder().addTo(timed, past::snapshots, isLate))
         .orElse(status);
   }

@@ -62,7 +62,7 @@ final class TrackerStep {
     for (NodeMaintenance one : nodes) {
       windows.add(Maintenance.ofNode(one.node(), one.from(), one.to(), one.comment()));
     }
-    return round(Removals.blamed(status), windows);
+    return round(Disappearances.blamed(status), windows);
   }
 
   Round evaluate(ClusterStatus status) {

@@ -60,6 +60,7 @@ final class ComponentSettings {
     for (String key : List.of("each", "calls", "changes")) {
       map.map(key).ifPresent(search -> settings.add(search(key, search)));
     }
+    map.map("reasons").ifPresent(reasons -> settings.add(reasons(reasons)));
     labels().ifPresent(settings::add);
     map.map(EffectiveRules.PARAMETERS)
         .map(
@@ -80,8 +81,20 @@ final class ComponentSettings {
   }
 
   /** Returns the keys of {@code each}, {@code calls} or {@code changes}. */
+  private Setting reasons(Mapping reasons) {
+    return Setting.group(
+        "reasons",
+        reasons.keys().stream()
+            .map(id -> group(id, reasons.section(id), written.section("reasons").section(id)))
+            .toList());
+  }
+
   private Setting search(String key, Mapping search) {
-    KeySettings keys = new KeySettings(search, written.section(key), origins);
+    return group(key, search, written.section(key));
+  }
+
+  private Setting group(String key, Mapping search, Mapping asWritten) {
+    KeySettings keys = new KeySettings(search, asWritten, origins);
     keys.add(search.keys().toArray(String[]::new));
     return Setting.group(key, keys.settings());
   }

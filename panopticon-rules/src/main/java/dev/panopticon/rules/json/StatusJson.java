@@ -113,6 +113,9 @@ public final class StatusJson {
     texts("components", cause.components());
     texts("affected", cause.affected());
     json.writeStringProperty("sentence", cause.sentence());
+    if (!cause.reason().isEmpty()) {
+      json.writeStringProperty("reason", cause.reason());
+    }
     if (!cause.change().isEmpty()) {
       json.writeStringProperty("change", cause.change());
     }

@@ -4,6 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Group;
+import dev.panopticon.core.cluster.Reason;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
@@ -97,6 +98,7 @@ final class ComponentReader {
     new WhereReader(fields, context).read(); // reports errors even if no check inherits it
     fields.map("changes").map(this::changes).ifPresent(component::changes);
     fields.map("checks").ifPresent(checks -> checks(checks, component));
+    fields.map(ReasonReader.KEY).map(this::reasons).ifPresent(component::reasons);
     dependencies.read(fields, source, component);
     if (fields.has("members")) {
       group(component);
@@ -118,6 +120,16 @@ final class ComponentReader {
       keys.scalar(kind.word()).flatMap(where::query).ifPresent(query -> queries.put(kind, query));
     }
     return queries;
+  }
+
+  private List<Reason> reasons(Mapping written) {
+    Mapping around = inherit(source.map(), cluster, List.of());
+    ReasonReader reader =
+        new ReasonReader(Optional.ofNullable(around.entries().get(WhereReader.KEY)), context);
+    if (!isMember) { // a workload has only some of the checks of its template
+      reader.requireChecks(written, Set.copyOf(source.map().section("checks").keys()));
+    }
+    return reader.read(written);
   }
 
   /** Returns the family that the component is the template of, if it has the key {@code each}. */

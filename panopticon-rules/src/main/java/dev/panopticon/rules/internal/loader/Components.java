@@ -24,6 +24,7 @@ public final class Components {
             .displayGroup(component.displayGroup())
             .labels(component.labels())
             .changes(component.changes())
+            .reasons(component.reasons())
             .position(component.position());
     checks.forEach(copy::check);
     dependencies.forEach(edge -> copy.dependsOn(edge.on(), edge.impact()));

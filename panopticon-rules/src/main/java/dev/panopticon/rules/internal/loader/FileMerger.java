@@ -46,7 +46,7 @@ final class FileMerger {
 
   /** The maps that get the entries of all files. The first entry of a name is used. */
   private static final List<String> UNITED =
-      List.of("links", "labels", "suppress", "parameters", "changes");
+      List.of("links", "labels", "suppress", "parameters", "changes", ReasonReader.KEY);
 
   private final ComponentSource component;
   private final UpChecks upChecks;

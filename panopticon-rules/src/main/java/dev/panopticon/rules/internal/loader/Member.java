@@ -157,7 +157,8 @@ record Member(Optional<LoadedComponent> loaded, String problem, Map<String, Writ
                 first.displayGroup().isEmpty() ? second.displayGroup() : first.displayGroup())
             .labels(second.labels())
             .labels(first.labels())
-            .changes(second.changes());
+            .changes(second.changes())
+            .reasons(second.reasons());
     Scalar key = Scalar.of(CHECKS, keys.place());
     return new LoadedComponent(
         both.build(),

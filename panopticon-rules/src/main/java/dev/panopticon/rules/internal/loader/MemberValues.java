@@ -7,6 +7,7 @@ import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.check.Row;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.cluster.Reason;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.promql.LabelMatcher;
@@ -179,6 +180,11 @@ final class MemberValues {
         texts(about.links()));
   }
 
+  private Reason reason(Reason old) {
+    return new Reason(
+        old.id(), query(old.query()), old.checks(), text(old.fault()), text(old.runbook()));
+  }
+
   private Check check(Check template) {
     Question old = template.question();
     List<Input> inputs =
@@ -227,6 +233,7 @@ final class MemberValues {
             .displayGroup(text(old.displayGroup()))
             .labels(texts(old.labels()))
             .changes(changes)
+            .reasons(old.reasons().stream().map(this::reason).toList())
             .position(new Position(texts(old.position().stacks()), proxies));
     old.checks().forEach(one -> filled.check(known.computeIfAbsent(one.id(), id -> check(one))));
     old.dependencies().forEach(edge -> filled.dependsOn(text(edge.on()), edge.impact()));

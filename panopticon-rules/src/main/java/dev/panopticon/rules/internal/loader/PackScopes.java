@@ -40,7 +40,7 @@ final class PackScopes {
         .filter(
             one ->
                 !Workload.lacksLabel(one.label())
-                    || (isOfPods && one.label().equals(Conventions.POD_LABEL)))
+                    || (isOfPods && !namesWorkload && one.label().equals(Conventions.POD_LABEL)))
         .filter(one -> !(isNamespace(one) && uses(query, "workload_namespace")))
         .map(one -> isNamespace(one) ? new LabelMatcher("namespace", one.values()) : one)
         .toList();

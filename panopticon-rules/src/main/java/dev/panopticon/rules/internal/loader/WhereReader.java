@@ -29,6 +29,8 @@ record WhereReader(MappingReader fields, Context context) {
 
   private static final Pattern PARAMETER = Pattern.compile("\\$\\{([^}]*)}");
 
+  private static final Pattern LIST = Pattern.compile(PARAMETER.pattern() + "(-\\*|)");
+
   /** Returns keys with the labels of the map around them. Their own value of a label wins. */
   static Mapping inherit(Mapping keys, Optional<Entry> outer) {
     Entry own = keys.entries().get(KEY);
@@ -116,18 +118,18 @@ record WhereReader(MappingReader fields, Context context) {
 
   /**
    * Returns the string with its parameters substituted. A list parameter must be the whole string,
-   * and gives several values.
+   * apart from a wildcard for pods, and gives several values.
    */
   List<String> values(Scalar text) {
-    Matcher parameter = PARAMETER.matcher(text.text());
     Map<String, Object> parameters = context.parameters(text);
-    if (parameter.matches() && parameters.get(parameter.group(1)) instanceof List<?> list) {
+    Matcher whole = LIST.matcher(text.text());
+    if (whole.matches() && parameters.get(whole.group(1)) instanceof List<?> list) {
       return ParameterValues.isStandIn(list)
           ? List.of("")
-          : list.stream().map(Object::toString).toList();
+          : list.stream().map(item -> item + whole.group(2)).toList();
     }
     StringBuilder value = new StringBuilder();
-    parameter.reset();
+    Matcher parameter = PARAMETER.matcher(text.text());
     while (parameter.find()) {
       parameter.appendReplacement(
           value, Matcher.quoteReplacement(value(parameter.group(1), parameters, text)));

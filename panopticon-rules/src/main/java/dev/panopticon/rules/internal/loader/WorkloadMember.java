@@ -1,10 +1,12 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.text.PodNames;
 import dev.panopticon.rules.internal.inventory.Decision;
@@ -22,7 +24,10 @@ import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Problems;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -397,6 +402,39 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
         List.copyOf(checks.values()));
   }
 
+  private static boolean hasUsers(Collection<Check> checks) {
+    return checks.stream().anyMatch(Signs::isOfUsers);
+  }
+
+  /**
+   * Without a sign of users, failed scrapes and restarts say no more than missing pods do, so they
+   * wait as long. A hold time that the team wrote stays.
+   */
+  private static Check withHoldTimeOfPods(Check check, LoadedComponent loaded) {
+    Duration ofPods =
+        loaded.component().checks().stream()
+            .filter(Signs::isReadiness)
+            .map(one -> one.holdTimes().worse())
+            .min(Comparator.naturalOrder())
+            .orElse(Duration.ZERO);
+    HoldTimes own = check.holdTimes();
+    boolean isAsShipped =
+        loaded.checks().stream()
+            .filter(one -> one.check().id().equals(check.id()))
+            .allMatch(
+                one ->
+                    one.map().get("for").stream()
+                        .allMatch(time -> ShippedPacks.contain(time.place())));
+    return isAsShipped
+            && (check.isUp() || check.id().equals("restarts"))
+            && own.worse().compareTo(ofPods) < 0
+        ? Check.builder(check.id(), check.question(), check.voters(), check.bands())
+            .settingsOf(check)
+            .holdTimes(new HoldTimes(ofPods, own.better(), own.unknownGrace(), own.flapping()))
+            .build()
+        : check;
+  }
+
   private LoadedComponent finished(
       LoadedComponent loaded, WorkloadTemplate template, TestNamespaces tests) {
     Component read = loaded.component();
@@ -421,6 +459,9 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
             check.id(),
             tests.contain(choice.name().namespace()) ? TestNamespaces.limited(own) : own);
       }
+    }
+    if (template.isPlain() && placement.kind() != Kind.STORE && !hasUsers(checks.values())) {
+      checks.replaceAll((id, check) -> withHoldTimeOfPods(check, loaded));
     }
     Component component =
         Components.copy(

@@ -57,6 +57,12 @@ final class ComponentKeys {
                 + "cause begins, and do not affect ratings."));
     keys.add(
         Key.optional(
+            "reasons",
+            Named.of(Notation.CHECK_NAME, new Keys(Level.REASON)),
+            "The possible reasons for its faults, by id. The first whose query has a sample is added to the description of "
+                + "the cause. The queries are only sent while the component is a root cause, and do not affect ratings."));
+    keys.add(
+        Key.optional(
             "init",
             new Keys(Level.INIT),
             "How `panopticon init` uses this file as a pack. The guesses within a `stack` go by "
@@ -188,6 +194,27 @@ final class ComponentKeys {
 
   private static Named map() {
     return Named.of(Notation.RATING_NAME, Notation.ratings());
+  }
+
+  static List<Key> ofReason() {
+    return List.of(
+        Key.required(
+            "query", Notation.PROMQL, "The query that has a sample while the reason applies."),
+        Key.required(
+            "fault",
+            Notation.TEXT,
+            "A clause that says what is wrong, such as `its disk is full`. `{{ $labels.NAME }}` inserts a label of the sample, and `{{ $value }}` its value."),
+        Key.optional(
+            "runbook",
+            Notation.TEXT,
+            "that of the failing check",
+            "What to do about it, with the same placeholders."),
+        Key.optional(
+            "checks",
+            new Many(Notation.TEXT, 1, true),
+            "any check",
+            "The ids of the checks of which one must fail."),
+        SharedKeys.where());
   }
 
   static List<Key> ofChanges() {

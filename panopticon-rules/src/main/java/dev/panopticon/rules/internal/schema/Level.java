@@ -22,6 +22,9 @@ public enum Level {
   /** The queries that show what changed in a component. */
   CHANGES("changes", ComponentKeys.ofChanges()),
 
+  /** A possible reason for the faults of a component. */
+  REASON("a reason", ComponentKeys.ofReason()),
+
   /** A combination that is written as two rungs. */
   LADDER("a combination", SharedKeys.ofLadder()),
 
@@ -131,7 +134,7 @@ public enum Level {
   static List<Level> all() {
     return List.of(
         CLUSTER, INCLUDE, COMPONENT, CHECK, COUNTER, EACH, CALLS, PARAMETER, ROLE, NEEDS, CHANGES,
-        BACKENDS, INIT, LADDER, EXACT, VOTERS, TESTS, TEST, STEP);
+        REASON, BACKENDS, INIT, LADDER, EXACT, VOTERS, TESTS, TEST, STEP);
   }
 
   /** Returns its name in one word. */

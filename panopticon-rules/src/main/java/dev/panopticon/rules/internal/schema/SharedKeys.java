@@ -88,7 +88,7 @@ final class SharedKeys {
         Named.of(Notation.LABEL_NAME, new Many(Notation.LABEL_VALUE, 1, true)),
         "Label matchers that are added to every query: `{ cluster: east }`. A list "
             + "matches any of its values, and `\"\"` matches series without the label. `${NAME}` "
-            + "inserts a parameter. Each label is inherited separately. `pod: cart-*` selects the pods of the workload cart.");
+            + "inserts a parameter. Each label is inherited separately. `pod: cart-*` selects the pods of the workload cart, and `pod: ${NAME}-*` those of a list of workloads.");
   }
 
   /** The hold times. They have no effect on a single evaluation. */

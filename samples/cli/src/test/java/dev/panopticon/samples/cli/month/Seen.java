@@ -20,6 +20,7 @@ record Seen(
     int warnings,
     ServiceState service,
     String summary,
+    String sentences,
     String unmeasured,
     List<String> faults) {
 
@@ -38,6 +39,7 @@ record Seen(
         warnings,
         status.service(),
         status.summary(),
+        status.causes().toString(),
         status.unmeasured(),
         faults);
   }

@@ -183,7 +183,7 @@ final class Site {
   }
 
   private void scrapePods(Workload workload) {
-    if (workload.program == Program.WITHOUT_METRICS) {
+    if (workload.program == Program.WITHOUT_METRICS || !workload.isSelected) {
       return;
     }
     for (Pod pod : workload.pods) {

@@ -1,5 +1,6 @@
 package dev.panopticon.samples.cli.month;
 
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.SampleSource;
@@ -64,6 +65,11 @@ final class SiteServer implements AutoCloseable {
 
   Cluster discover(String rules, Instant at) throws IOException {
     return load(rules).discover(sourceAt(at));
+  }
+
+  /** Returns the causes of a single status, with their reasons. */
+  List<Cause> causes(String rules, Instant at) throws IOException {
+    return discover(rules, at).evaluate(sourceAt(at)).withReasons(sourceAt(at)).causes();
   }
 
   /** Returns what a status says that it does not measure. */

@@ -98,7 +98,7 @@ final class StateMetrics {
     put("service_info", "namespace=" + workload.namespace + ",service=" + workload.service, 1);
     String endpoint = "namespace=" + workload.namespace + ",endpoint=" + workload.service;
     put("endpoint_info", endpoint, 1);
-    for (Pod pod : workload.pods) {
+    for (Pod pod : workload.isSelected ? workload.pods : List.<Pod>of()) {
       put("endpoint_address", endpoint + ",ip=" + pod.address + ",ready=" + pod.isReady, 1);
     }
   }
@@ -108,6 +108,10 @@ final class StateMetrics {
     String own = pod(workload.namespace, kind, pod) + ",container=app";
     put("pod_container_info", own + ",image=" + workload.name + ":" + pod.version, 1);
     put("pod_container_status_restarts_total", own, pod.restarts);
+    for (String series : workload.podSeries) {
+      String[] parts = series.split(" ", -1);
+      put(parts[0], own + "," + parts[1], Double.parseDouble(parts[2]));
+    }
     if (workload.isCrashing) {
       put("pod_container_status_waiting_reason", own + ",reason=CrashLoopBackOff", 1);
     }

@@ -13,6 +13,12 @@ final class Workload {
   /** Half of its requests need these workloads. */
   final List<Workload> needs = new ArrayList<>();
 
+  /** Further series of kube-state-metrics for each pod, written as {@code METRIC LABELS VALUE}. */
+  final List<String> podSeries = new ArrayList<>();
+
+  /** Whether its Service selects its pods. If not, a ServiceMonitor does not find them either. */
+  boolean isSelected = true;
+
   long createdAt;
   int replicas = 2;
   int version = 1;
@@ -89,6 +95,6 @@ final class Workload {
   /** Returns the share of requests that fail, as a caller sees it. */
   double failingShare() {
     double needed = needs.stream().mapToDouble(Workload::failingShare).max().orElse(0);
-    return readyPods() == 0 ? 1 : Math.max(errorShare, needed / 2);
+    return readyPods() == 0 || !isSelected ? 1 : Math.max(errorShare, needed / 2);
   }
 }

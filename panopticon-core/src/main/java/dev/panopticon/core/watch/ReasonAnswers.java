@@ -1,0 +1,58 @@
+package dev.panopticon.core.watch;
+
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Snapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/** Asks for the reasons of causes, and keeps the answers for a few rounds. Not thread-safe. */
+final class ReasonAnswers {
+  private static final Duration REFRESH = Duration.ofSeconds(30);
+
+  /** While the server does not answer, the last answer stands in for this long. */
+  private static final Duration MAX_AGE = Duration.ofMinutes(2);
+
+  private final Map<Query, Kept> kept = new HashMap<>();
+
+  private record Kept(Instant at, Answer answer) {
+    boolean isYoungerThan(Duration age, Instant now) {
+      return !now.isBefore(at) && now.isBefore(at.plus(age));
+    }
+  }
+
+  /** Returns the status with the reasons of its causes. */
+  ClusterStatus addTo(ClusterStatus status, ChangeFinder.Past past, BooleanSupplier isLate) {
+    Instant now = status.at();
+    kept.values().removeIf(one -> !one.isYoungerThan(MAX_AGE, now));
+    return status.withReasons(queries -> fetch(queries, now, past, isLate));
+  }
+
+  private Snapshot fetch(
+      Collection<Query> queries, Instant now, ChangeFinder.Past past, BooleanSupplier isLate) {
+    Set<Query> due = new LinkedHashSet<>(queries);
+    kept.forEach(
+        (query, one) -> {
+          if (one.isYoungerThan(REFRESH, now)) {
+            due.remove(query);
+          }
+        });
+    if (!due.isEmpty() && !isLate.getAsBoolean()) {
+      for (Snapshot read : ChangeFinder.snapshots(past, due, now, now, REFRESH)) {
+        due.stream()
+            .filter(query -> read.answer(query) instanceof Answer.Samples)
+            .forEach(query -> kept.put(query, new Kept(now, read.answer(query))));
+      }
+    }
+    Map<Query, Answer> answers = new HashMap<>();
+    kept.forEach((query, one) -> answers.put(query, one.answer()));
+    return new Snapshot(now, answers);
+  }
+}
