@@ -154,7 +154,7 @@ public final class IncidentRepository {
     Map<Long, Long> known = new HashMap<>();
     tracked.all().stream()
         .filter(one -> one.to().isEmpty())
-        .forEach(one -> known.put(rows.get(one.number()), one.from().toEpochMilli()));
+        .forEach(one -> known.put(rows.getOrDefault(one.number(), -1L), one.from().toEpochMilli()));
     if (!known.equals(
         open.stream()
             .collect(Collectors.toMap(Incident::number, one -> one.from().toEpochMilli())))) {
@@ -170,8 +170,8 @@ public final class IncidentRepository {
       throws SQLException {
     List<Incident> parts =
         now.numbers().stream()
-            .filter(rows::containsKey)
-            .flatMap(number -> where("id = ?", rows.get(number)).stream())
+            .flatMap(number -> Stream.ofNullable(rows.get(number)))
+            .flatMap(row -> where("id = ?", row).stream())
             .toList();
     long number;
     if (parts.isEmpty()) {
