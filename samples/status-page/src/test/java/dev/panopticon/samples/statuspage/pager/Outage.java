@@ -25,7 +25,7 @@ record Outage(Kind kind, int start, int end, int gapStart, int gapEnd, int next)
     FLAKY_STORE("redis", "critical"),
     FLAKY_PROBE("blackbox", "critical"),
 
-    /** A fifth of the requests fail. After twelve minutes most do. */
+    /** A fifth of the requests fail. After twelve minutes most do, and so does the probe. */
     WORSENING_REQUESTS("web", "critical"),
 
     /** The store is dead, and after twelve minutes the service dies too, for four. */

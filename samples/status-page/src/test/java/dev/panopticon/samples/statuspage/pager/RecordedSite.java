@@ -96,7 +96,9 @@ final class RecordedSite {
   }
 
   private boolean probeFails(int at) {
-    return fails(Outage.Kind.FLAKY_PROBE, at) || fails(Outage.Kind.PLANNED_STOP, at);
+    return fails(Outage.Kind.FLAKY_PROBE, at)
+        || fails(Outage.Kind.PLANNED_STOP, at)
+        || hasWorsened(at);
   }
 
   private void addService(String job, String host, IntPredicate isDead) {
