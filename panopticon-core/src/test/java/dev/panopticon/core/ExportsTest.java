@@ -36,6 +36,7 @@ class ExportsTest {
         .filteredOn(ModuleDescriptor.Exports::isQualified)
         .extracting(ModuleDescriptor.Exports::source, ModuleDescriptor.Exports::targets)
         .containsExactlyInAnyOrder(
+            tuple("dev.panopticon.core.incident", Set.of("dev.panopticon.prometheus")),
             tuple(
                 "dev.panopticon.core.promql",
                 Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
