@@ -2,6 +2,7 @@ package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Workload;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -21,7 +22,7 @@ public record Candidate<T>(
     WorkloadName name = found.name();
     return new Candidate<>(
         name,
-        found.state().ordinal(),
+        List.of(FoundWorkload.State.values()).indexOf(found.state()),
         Set.of(name.namespace()),
         Map.of(
             Basis.OWN_ENDPOINTS,

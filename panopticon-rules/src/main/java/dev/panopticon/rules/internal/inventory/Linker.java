@@ -4,6 +4,7 @@ import dev.panopticon.core.machine.MachineNames;
 import dev.panopticon.core.sample.Labels;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -38,11 +39,7 @@ public final class Linker<T> {
     Stream<Entry<T>> find(Address address, String namespace, Predicate<Entry<T>> among);
   }
 
-  private record Entry<T>(Candidate<T> candidate, int position, Basis basis, List<String> words) {
-    int quality() {
-      return candidate.rank() * Basis.values().length + basis.ordinal();
-    }
-  }
+  private record Entry<T>(Candidate<T> candidate, int position, Basis basis, List<String> words) {}
 
   /** The first that finds anything decides. Later ones only choose among what it has found. */
   private final List<Rule<T>> rules =
@@ -231,8 +228,12 @@ public final class Linker<T> {
   /** Returns the best of those that a Service may lead to. */
   private List<Entry<T>> named(String service, String namespace, Predicate<Entry<T>> among) {
     List<Entry<T>> all = at(key(service), OF_SERVICE, namespace, among).toList();
-    int best = all.stream().mapToInt(Entry::quality).min().orElse(0);
-    return all.stream().filter(one -> one.quality() == best).toList();
+    Comparator<Entry<T>> order =
+        Comparator.comparingInt((Entry<T> one) -> one.candidate.rank()).thenComparing(Entry::basis);
+    return all.stream()
+        .min(order)
+        .map(best -> all.stream().filter(one -> order.compare(one, best) == 0).toList())
+        .orElse(all);
   }
 
   private Stream<Entry<T>> at(

@@ -54,7 +54,7 @@ final class MemberValues {
   /** Equal queries of several checks share their memory. */
   private final Map<String, String> texts = new HashMap<>();
 
-  private final Map<Node, Node> nodes = new IdentityHashMap<>();
+  private final IdentityHashMap<Node, Node> nodes = new IdentityHashMap<>();
 
   /** Takes the names that may be replaced. Those that need escapes stay as they are. */
   MemberValues(Collection<String> names) {

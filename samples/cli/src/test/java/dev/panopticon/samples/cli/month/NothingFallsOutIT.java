@@ -103,6 +103,23 @@ class NothingFallsOutIT {
   }
 
   @Test
+  void init_withoutHonorLabels_namesThatSetting() throws Exception {
+    Scrapes out = site.scrapes;
+    String target = "job=kube-state-metrics,instance=state:8080,namespace=monitoring";
+    for (int i = 0; i < 20; i++, out.next()) {
+      out.gauge("up", target, 1);
+      out.gauge("kube_node_info", target + ",node=node-1", 1);
+      out.gauge(
+          "kube_deployment_spec_replicas", target + ",exported_namespace=shop,deployment=cart", 1);
+    }
+
+    try (SiteServer server = new SiteServer(site, folder)) {
+      assertThat(server.draft(out.now().minus(Scrapes.INTERVAL)).summary())
+          .anyMatch(line -> line.contains("honorLabels: true"));
+    }
+  }
+
+  @Test
   void outageOfAnyService_isACause() throws Exception {
     NAMESPACES.forEach(name -> site.monitors.put(name, any(List.of(Site.Monitor.values()))));
     for (int i = 0; i < changes().size(); i++) {

@@ -111,7 +111,7 @@ final class SiteServer implements AutoCloseable {
     return pager.rows().stream().mapToInt(NotificationCount.Row::warnings).sum();
   }
 
-  private ClusterDraft draft(Instant at) throws IOException, DraftException {
+  ClusterDraft draft(Instant at) throws IOException, DraftException {
     SampleSource past = sourceAt(at);
     ClusterDraft draft = ClusterDraft.of("site", past, Map.of());
     Cluster first = load(draft.text());
