@@ -14,7 +14,7 @@ final class CatalogueText {
       This page lists all packs with their queries and parameters. [The README](README.md#which-pack) helps you choose among them.
 
       Every pack has rule tests with written samples. Some were also run against the real system: in a
-      [drill](../docs/contributing/lab.md#drills), or on a recording of a system that was broken on purpose. Such a run
+      [drill](../docs/contributing/tests.md#drills), or on a recording of a system that was broken on purpose. Such a run
       covers a few faults, not every check.
 
       """;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page on well-known outages names only checks that are shipped. */
 class KnownOutagesTest {
-  private static final Path PAGE = Path.of("..", "docs", "rules", "outages.md");
+  private static final Path PAGE = Path.of("..", "docs", "rules", "shipped-rules.md");
   private static final Pattern CHECK = Pattern.compile("`([a-z0-9-]+/[a-z0-9-]+)`");
 
   @Test

@@ -301,10 +301,10 @@ class DocsIT {
   @ValueSource(
       strings = {
         "README.md",
-        "docs/start/application.md",
-        "docs/rules/requests.md",
-        "docs/rules/families.md",
-        "docs/rules/shared-files.md"
+        "docs/start/getting-started.md",
+        "docs/rules/recipes.md",
+        "docs/start/many-services.md",
+        "docs/rules/own-packs.md"
       })
   void ruleFiles_inAnOutage_rateAsThePageSays(String page) throws IOException {
     write(page);

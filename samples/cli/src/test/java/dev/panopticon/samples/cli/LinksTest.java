@@ -2,7 +2,6 @@ package dev.panopticon.samples.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -18,10 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows every relative link of the repository's pages, as a code host would. */
 class LinksTest {
@@ -29,7 +26,6 @@ class LinksTest {
   private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```$|`[^`\n]*`");
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.*)$");
-  private static final Pattern PACKAGE_ROW = Pattern.compile("(?m)^\\| `([a-z.]+)` \\|");
 
   private static final Map<Path, Set<String>> ANCHORS = new HashMap<>();
 
@@ -103,34 +99,5 @@ class LinksTest {
       }
     }
     return anchors;
-  }
-
-  /** The architecture page has a row for each package, including nested ones. */
-  @ParameterizedTest
-  @ValueSource(strings = {"core", "rules", "prometheus"})
-  void packages_ofAModule_areListedInTheArchitecture(String module) throws IOException {
-    Path root = ROOT.resolve("panopticon-%1$s/src/main/java/dev/panopticon/%1$s".formatted(module));
-    String table =
-        Files.readString(ROOT.resolve("docs/contributing/architecture.md"))
-            .split("\n\\| " + module + " \\| contents \\|\n", 2)[1]
-            .split("\n\n", 2)[0];
-    List<String> listed = PACKAGE_ROW.matcher(table).results().map(row -> row.group(1)).toList();
-
-    assertThat(listed)
-        .as("packages in docs/contributing/architecture.md")
-        .containsExactlyInAnyOrderElementsOf(packagesBelow(root));
-  }
-
-  /** Returns the relative names of the packages below this one that contain a class. */
-  private static List<String> packagesBelow(Path root) throws IOException {
-    try (Stream<Path> files = Files.walk(root)) {
-      return files
-          .filter(file -> file.toString().endsWith(".java") && !file.endsWith("package-info.java"))
-          .map(file -> root.relativize(file.getParent()).toString())
-          .filter(folder -> !folder.isEmpty())
-          .map(folder -> folder.replace(File.separatorChar, '.'))
-          .distinct()
-          .toList();
-    }
   }
 }

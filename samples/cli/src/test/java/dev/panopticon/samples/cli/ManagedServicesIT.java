@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code panopticon init} with the client files of the docs, through mocks of the vendors. */
 class ManagedServicesIT {
-  private static final Path DOCS = Path.of("../../docs/operate/managed-services.md");
+  private static final Path DOCS = Path.of("../../docs/operate/prometheus.md");
   private static ServerProcess prometheus;
 
   @TempDir Path folder;

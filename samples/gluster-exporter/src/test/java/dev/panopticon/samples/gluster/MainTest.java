@@ -49,7 +49,7 @@ class MainTest {
 
   @Test
   void docs_nameEveryOptionAndMetric() throws IOException {
-    String page = Files.readString(Path.of("../../docs/operate/gluster-exporter.md"));
+    String page = Files.readString(Path.of("README.md"));
     Main.commandLine().getCommandSpec().options().stream()
         .filter(option -> !option.usageHelp())
         .forEach(option -> assertThat(page).contains("| `" + option.longestName()));

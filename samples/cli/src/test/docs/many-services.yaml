@@ -1,5 +1,5 @@
 panopticon-tests: 1
-rules: shop.yaml
+rules: family.yaml
 samples: |
   kube_deployment_spec_replicas{namespace="shop",deployment="payment"} 1
   kube_deployment_spec_replicas{namespace="shop",deployment="ledger"} 1
