@@ -21,13 +21,16 @@ record StackLint(LintedCluster cluster) {
 
   void inspect() {
     findMistypedNames();
-    if (cluster.cluster().downgradesUnneeded()) {
-      cluster.components().forEach(this::findMissingKind);
-    }
+    cluster.components().forEach(this::findMissingKind);
   }
 
   private void findMissingKind(LoadedComponent component) {
-    if (ComponentKind.of(component).isInDoubt()) {
+    ComponentKind kind = ComponentKind.of(component);
+    // A working service also shows that only the exporter of a store is down.
+    boolean hasExporter =
+        component.component().checks().stream().anyMatch(one -> one.exporter().isPresent());
+    if ((kind.isInDoubt() && cluster.cluster().downgradesUnneeded())
+        || (kind.mayBePlatform() && hasExporter)) {
       stacks(component)
           .findFirst()
           .ifPresent(
@@ -36,8 +39,8 @@ record StackLint(LintedCluster cluster) {
                       component,
                       Code.MISSING_KIND,
                       stack.place(),
-                      ("'%s' states no kind, so its outage counts in full even while the services of its stack work;"
-                              + " write `init: { kind: platform }` to keep that, or `init: { kind: %s }` if requests pass through it")
+                      ("'%s' states no kind, which decides whether services that work can lower its rating;"
+                              + " add `init: { kind: platform }` to it if no request passes through it, `%s` if requests do, or `unknown` if its outage must always page")
                           .formatted(
                               component.component().id(),
                               component.component().checks().stream().anyMatch(Check::isSymptom)

@@ -49,7 +49,9 @@ record ReasonReader(Optional<Entry> where, Context context) {
     WhereReader limits = new WhereReader(context.reader(WhereReader.inherit(keys, where)), context);
     Optional<Query> query = fields.scalar("query").flatMap(limits::query);
     Set<String> checks =
-        fields.scalars("checks").stream().map(id -> id.text().strip()).collect(Collectors.toSet());
+        fields.someScalars("checks").stream()
+            .map(id -> id.text().strip())
+            .collect(Collectors.toSet());
     CommonKeysReader texts = new CommonKeysReader(fields, context);
     String fault = texts.fault();
     String runbook = texts.about().runbook();

@@ -239,10 +239,10 @@ final class ComponentKeys {
             "kind",
             new Value.OneOf(
                 List.of("probe", "proxy", "service", "unknown", "store", "platform", "machines")),
-            "`platform`",
+            "`platform` for `init`",
             "The part that the system plays in serving requests. Dependencies are guessed from it. "
-                + "A component without this key is a service if it has a symptom, "
-                + "and otherwise a store, or `unknown` if its pack has `found-by`."),
+                + "In a stack, a component without this key is a service if it has a symptom, "
+                + "and otherwise a store, or `unknown` if its pack has `found-by`. If it has `needs`, no guess lowers its rating."),
         Key.optional("id", Notation.TEXT, "the pack's `component`", "The id of the component."),
         Key.optional(
             "adds-to",

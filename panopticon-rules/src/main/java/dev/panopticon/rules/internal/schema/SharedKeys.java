@@ -132,7 +132,7 @@ final class SharedKeys {
         Key.optional(
             "needs",
             new Keys(Level.NEEDS),
-            "The exporter that must be installed. This is documentation only."));
+            "The exporter that must be installed. It changes no query. A component of a stack that has it should also state its `kind`."));
   }
 
   /** The {@code combine} key of a check. */

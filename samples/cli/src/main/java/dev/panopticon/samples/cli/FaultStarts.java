@@ -26,13 +26,17 @@ enum FaultStarts {
   }
 
   /**
-   * Returns the status with the starts of its faults, if they can be looked up in time.
+   * Returns the status with the starts and the reasons of its faults, if they can be looked up in
+   * time.
    *
    * @param spent the part of the source's deadline that is used up
    */
   ClusterStatus add(ClusterStatus status, SampleFeed feed, Duration spent) {
-    if (this == IGNORED || !(feed.source() instanceof PrometheusSource prometheus)) {
+    if (this == IGNORED) {
       return status;
+    }
+    if (!(feed.source() instanceof PrometheusSource prometheus)) {
+      return status.withReasons(feed.source());
     }
     Duration left = feed.deadline().minus(spent);
     if (left.toMillis() < 1) {

@@ -31,6 +31,29 @@ class StatusCommandTest {
       """;
 
   @Test
+  void status_ofRecordedSamples_saysTheReason(@TempDir Path files) throws IOException {
+    Path rules =
+        Files.writeString(
+            files.resolve("mail.yaml"),
+            """
+            panopticon: 1
+            cluster: post
+            components:
+              mail:
+                voters: 1
+                checks: { backlog: { query: waiting, healthy: value < 10 } }
+                reasons: { lock: { query: locked, fault: its queue is locked } }
+            """);
+    Path samples =
+        Files.writeString(files.resolve("now.prom"), "waiting{instance=\"a\"} 99\nlocked 1\n");
+
+    assertThat(
+            CommandRun.panopticon("status", rules.toString(), "--samples", samples.toString())
+                .out())
+        .contains("its queue is locked");
+  }
+
+  @Test
   void status_healthy_headlineAndComponents() {
     assertThat(CommandRun.panopticon("status", PAIR, "--samples", GOOD))
         .isEqualTo(new CommandRun(0, HEALTHY_PAIR, ""));
