@@ -38,7 +38,8 @@ reasons:
     query: >-
       max by (namespace, pod, container) (kube_pod_container_resource_limits{namespace="${workload_namespace}",resource="memory"}) / 2^20
       and on (namespace, pod, container) kube_pod_container_status_last_terminated_reason{namespace="${workload_namespace}",reason="OOMKilled"} == 1
-      and on (namespace, pod, container) (changes(kube_pod_container_status_restarts_total{namespace="${workload_namespace}"}[3m]) > 0
+      and on (namespace, pod, container) (kube_pod_container_status_restarts_total{namespace="${workload_namespace}"}
+      > min_over_time(kube_pod_container_status_restarts_total{namespace="${workload_namespace}"}[3m])
       or kube_pod_container_status_waiting_reason{namespace="${workload_namespace}"} == 1 or kube_pod_container_status_terminated{namespace="${workload_namespace}"} == 1)
     where: *pods
     fault: its container {{ $labels.container }} is OOMKilled at its limit of {{ $value }} MiB
@@ -46,7 +47,8 @@ reasons:
   memory-without-limit:
     query: >-
       kube_pod_container_status_last_terminated_reason{namespace="${workload_namespace}",reason="OOMKilled"} == 1
-      and on (namespace, pod, container) (changes(kube_pod_container_status_restarts_total{namespace="${workload_namespace}"}[3m]) > 0
+      and on (namespace, pod, container) (kube_pod_container_status_restarts_total{namespace="${workload_namespace}"}
+      > min_over_time(kube_pod_container_status_restarts_total{namespace="${workload_namespace}"}[3m])
       or kube_pod_container_status_waiting_reason{namespace="${workload_namespace}"} == 1 or kube_pod_container_status_terminated{namespace="${workload_namespace}"} == 1)
       or kube_pod_container_status_terminated_reason{namespace="${workload_namespace}",reason="OOMKilled"} == 1
       and on (namespace, pod) kube_pod_status_phase{namespace="${workload_namespace}",phase="Running"} == 1
@@ -56,7 +58,8 @@ reasons:
   exit-code:
     query: >-
       kube_pod_container_status_last_terminated_exitcode{namespace="${workload_namespace}"}
-      and on (namespace, pod, container) (changes(kube_pod_container_status_restarts_total{namespace="${workload_namespace}"}[3m]) > 1
+      and on (namespace, pod, container) (kube_pod_container_status_restarts_total{namespace="${workload_namespace}"}
+      > 1 + min_over_time(kube_pod_container_status_restarts_total{namespace="${workload_namespace}"}[3m])
       or kube_pod_container_status_waiting_reason{namespace="${workload_namespace}",reason="CrashLoopBackOff"} == 1
       or kube_pod_container_status_terminated{namespace="${workload_namespace}"} == 1)
       and on (namespace, pod) kube_pod_status_phase{namespace="${workload_namespace}",phase="Running"} == 1

@@ -19,8 +19,12 @@ class QuietPacksTest {
   private static final List<String> OF_SWARM =
       List.of("application.yaml", "docker.yaml", "docker-swarm.yaml");
 
+  /** This has no checks either, and is only meant to be extended. */
+  private static final String REASONS = "kubernetes-pod-reasons.yaml";
+
   static Stream<Pack> files() {
-    return Pack.files().filter(pack -> !OF_SWARM.contains(pack.file()));
+    return Pack.files()
+        .filter(pack -> !OF_SWARM.contains(pack.file()) && !pack.file().equals(REASONS));
   }
 
   @ParameterizedTest
