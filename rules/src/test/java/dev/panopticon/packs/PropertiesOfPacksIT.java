@@ -148,6 +148,7 @@ class PropertiesOfPacksIT {
 
   private static Stream<Object> includedOrExtended(Pack file) {
     List<Object> used = new ArrayList<>(Pack.list(file.keys().get("include")));
+    used.addAll(Pack.list(file.keys().get("extends")));
     for (Object component : file.map("components").values()) {
       used.addAll(Pack.list(((Map<?, ?>) component).get("extends")));
     }
