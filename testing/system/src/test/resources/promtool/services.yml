@@ -14,7 +14,7 @@ tests:
       - { series: 'alertmanager_config_hash{job="alertmanager",instance="a2:9093"}', values: '1.6e14x40' }
       - { series: 'rabbitmq_build_info{job="rabbitmq",instance="q1:15692",rabbitmq_version="3.12.1"}', values: '1x40' }
       - { series: 'rabbitmq_build_info{job="rabbitmq",instance="q2:15692",rabbitmq_version="3.13.0"}', values: '1x40' }
-      - { series: 'process_start_time_seconds{job="alertmanager",instance="a1:9093"}', values: '1 1 2 2 3 3x35' }
+      - { series: 'process_start_time_seconds{job="alertmanager",instance="a1:9093"}', values: '0 0 60 60 120 120x35' }
       - { series: 'redis_rejected_connections_total{job="redis",instance="r1:9121"}', values: '0+3x40' }
     promql_expr_test:
       - { expr: 'max by (name) (rate(elasticsearch_breakers_tripped{job="elasticsearch"}[5m]) * 300)', eval_time: 15m, exp_samples: [{ labels: '{name="n1"}', value: 10 }] }
