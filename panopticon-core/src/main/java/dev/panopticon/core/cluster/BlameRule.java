@@ -231,6 +231,32 @@ enum BlameRule {
   },
 
   /**
+   * An earlier cause has ended, but the range of the fault's query, plus its hold time, still
+   * covers the outage. The cause remains a root cause for that long, and is marked as recovering.
+   * It is a guess if it was one before, and then yields to a new version or configuration of the
+   * failing component.
+   */
+  REPAIRED_CAUSE(
+      Certainty.AS_BEFORE,
+      "it has just been repaired, and the checks of FAULT still cover its outage") {
+    @Override
+    boolean isFor(Trouble fault) {
+      return true;
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.endedCausesOf(fault);
+    }
+
+    /** The vetoes were applied while the cause lasted. */
+    @Override
+    Set<Veto> waived() {
+      return EnumSet.allOf(Veto.class);
+    }
+  },
+
+  /**
    * Requests fail, and a service that the component may need became slow within two minutes of
    * that. The failures are probably timeouts, although latency alone is only a warning. In a
    * request check, the mean must be at least twice the limit, or twice that of the last five
@@ -274,32 +300,6 @@ enum BlameRule {
     @Override
     Stream<Trouble> candidates(Trouble fault, Troubles all) {
       return all.innerStacks().mayExplain(fault);
-    }
-  },
-
-  /**
-   * An earlier cause has ended, but the range of the fault's query, plus its hold time, still
-   * covers the outage. The cause remains a root cause for that long, and is marked as recovering.
-   * It is a guess if it was one before, and then yields to a new version or configuration of the
-   * failing component.
-   */
-  REPAIRED_CAUSE(
-      Certainty.AS_BEFORE,
-      "it has just been repaired, and the checks of FAULT still cover its outage") {
-    @Override
-    boolean isFor(Trouble fault) {
-      return true;
-    }
-
-    @Override
-    Stream<Trouble> candidates(Trouble fault, Troubles all) {
-      return all.endedCausesOf(fault);
-    }
-
-    /** The vetoes were applied while the cause lasted. */
-    @Override
-    Set<Veto> waived() {
-      return EnumSet.allOf(Veto.class);
     }
   },
 
