@@ -6,6 +6,7 @@ import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.rating.Votes;
 import dev.panopticon.core.watch.TrackerState.CheckMemory;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,9 +21,9 @@ import java.util.stream.Collectors;
 
 /**
  * Lets a check that fails most of the time take effect, although it never fails for its whole
- * {@code for}. This applies to {@linkplain Signs#isOfAvailability checks of availability}, because
- * for a value such as the length of a queue, {@code for} is meant to ignore peaks. {@link Waits}
- * handles the checks with {@code recover-for}.
+ * {@code for}. This applies to {@linkplain Signs#isOfAvailability checks of availability}. In other
+ * checks, only silent voters count, because for a value such as the length of a queue, {@code for}
+ * is meant to ignore peaks. {@link Waits} handles the checks with {@code recover-for}.
  *
  * <p>A streak begins with a failure. Its <em>lead</em> is the time for which the check has failed
  * since then, minus the time for which it has not. The streak ends when the lead is used up, when
@@ -50,16 +51,16 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
     HoldTimes hold = raw.check().holdTimes();
     if (hold.worse().isZero()
         || !hold.better().isZero()
-        || (raw.rating().isHealthy() && before.streaks().isEmpty())
-        || !Signs.isOfAvailability(raw.check())) {
+        || (raw.rating().isHealthy() && before.streaks().isEmpty())) {
       return NONE;
     }
+    boolean counts =
+        raw.isAnswered() && (Signs.isOfAvailability(raw.check()) || failsOnlyBySilence(raw));
     Duration maxPause = Collections.min(List.of(hold.worse().multipliedBy(2), MAX_PAUSE));
     Map<Rating, List<Instant>> times = new EnumMap<>(Rating.class);
     Set<String> failing = new TreeSet<>();
     for (Rating rating : ratings(raw.check())) {
-      boolean fails =
-          raw.isAnswered() && (raw.rating() == rating || raw.rating() == Rating.CRITICAL);
+      boolean fails = counts && (raw.rating() == rating || raw.rating() == Rating.CRITICAL);
       List<Instant> streak = new ArrayList<>(before.streaks().getOrDefault(rating, List.of()));
       if (isPaused(streak)
           && (isOver(streak, maxPause, at) || (fails && !isSameFault(before, raw)))) {
@@ -82,6 +83,11 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
       failing.retainAll(names(raw)); // replaced instances must not pile up
     }
     return new Streaks(times, List.copyOf(failing));
+  }
+
+  private static boolean failsOnlyBySilence(CheckStatus raw) {
+    Votes votes = Signs.votes(raw);
+    return votes.silent() > 0 && votes.critical() == 0;
   }
 
   private static Set<String> names(CheckStatus raw) {

@@ -9,6 +9,7 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Snapshot;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,31 @@ class StreaksTest {
         Check.builder("c", query, plain.voters(), plain.bands()).settingsOf(plain).build();
     Cluster cluster = Given.cluster(Component.builder("a").check(check));
     assertThat(play(cluster, measured, letter -> Given.answer(WORDS.get(letter))))
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "an outage,          .ssssss.,     .....cc.",
+    "a crash loop,       .sss.sss.sss, .........ccc",
+    "peaks and restarts, .ccs.ccs.ccs, ............"
+  })
+  void silenceAddsUpInTheCheckOfAValue(String name, String measured, String expected) {
+    Check plain = Given.hosts("a", Voters.hosts(List.of("n1", "n2", "n3")));
+    Check check =
+        Check.builder("c", plain.question(), plain.voters(), plain.bands())
+            .holdTimes(Given.times(60, 0, 0, 0))
+            .build();
+    Cluster cluster = Given.cluster(Component.builder("a").check(check));
+    Map<Character, Map<String, Integer>> values =
+        Map.of(
+            '.',
+            Map.of("n1", 1, "n2", 1, "n3", 1),
+            'c',
+            Map.of("n1", 0, "n2", 0, "n3", 1),
+            's',
+            Map.of("n3", 1));
+    assertThat(play(cluster, measured, state -> Given.hosts(values.get(state))))
         .isEqualTo(expected);
   }
 
