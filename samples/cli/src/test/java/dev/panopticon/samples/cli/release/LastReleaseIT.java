@@ -12,6 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class LastReleaseIT {
   private static final String LAST_RELEASE = "83a17421";
+  private static final Pattern ALERT = Pattern.compile("\\{[^}]*}");
 
   /** Empty this list when {@link #LAST_RELEASE} changes. */
   private static final List<Intended> INTENDED =
@@ -41,10 +45,10 @@ class LastReleaseIT {
               Change.BETTER,
               "`for` did not ignore the repeated peaks of a value"),
           new Intended(
-              "flaky-scrapes",
-              ".*/queue",
-              Change.BETTER,
-              "a check of a value took effect with the failed scrapes, which report that fault themselves"),
+              "workloads",
+              "kps-prometheus-node-exporter(/.*)?",
+              Change.NEWLY_RATED,
+              "a workload was left out as an exporter, although no component rated its targets"),
           new Intended(
               "needs-without-kind",
               ".*",
@@ -53,7 +57,8 @@ class LastReleaseIT {
 
   private enum Change {
     BETTER,
-    WORSE
+    WORSE,
+    NEWLY_RATED
   }
 
   /**
@@ -67,6 +72,9 @@ class LastReleaseIT {
   /** A fact that the builds disagree on. Its kind is rating, alerts, exit or causes. */
   private record Difference(String input, String kind, String subject, String was, String is) {
     boolean hasOnly(List<Change> changes) {
+      if (was.isEmpty()) {
+        return changes.contains(Change.NEWLY_RATED);
+      }
       String order = ".wuc";
       return was.length() == is.length()
           && IntStream.range(0, was.length())
@@ -123,6 +131,7 @@ class LastReleaseIT {
     }
     for (int i = 0; i < (TestSize.isQuick() ? 4 : 30); i++) {
       EditedTemplates.write(seed + i, inputs.resolve("workloads-" + i));
+      traits.put("workloads-" + i, Set.of("workloads"));
     }
     return inputs;
   }
@@ -147,7 +156,7 @@ class LastReleaseIT {
     return differences;
   }
 
-  /** Alerts and exit codes may only differ where the ratings or causes behind them do. */
+  /** Alerts and exit codes may differ where the ratings or causes behind them do. */
   private boolean isAllowed(Difference difference, List<Intended> intended, List<Difference> all) {
     List<String> otherKinds =
         all.stream()
@@ -156,7 +165,10 @@ class LastReleaseIT {
             .toList();
     return switch (difference.kind()) {
       case "causes" -> true;
-      case "alerts" -> otherKinds.contains("causes") || otherKinds.contains("rating");
+      case "alerts" ->
+          otherKinds.contains("causes")
+              || otherKinds.contains("rating")
+              || hasOnlyJoinedItsCause(difference);
       case "exit" ->
           difference.subject().equals("check")
               ? isAskedForItsKind(difference)
@@ -169,6 +181,30 @@ class LastReleaseIT {
                   .map(Intended::change)
                   .toList());
     };
+  }
+
+  /** In the release, a symptom that was noticed before its cause kept a group of its own. */
+  private static boolean hasOnlyJoinedItsCause(Difference alerts) {
+    Set<String> expected = new TreeSet<>();
+    for (String alert : alertsIn(alerts.is())) {
+      expected.add(
+          alertsIn(alerts.was()).contains(alert) || !alert.contains("cause=")
+              ? alert
+              : inItsOwnGroup(alert));
+    }
+    return expected.equals(alertsIn(alerts.was()));
+  }
+
+  private static Set<String> alertsIn(String list) {
+    return ALERT.matcher(list).results().map(MatchResult::group).collect(Collectors.toSet());
+  }
+
+  private static String inItsOwnGroup(String alert) {
+    String cause = alert.replaceAll(".*cause=([^,]*),.*", "$1");
+    String component = alert.replaceAll(".*component=([^,]*),.*", "$1");
+    return alert
+        .replace("cause=" + cause + ", ", "")
+        .replace("/" + cause + ",", "/" + component + ",");
   }
 
   /** The only new warning of {@code check} is PAN-105. */

@@ -142,9 +142,6 @@ final class TeamFiles {
     if (fault.equals("queue") && pauseEvery < ROUNDS) {
       traits.add("peaks-of-a-value");
     }
-    if (fault.equals("up") && pauseEvery < ROUNDS) {
-      traits.add("flaky-scrapes");
-    }
     for (int round = 0; round < ROUNDS; round++) {
       for (int instance = 0; instance < instances; instance++) {
         boolean fails =
