@@ -89,4 +89,5 @@ tests:
       - { at: 0m, traffic: { api/requests: 3 a minute }, expect: { cluster: healthy } }
       - { at: 20m, set: { redis_up: 0 }, traffic: { api/requests: all fail } }
       - { at: 30m, set: { redis_up: 1 }, traffic: { api/requests: none fail }, root-causes: [redis] }
-      - { at: 39m, expect: { api/requests: critical }, root-causes: [redis], recovering: [redis] }
+      - { at: 34m, expect: { api/requests: critical }, root-causes: [redis], recovering: [redis] }
+      - { at: 39m, expect: { cluster: healthy }, root-causes: [] }
