@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
  * labels and exit codes must be equal, unless {@link #INTENDED} says why not. Different root causes
  * are only written to {@code target/last-release.txt}, because the recorded days judge those.
  *
- * <p>{@code -Drelease=COMMIT -Dcandidate=COMMIT} compares any two commits, and allows no
- * difference.
+ * <p>{@code -Drelease=COMMIT -Dcandidate=COMMIT} compares two commits that can both load the
+ * generated files, and allows no difference.
  */
 class LastReleaseIT {
   private static final String LAST_RELEASE = "83a17421";
