@@ -8,23 +8,23 @@ module dev.panopticon.core {
   exports dev.panopticon.core.evidence to
       dev.panopticon.prometheus,
       dev.panopticon.rules;
-  exports dev.panopticon.core.incident to
+  exports dev.panopticon.core.internal.incident to
       dev.panopticon.prometheus;
   exports dev.panopticon.core.insight;
-  exports dev.panopticon.core.lazy to
+  exports dev.panopticon.core.internal.lazy to
       dev.panopticon.prometheus,
       dev.panopticon.rules;
-  exports dev.panopticon.core.machine to
+  exports dev.panopticon.core.internal.machine to
       dev.panopticon.rules;
   exports dev.panopticon.core.node to
       dev.panopticon.prometheus,
       dev.panopticon.rules;
-  exports dev.panopticon.core.pairing to
+  exports dev.panopticon.core.internal.pairing to
       dev.panopticon.rules;
-  exports dev.panopticon.core.plan to
+  exports dev.panopticon.core.internal.plan to
       dev.panopticon.prometheus,
       dev.panopticon.rules;
-  exports dev.panopticon.core.promql to
+  exports dev.panopticon.core.internal.promql to
       dev.panopticon.prometheus,
       dev.panopticon.rules;
   exports dev.panopticon.core.purpose to
@@ -32,14 +32,14 @@ module dev.panopticon.core {
       dev.panopticon.rules;
   exports dev.panopticon.core.rating;
   exports dev.panopticon.core.sample;
-  exports dev.panopticon.core.series to
+  exports dev.panopticon.core.internal.series to
       dev.panopticon.prometheus,
       dev.panopticon.rules,
       dev.panopticon.spring.boot;
-  exports dev.panopticon.core.text to
+  exports dev.panopticon.core.internal.text to
       dev.panopticon.prometheus,
       dev.panopticon.rules;
-  exports dev.panopticon.core.traffic to
+  exports dev.panopticon.core.internal.traffic to
       dev.panopticon.prometheus,
       dev.panopticon.rules;
   exports dev.panopticon.core.watch;

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class CoreArchitectureTest {
-  private static final String ROOT = "dev.panopticon.core.";
+  private static final String ROOT = "dev.panopticon.core..";
   private static final JavaClasses MAIN = HouseRules.mainClasses("dev.panopticon.core");
 
   /** What runs threads and reads the time for a host application; the rest of watch is pure. */

@@ -36,12 +36,12 @@ class ExportsTest {
         .filteredOn(ModuleDescriptor.Exports::isQualified)
         .extracting(ModuleDescriptor.Exports::source, ModuleDescriptor.Exports::targets)
         .containsExactlyInAnyOrder(
-            tuple("dev.panopticon.core.incident", Set.of("dev.panopticon.prometheus")),
+            tuple("dev.panopticon.core.internal.incident", Set.of("dev.panopticon.prometheus")),
             tuple(
-                "dev.panopticon.core.promql",
+                "dev.panopticon.core.internal.promql",
                 Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
             tuple(
-                "dev.panopticon.core.series",
+                "dev.panopticon.core.internal.series",
                 Set.of(
                     "dev.panopticon.prometheus",
                     "dev.panopticon.rules",
@@ -53,21 +53,21 @@ class ExportsTest {
                 "dev.panopticon.core.evidence",
                 Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
             tuple(
-                "dev.panopticon.core.lazy",
+                "dev.panopticon.core.internal.lazy",
                 Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
             tuple(
                 "dev.panopticon.core.purpose",
                 Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
-            tuple("dev.panopticon.core.machine", Set.of("dev.panopticon.rules")),
-            tuple("dev.panopticon.core.pairing", Set.of("dev.panopticon.rules")),
+            tuple("dev.panopticon.core.internal.machine", Set.of("dev.panopticon.rules")),
+            tuple("dev.panopticon.core.internal.pairing", Set.of("dev.panopticon.rules")),
             tuple(
-                "dev.panopticon.core.plan",
+                "dev.panopticon.core.internal.plan",
                 Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
             tuple(
-                "dev.panopticon.core.traffic",
+                "dev.panopticon.core.internal.traffic",
                 Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
             tuple(
-                "dev.panopticon.core.text",
+                "dev.panopticon.core.internal.text",
                 Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")));
   }
 

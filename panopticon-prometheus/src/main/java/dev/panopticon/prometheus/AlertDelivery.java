@@ -2,8 +2,8 @@ package dev.panopticon.prometheus;
 
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
-import dev.panopticon.prometheus.alerting.AlertSettings;
-import dev.panopticon.prometheus.alerting.ClusterDelivery;
+import dev.panopticon.prometheus.internal.alerting.AlertSettings;
+import dev.panopticon.prometheus.internal.alerting.ClusterDelivery;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package dev.panopticon.prometheus;
 
 import dev.panopticon.prometheus.access.Access;
-import dev.panopticon.prometheus.alerting.AlertSettings;
-import dev.panopticon.prometheus.alerting.AlertmanagerApi;
-import dev.panopticon.prometheus.alerting.AlertmanagerClient;
-import dev.panopticon.prometheus.alerting.ClusterDelivery;
-import dev.panopticon.prometheus.alerting.SenderPool;
-import dev.panopticon.prometheus.exchange.Server;
+import dev.panopticon.prometheus.internal.alerting.AlertSettings;
+import dev.panopticon.prometheus.internal.alerting.AlertmanagerApi;
+import dev.panopticon.prometheus.internal.alerting.AlertmanagerClient;
+import dev.panopticon.prometheus.internal.alerting.ClusterDelivery;
+import dev.panopticon.prometheus.internal.alerting.SenderPool;
+import dev.panopticon.prometheus.internal.exchange.Server;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,16 +1,16 @@
 package dev.panopticon.prometheus;
 
-import dev.panopticon.core.plan.QueryAges;
+import dev.panopticon.core.internal.plan.QueryAges;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.prometheus.adapt.FetchSteps;
-import dev.panopticon.prometheus.query.DataHistory;
-import dev.panopticon.prometheus.query.FailoverFetch;
-import dev.panopticon.prometheus.query.QueryRequests;
-import dev.panopticon.prometheus.query.ReplayedGaps;
-import dev.panopticon.prometheus.query.Steps;
+import dev.panopticon.prometheus.internal.adapt.FetchSteps;
+import dev.panopticon.prometheus.internal.query.DataHistory;
+import dev.panopticon.prometheus.internal.query.FailoverFetch;
+import dev.panopticon.prometheus.internal.query.QueryRequests;
+import dev.panopticon.prometheus.internal.query.ReplayedGaps;
+import dev.panopticon.prometheus.internal.query.Steps;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

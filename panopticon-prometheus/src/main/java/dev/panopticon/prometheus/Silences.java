@@ -2,8 +2,8 @@ package dev.panopticon.prometheus;
 
 import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.prometheus.alerting.AlertmanagerApi;
-import dev.panopticon.prometheus.alerting.SilenceContent;
+import dev.panopticon.prometheus.internal.alerting.AlertmanagerApi;
+import dev.panopticon.prometheus.internal.alerting.SilenceContent;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.panopticon.prometheus;
 
-import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.sample.Query;
 import java.math.BigDecimal;
 import java.time.Duration;

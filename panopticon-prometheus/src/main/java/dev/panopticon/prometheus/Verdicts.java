@@ -3,7 +3,7 @@ package dev.panopticon.prometheus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.prometheus.query.FetchOptions;
+import dev.panopticon.prometheus.internal.query.FetchOptions;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.panopticon.core.watch.Panopticon;
 import dev.panopticon.core.watch.Watch;
-import dev.panopticon.prometheus.alerting.SenderPool;
+import dev.panopticon.prometheus.internal.alerting.SenderPool;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

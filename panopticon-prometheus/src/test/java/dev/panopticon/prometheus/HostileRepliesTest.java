@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.prometheus.query.RetryPolicy;
+import dev.panopticon.prometheus.internal.query.RetryPolicy;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.FakeServer.Request;
-import dev.panopticon.prometheus.query.RetryPolicy;
+import dev.panopticon.prometheus.internal.query.RetryPolicy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

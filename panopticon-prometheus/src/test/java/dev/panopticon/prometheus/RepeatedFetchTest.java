@@ -2,7 +2,7 @@ package dev.panopticon.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.core.plan.PlannedQueries;
+import dev.panopticon.core.internal.plan.PlannedQueries;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.prometheus.Silences.Silence;
-import dev.panopticon.prometheus.alerting.AlertmanagerApi;
+import dev.panopticon.prometheus.internal.alerting.AlertmanagerApi;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -11,7 +11,7 @@ import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.access.Access;
 import dev.panopticon.prometheus.access.Secret;
-import dev.panopticon.prometheus.query.RetryPolicy;
+import dev.panopticon.prometheus.internal.query.RetryPolicy;
 import dev.panopticon.prometheus.scrape.ScrapeJob;
 import dev.panopticon.prometheus.scrape.ScrapeSource;
 import dev.panopticon.prometheus.scrape.TargetGroup;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.prometheus.query.RetryPolicy;
+import dev.panopticon.prometheus.internal.query.RetryPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

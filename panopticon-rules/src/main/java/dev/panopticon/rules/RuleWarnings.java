@@ -2,11 +2,11 @@ package dev.panopticon.rules;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.lint.Lint;
 import dev.panopticon.rules.live.LiveCheck;

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.internal.traffic.FailureGuard;
+import dev.panopticon.core.internal.traffic.LabelCondition;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.traffic.FailureGuard;
-import dev.panopticon.core.traffic.LabelCondition;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

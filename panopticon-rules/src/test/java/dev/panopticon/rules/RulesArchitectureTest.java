@@ -82,7 +82,7 @@ class RulesArchitectureTest {
         .layer("alert")
         .definedBy(ROOT + ".alert")
         .layer("draft")
-        .definedBy(ROOT + ".draft..")
+        .definedBy(ROOT + ".draft", ROOT + ".internal.draft..")
         .layer("export")
         .definedBy(ROOT + ".export")
         .whereLayer("problem")

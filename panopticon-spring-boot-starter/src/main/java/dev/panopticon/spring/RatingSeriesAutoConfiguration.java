@@ -1,7 +1,7 @@
 package dev.panopticon.spring;
 
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.series.RatingSeries;
+import dev.panopticon.core.internal.series.RatingSeries;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Watch;
 import io.prometheus.metrics.model.registry.MultiCollector;

@@ -3,7 +3,7 @@ package dev.panopticon.packs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.testing.GeneratedPods;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package dev.panopticon.packs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.internal.traffic.Limits;
+import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.traffic.Limits;
-import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.problem.Code;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.panopticon.core.check;
 
-import dev.panopticon.core.lazy.Memoized;
-import dev.panopticon.core.machine.NodeSamples;
-import dev.panopticon.core.machine.UnreadyPods;
+import dev.panopticon.core.internal.lazy.Memoized;
+import dev.panopticon.core.internal.machine.NodeSamples;
+import dev.panopticon.core.internal.machine.UnreadyPods;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;

@@ -1,6 +1,6 @@
 package dev.panopticon.core.check;
 
-import dev.panopticon.core.lazy.Memoized;
+import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;

@@ -1,14 +1,14 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.internal.text.Conventions;
+import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.internal.traffic.FailedSeries;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Rung;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;
 import dev.panopticon.core.sample.SampleText;
-import dev.panopticon.core.text.Conventions;
-import dev.panopticon.core.text.Text;
-import dev.panopticon.core.traffic.FailedSeries;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.internal.traffic.SteadyRule;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Distance;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Votes;
 import dev.panopticon.core.sample.Labels;
-import dev.panopticon.core.traffic.SteadyRule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
-import dev.panopticon.core.text.Names;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.text.Text;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

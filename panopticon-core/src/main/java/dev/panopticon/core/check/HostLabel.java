@@ -1,8 +1,8 @@
 package dev.panopticon.core.check;
 
-import dev.panopticon.core.lazy.Memoized;
-import dev.panopticon.core.machine.Addresses;
-import dev.panopticon.core.machine.PodHosts;
+import dev.panopticon.core.internal.lazy.Memoized;
+import dev.panopticon.core.internal.machine.Addresses;
+import dev.panopticon.core.internal.machine.PodHosts;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.SampleList;
 import dev.panopticon.core.sample.Snapshot;

@@ -1,9 +1,9 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.internal.text.Conventions;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
-import dev.panopticon.core.text.Conventions;
-import dev.panopticon.core.text.Text;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

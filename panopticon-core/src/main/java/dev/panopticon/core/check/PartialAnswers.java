@@ -1,7 +1,8 @@
 package dev.panopticon.core.check;
 
-import dev.panopticon.core.promql.ExcusedTargets;
-import dev.panopticon.core.promql.TotalQuery;
+import dev.panopticon.core.internal.promql.ExcusedTargets;
+import dev.panopticon.core.internal.promql.TotalQuery;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Combination.Exactly;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
@@ -11,7 +12,6 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Selector;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.text.Text;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

@@ -1,6 +1,6 @@
 package dev.panopticon.core.check;
 
-import dev.panopticon.core.lazy.Memoized;
+import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.Labels;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.panopticon.core.check;
 
 import dev.panopticon.core.check.Question.Fold;
-import dev.panopticon.core.pairing.PairedSamples;
-import dev.panopticon.core.pairing.SamplePairing;
+import dev.panopticon.core.internal.pairing.PairedSamples;
+import dev.panopticon.core.internal.pairing.SamplePairing;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.panopticon.core.check;
 
 import dev.panopticon.core.check.Question.Input;
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.Sample;
-import dev.panopticon.core.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

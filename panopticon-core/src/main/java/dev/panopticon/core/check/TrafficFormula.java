@@ -1,15 +1,15 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.internal.traffic.FailureGuard;
+import dev.panopticon.core.internal.traffic.FailureRule;
+import dev.panopticon.core.internal.traffic.RequestDefinition;
+import dev.panopticon.core.internal.traffic.SteadyRule;
+import dev.panopticon.core.internal.traffic.TrafficRule;
+import dev.panopticon.core.internal.traffic.Window;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.traffic.FailureGuard;
-import dev.panopticon.core.traffic.FailureRule;
-import dev.panopticon.core.traffic.RequestDefinition;
-import dev.panopticon.core.traffic.SteadyRule;
-import dev.panopticon.core.traffic.TrafficRule;
-import dev.panopticon.core.traffic.Window;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

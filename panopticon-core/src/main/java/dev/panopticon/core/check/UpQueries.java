@@ -1,7 +1,7 @@
 package dev.panopticon.core.check;
 
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlParser;
 import java.util.List;
 
 /** Recognizes the queries that only show whether instances are there. */

@@ -1,6 +1,6 @@
 package dev.panopticon.core.check;
 
-import dev.panopticon.core.machine.Addresses;
+import dev.panopticon.core.internal.machine.Addresses;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import java.util.Arrays;

@@ -2,12 +2,12 @@ package dev.panopticon.core.check;
 
 import dev.panopticon.core.check.Condition.Truth;
 import dev.panopticon.core.check.Question.Input;
-import dev.panopticon.core.pairing.SamplePairing;
+import dev.panopticon.core.internal.pairing.SamplePairing;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleList;
-import dev.panopticon.core.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.panopticon.core.check;
 
-import dev.panopticon.core.promql.TotalQuery;
+import dev.panopticon.core.internal.promql.TotalQuery;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;

@@ -1,9 +1,9 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.Labels;
-import dev.panopticon.core.traffic.TrafficRule;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

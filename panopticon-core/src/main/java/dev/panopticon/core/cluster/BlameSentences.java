@@ -1,8 +1,8 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.cluster.CauseGraph.Link;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.text.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

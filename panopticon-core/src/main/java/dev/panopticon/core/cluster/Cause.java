@@ -2,8 +2,8 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.cluster.LostNodeFinder.Loss;
 import dev.panopticon.core.evidence.RecentChange;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

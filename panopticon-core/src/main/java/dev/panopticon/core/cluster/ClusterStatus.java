@@ -3,7 +3,7 @@ package dev.panopticon.core.cluster;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.RecentChange;
-import dev.panopticon.core.lazy.Memoized;
+import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Replicas;

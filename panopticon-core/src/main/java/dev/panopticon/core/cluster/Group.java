@@ -1,8 +1,8 @@
 package dev.panopticon.core.cluster;
 
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rung;
-import dev.panopticon.core.text.Text;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;

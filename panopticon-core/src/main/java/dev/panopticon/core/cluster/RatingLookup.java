@@ -2,9 +2,9 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.VisibleText;
-import dev.panopticon.core.text.Text;
 import java.util.List;
 import java.util.Optional;
 

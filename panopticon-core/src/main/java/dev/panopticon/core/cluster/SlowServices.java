@@ -1,8 +1,8 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
-import dev.panopticon.core.traffic.LatencyRule;
-import dev.panopticon.core.traffic.TrafficRule;
+import dev.panopticon.core.internal.traffic.LatencyRule;
+import dev.panopticon.core.internal.traffic.TrafficRule;
 import java.util.List;
 import java.util.stream.Stream;
 

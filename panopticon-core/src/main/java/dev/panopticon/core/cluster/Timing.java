@@ -4,7 +4,7 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Signs;
-import dev.panopticon.core.traffic.Window;
+import dev.panopticon.core.internal.traffic.Window;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
-import dev.panopticon.core.lazy.Memoized;
+import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;

@@ -2,11 +2,11 @@ package dev.panopticon.core.evidence;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;
-import dev.panopticon.core.text.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

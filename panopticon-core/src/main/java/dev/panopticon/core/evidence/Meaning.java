@@ -1,10 +1,10 @@
 package dev.panopticon.core.evidence;
 
 import dev.panopticon.core.check.Check;
-import dev.panopticon.core.lazy.WeakCache;
+import dev.panopticon.core.internal.lazy.WeakCache;
+import dev.panopticon.core.internal.text.Conventions;
+import dev.panopticon.core.internal.traffic.SteadyRule;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.text.Conventions;
-import dev.panopticon.core.traffic.SteadyRule;
 import java.util.List;
 
 /** What a check measures, as far as the search for causes needs to know. */

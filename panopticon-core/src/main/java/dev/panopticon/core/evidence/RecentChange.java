@@ -1,6 +1,6 @@
 package dev.panopticon.core.evidence;
 
-import dev.panopticon.core.text.Text;
+import dev.panopticon.core.internal.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

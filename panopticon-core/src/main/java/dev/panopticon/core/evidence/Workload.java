@@ -1,9 +1,9 @@
 package dev.panopticon.core.evidence;
 
-import dev.panopticon.core.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.text.Conventions;
+import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.sample.Labels;
-import dev.panopticon.core.text.Conventions;
-import dev.panopticon.core.text.PodNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.panopticon.core.insight;
 
 import dev.panopticon.core.cluster.Change.Scenario;
-import dev.panopticon.core.promql.ExcusedTargets;
+import dev.panopticon.core.internal.promql.ExcusedTargets;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;

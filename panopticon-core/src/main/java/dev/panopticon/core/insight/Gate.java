@@ -2,11 +2,11 @@ package dev.panopticon.core.insight;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.internal.text.Durations;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.core.text.Durations;
-import dev.panopticon.core.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
-import dev.panopticon.core.machine.MachineNames;
+import dev.panopticon.core.internal.machine.MachineNames;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Votes;
 import dev.panopticon.core.sample.Answer;

@@ -2,7 +2,7 @@ package dev.panopticon.core.insight;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
-import dev.panopticon.core.promql.PromqlLexer;
+import dev.panopticon.core.internal.promql.PromqlLexer;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;

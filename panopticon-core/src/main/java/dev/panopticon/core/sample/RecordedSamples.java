@@ -1,8 +1,8 @@
 package dev.panopticon.core.sample;
 
-import dev.panopticon.core.promql.ComputedQueries;
-import dev.panopticon.core.promql.ExcusedTargets;
-import dev.panopticon.core.text.Text;
+import dev.panopticon.core.internal.promql.ComputedQueries;
+import dev.panopticon.core.internal.promql.ExcusedTargets;
+import dev.panopticon.core.internal.text.Text;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package dev.panopticon.core.sample;
 
-import dev.panopticon.core.text.ExpositionException;
-import dev.panopticon.core.text.ExpositionFile;
-import dev.panopticon.core.text.ExpositionReader;
-import dev.panopticon.core.text.NotTextException;
+import dev.panopticon.core.internal.text.ExpositionException;
+import dev.panopticon.core.internal.text.ExpositionFile;
+import dev.panopticon.core.internal.text.ExpositionReader;
+import dev.panopticon.core.internal.text.NotTextException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

@@ -1,6 +1,6 @@
 package dev.panopticon.core.sample;
 
-import dev.panopticon.core.text.Names;
+import dev.panopticon.core.internal.text.Names;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;

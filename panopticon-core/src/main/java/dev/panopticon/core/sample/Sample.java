@@ -1,6 +1,6 @@
 package dev.panopticon.core.sample;
 
-import dev.panopticon.core.text.ExpositionReader;
+import dev.panopticon.core.internal.text.ExpositionReader;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.panopticon.core.sample;
 
-import dev.panopticon.core.text.Names;
-import dev.panopticon.core.text.Numbers;
+import dev.panopticon.core.internal.text.Names;
+import dev.panopticon.core.internal.text.Numbers;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.OptionalDouble;

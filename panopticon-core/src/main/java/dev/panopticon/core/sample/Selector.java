@@ -1,8 +1,8 @@
 package dev.panopticon.core.sample;
 
-import dev.panopticon.core.promql.PromqlException;
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlParser;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

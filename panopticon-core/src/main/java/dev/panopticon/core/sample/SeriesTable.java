@@ -1,7 +1,7 @@
 package dev.panopticon.core.sample;
 
-import dev.panopticon.core.text.ExpositionException;
-import dev.panopticon.core.text.ExpositionReader;
+import dev.panopticon.core.internal.text.ExpositionException;
+import dev.panopticon.core.internal.text.ExpositionReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.panopticon.core.sample;
 
-import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.PromqlParser;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.panopticon.core.sample;
 
-import dev.panopticon.core.text.Text;
+import dev.panopticon.core.internal.text.Text;
 import java.util.stream.Collectors;
 
 /**

@@ -1,8 +1,8 @@
 package dev.panopticon.core.watch;
 
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.incident.Incidents;
-import dev.panopticon.core.incident.TrackedIncident;
+import dev.panopticon.core.internal.incident.Incidents;
+import dev.panopticon.core.internal.incident.TrackedIncident;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Timeline.Incident;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.panopticon.core.watch;
 
-import dev.panopticon.core.text.Durations;
+import dev.panopticon.core.internal.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package dev.panopticon.core.watch;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.text.Durations;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

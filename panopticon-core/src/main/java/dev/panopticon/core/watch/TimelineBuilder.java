@@ -1,9 +1,9 @@
 package dev.panopticon.core.watch;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.text.Durations;
 import dev.panopticon.core.watch.Timeline.Course;
 import dev.panopticon.core.watch.Timeline.Incident;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Discovery;
-import dev.panopticon.core.plan.StagedDiscovery;
+import dev.panopticon.core.internal.plan.StagedDiscovery;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;

@@ -2,7 +2,7 @@ package dev.panopticon.core.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.core.promql.TotalQuery;
+import dev.panopticon.core.internal.promql.TotalQuery;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;

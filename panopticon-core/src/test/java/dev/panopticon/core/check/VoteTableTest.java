@@ -2,7 +2,7 @@ package dev.panopticon.core.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.core.machine.Addresses;
+import dev.panopticon.core.internal.machine.Addresses;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import java.util.ArrayList;

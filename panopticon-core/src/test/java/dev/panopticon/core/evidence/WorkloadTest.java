@@ -2,9 +2,9 @@ package dev.panopticon.core.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.sample.Labels;
-import dev.panopticon.core.text.PodNames;
 import dev.panopticon.testing.GeneratedPods;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.panopticon.prometheus.access;
 
-import dev.panopticon.core.text.NotTextException;
-import dev.panopticon.core.text.Text;
-import dev.panopticon.core.text.TextDecoder;
+import dev.panopticon.core.internal.text.NotTextException;
+import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.internal.text.TextDecoder;
 import dev.panopticon.prometheus.access.TlsFiles.Bytes;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;

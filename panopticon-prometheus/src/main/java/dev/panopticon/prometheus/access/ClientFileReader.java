@@ -1,10 +1,10 @@
 package dev.panopticon.prometheus.access;
 
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.ReplicaLabels;
-import dev.panopticon.core.text.Durations;
 import dev.panopticon.prometheus.access.ConfigSection.Mistakes;
 import dev.panopticon.prometheus.access.ConfigSection.Text;
-import dev.panopticon.prometheus.syntax.StrayText;
+import dev.panopticon.prometheus.internal.syntax.StrayText;
 import java.io.StringReader;
 import java.net.URI;
 import java.net.URISyntaxException;

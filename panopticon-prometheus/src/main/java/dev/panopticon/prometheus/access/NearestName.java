@@ -1,6 +1,6 @@
 package dev.panopticon.prometheus.access;
 
-import dev.panopticon.core.text.Text;
+import dev.panopticon.core.internal.text.Text;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.panopticon.prometheus.access;
 
-import dev.panopticon.core.text.NotTextException;
-import dev.panopticon.core.text.TextDecoder;
+import dev.panopticon.core.internal.text.NotTextException;
+import dev.panopticon.core.internal.text.TextDecoder;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.panopticon.prometheus.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.panopticon.core.text.Text;
+import dev.panopticon.core.internal.text.Text;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.HttpRequest;

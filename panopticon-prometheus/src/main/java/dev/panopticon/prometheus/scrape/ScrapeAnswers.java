@@ -1,12 +1,12 @@
 package dev.panopticon.prometheus.scrape;
 
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package dev.panopticon.prometheus.scrape;
 
-import dev.panopticon.prometheus.exchange.CancellableRequest;
-import dev.panopticon.prometheus.exchange.MemoryBudget;
+import dev.panopticon.prometheus.internal.exchange.CancellableRequest;
+import dev.panopticon.prometheus.internal.exchange.MemoryBudget;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.panopticon.prometheus.scrape;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.prometheus.access.Access;
 import dev.panopticon.prometheus.access.ScrapeConfig;
-import dev.panopticon.prometheus.query.FetchOptions;
+import dev.panopticon.prometheus.internal.query.FetchOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.panopticon.prometheus.scrape;
 
-import dev.panopticon.core.promql.ComputedQueries;
-import dev.panopticon.core.promql.ExcusedTargets;
+import dev.panopticon.core.internal.promql.ComputedQueries;
+import dev.panopticon.core.internal.promql.ExcusedTargets;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -9,8 +9,8 @@ import dev.panopticon.core.sample.Selector;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.access.ClientFile;
 import dev.panopticon.prometheus.access.ClientFileException;
-import dev.panopticon.prometheus.query.AnswerMaps;
-import dev.panopticon.prometheus.query.FetchOptions;
+import dev.panopticon.prometheus.internal.query.AnswerMaps;
+import dev.panopticon.prometheus.internal.query.FetchOptions;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.panopticon.prometheus.scrape;
 
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Labels;
-import dev.panopticon.core.text.Names;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;

@@ -1,9 +1,9 @@
 package dev.panopticon.prometheus.scrape;
 
+import dev.panopticon.core.internal.text.ExpositionReader;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
-import dev.panopticon.core.text.ExpositionReader;
-import dev.panopticon.core.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

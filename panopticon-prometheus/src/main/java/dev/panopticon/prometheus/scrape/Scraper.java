@@ -1,16 +1,16 @@
 package dev.panopticon.prometheus.scrape;
 
+import dev.panopticon.core.internal.text.ExpositionException;
+import dev.panopticon.core.internal.text.ExpositionReader;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.VisibleText;
-import dev.panopticon.core.text.ExpositionException;
-import dev.panopticon.core.text.ExpositionReader;
 import dev.panopticon.prometheus.access.Access;
 import dev.panopticon.prometheus.access.AccessException;
-import dev.panopticon.prometheus.exchange.CancellableRequest;
-import dev.panopticon.prometheus.exchange.FailureMessages;
-import dev.panopticon.prometheus.exchange.GzipBody;
-import dev.panopticon.prometheus.exchange.MemoryBudget;
+import dev.panopticon.prometheus.internal.exchange.CancellableRequest;
+import dev.panopticon.prometheus.internal.exchange.FailureMessages;
+import dev.panopticon.prometheus.internal.exchange.GzipBody;
+import dev.panopticon.prometheus.internal.exchange.MemoryBudget;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,10 +1,10 @@
 package dev.panopticon.prometheus.scrape;
 
-import dev.panopticon.core.text.NotTextException;
-import dev.panopticon.core.text.Text;
-import dev.panopticon.core.text.TextDecoder;
-import dev.panopticon.prometheus.syntax.JsonMistake;
-import dev.panopticon.prometheus.syntax.StrayText;
+import dev.panopticon.core.internal.text.NotTextException;
+import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.internal.text.TextDecoder;
+import dev.panopticon.prometheus.internal.syntax.JsonMistake;
+import dev.panopticon.prometheus.internal.syntax.StrayText;
 import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -28,7 +28,8 @@ public final class AlertAdvice {
    * </ul>
    *
    * @param alert the PromQL expression of the alert
-   * @throws dev.panopticon.core.promql.PromqlException if the expression is not valid PromQL
+   * @throws dev.panopticon.core.internal.promql.PromqlException if the expression is not valid
+   *     PromQL
    */
   public static String of(String alert) {
     try {

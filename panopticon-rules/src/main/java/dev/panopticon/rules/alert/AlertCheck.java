@@ -1,6 +1,6 @@
 package dev.panopticon.rules.alert;
 
-import dev.panopticon.core.text.Names;
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.rules.alert.AlertTranslator.Measure;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.ArrayList;

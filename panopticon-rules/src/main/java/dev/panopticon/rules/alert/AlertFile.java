@@ -1,7 +1,7 @@
 package dev.panopticon.rules.alert;
 
-import dev.panopticon.core.text.NotTextException;
-import dev.panopticon.core.text.TextDecoder;
+import dev.panopticon.core.internal.text.NotTextException;
+import dev.panopticon.core.internal.text.TextDecoder;
 import dev.panopticon.rules.alert.AlertRule.Group;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;

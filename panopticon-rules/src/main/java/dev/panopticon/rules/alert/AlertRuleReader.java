@@ -1,6 +1,6 @@
 package dev.panopticon.rules.alert;
 
-import dev.panopticon.core.text.Durations;
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.alert;
 
-import dev.panopticon.core.text.Text;
+import dev.panopticon.core.internal.text.Text;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;

@@ -3,12 +3,12 @@ package dev.panopticon.rules.alert;
 import static dev.panopticon.rules.alert.QueryText.isFilter;
 import static dev.panopticon.rules.internal.promql.Queries.bare;
 
-import dev.panopticon.core.promql.PromqlException;
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlExpression.Binary;
-import dev.panopticon.core.promql.PromqlExpression.Call;
-import dev.panopticon.core.promql.PromqlExpression.Selector;
-import dev.panopticon.core.text.Names;
+import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
+import dev.panopticon.core.internal.promql.PromqlExpression.Call;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.text.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

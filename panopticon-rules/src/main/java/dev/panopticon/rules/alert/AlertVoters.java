@@ -1,8 +1,8 @@
 package dev.panopticon.rules.alert;
 
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlExpression.Selector;
-import dev.panopticon.core.text.Names;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.rules.internal.promql.LabelSet;
 import java.util.List;
 import java.util.Set;

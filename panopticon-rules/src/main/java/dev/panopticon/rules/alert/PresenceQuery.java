@@ -1,13 +1,13 @@
 package dev.panopticon.rules.alert;
 
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlExpression.Binary;
-import dev.panopticon.core.promql.PromqlExpression.Call;
-import dev.panopticon.core.promql.PromqlExpression.Parentheses;
-import dev.panopticon.core.promql.PromqlExpression.Range;
-import dev.panopticon.core.promql.PromqlExpression.Selector;
-import dev.panopticon.core.promql.PromqlExpression.Shifted;
-import dev.panopticon.core.promql.PromqlExpression.Signed;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
+import dev.panopticon.core.internal.promql.PromqlExpression.Call;
+import dev.panopticon.core.internal.promql.PromqlExpression.Parentheses;
+import dev.panopticon.core.internal.promql.PromqlExpression.Range;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.PromqlExpression.Shifted;
+import dev.panopticon.core.internal.promql.PromqlExpression.Signed;
 import java.util.List;
 import java.util.Set;
 

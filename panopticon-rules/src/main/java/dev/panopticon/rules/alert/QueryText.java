@@ -2,13 +2,13 @@ package dev.panopticon.rules.alert;
 
 import static dev.panopticon.rules.internal.promql.Queries.bare;
 
-import dev.panopticon.core.promql.Constants;
-import dev.panopticon.core.promql.Precedence;
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlExpression.Binary;
-import dev.panopticon.core.promql.PromqlLexer;
-import dev.panopticon.core.promql.PromqlLexer.Token;
-import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.Constants;
+import dev.panopticon.core.internal.promql.Precedence;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
+import dev.panopticon.core.internal.promql.PromqlLexer;
+import dev.panopticon.core.internal.promql.PromqlLexer.Token;
+import dev.panopticon.core.internal.promql.PromqlParser;
 import java.util.List;
 import java.util.OptionalDouble;
 
@@ -23,7 +23,7 @@ record QueryText(String text, PromqlExpression root) {
   /**
    * Parses a query.
    *
-   * @throws dev.panopticon.core.promql.PromqlException if it is not PromQL
+   * @throws dev.panopticon.core.internal.promql.PromqlException if it is not PromQL
    */
   static QueryText of(String query) {
     return new QueryText(query, bare(PromqlParser.parse(query)));

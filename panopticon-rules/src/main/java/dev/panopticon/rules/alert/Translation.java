@@ -1,7 +1,7 @@
 package dev.panopticon.rules.alert;
 
-import dev.panopticon.core.promql.PromqlException;
-import dev.panopticon.core.text.Text;
+import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.rules.alert.AlertCheck.Level;
 import dev.panopticon.rules.alert.AlertRule.Group;
 import dev.panopticon.rules.alert.AlertTranslator.Measure;

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.draft;
 
-import dev.panopticon.rules.draft.site.RefusalException;
+import dev.panopticon.rules.internal.draft.site.RefusalException;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.draft;
 
-import dev.panopticon.rules.draft.pack.Catalogue;
-import dev.panopticon.rules.draft.pack.Pack;
+import dev.panopticon.rules.internal.draft.pack.Catalogue;
+import dev.panopticon.rules.internal.draft.pack.Pack;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

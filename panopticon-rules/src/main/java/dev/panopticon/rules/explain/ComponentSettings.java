@@ -2,8 +2,8 @@ package dev.panopticon.rules.explain;
 
 import dev.panopticon.core.cluster.Group;
 import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.explain.CheckSettings.CombinationSettings;
 import dev.panopticon.rules.explain.CheckSettings.KeySettings;
 import dev.panopticon.rules.explain.ClusterSettings.ParameterSettings;

@@ -1,8 +1,8 @@
 package dev.panopticon.rules.explain;
 
 import dev.panopticon.core.cluster.Discovery;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.lint.ExactBands;

@@ -3,7 +3,7 @@ package dev.panopticon.rules.export;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.RootCause;
-import dev.panopticon.core.text.Durations;
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.rules.export.ExportOptions.Alerts;
 import java.time.Duration;
 import java.util.Collections;

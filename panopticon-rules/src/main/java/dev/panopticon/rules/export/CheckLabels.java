@@ -1,8 +1,8 @@
 package dev.panopticon.rules.export;
 
 import dev.panopticon.core.check.Question;
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Labels;
-import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package dev.panopticon.rules.export;
 
 import dev.panopticon.core.check.Check;
-import dev.panopticon.core.promql.PromqlExpression.Matcher;
-import dev.panopticon.core.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

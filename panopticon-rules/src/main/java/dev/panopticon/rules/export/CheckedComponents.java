@@ -7,8 +7,8 @@ import static dev.panopticon.rules.export.Series.COMPONENT;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.internal.series.CheckFingerprint;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.series.CheckFingerprint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

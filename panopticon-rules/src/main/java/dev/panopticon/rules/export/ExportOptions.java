@@ -1,13 +1,13 @@
 package dev.panopticon.rules.export;
 
-import dev.panopticon.core.promql.PromqlException;
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.ReplicaLabels;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Selector;
-import dev.panopticon.core.text.Durations;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

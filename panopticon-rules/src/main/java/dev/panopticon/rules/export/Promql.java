@@ -1,6 +1,6 @@
 package dev.panopticon.rules.export;
 
-import dev.panopticon.core.promql.Precedence;
+import dev.panopticon.core.internal.promql.Precedence;
 import dev.panopticon.core.sample.SampleText;
 import java.util.Collection;
 import java.util.List;

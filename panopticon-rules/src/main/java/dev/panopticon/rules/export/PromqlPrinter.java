@@ -1,6 +1,6 @@
 package dev.panopticon.rules.export;
 
-import dev.panopticon.core.promql.Precedence;
+import dev.panopticon.core.internal.promql.Precedence;
 
 /**
  * The text of an expression, on one line or wrapped. A part that is too long for a line is broken

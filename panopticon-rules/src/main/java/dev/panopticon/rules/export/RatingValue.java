@@ -4,8 +4,8 @@ import static dev.panopticon.rules.export.Promql.call;
 import static dev.panopticon.rules.export.Promql.number;
 import static dev.panopticon.rules.export.Promql.vector;
 
+import dev.panopticon.core.internal.series.RatingSeries;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.series.RatingSeries;
 import java.util.List;
 
 /** Ratings as values of samples, from 0 for healthy to 3 for critical: the worst is the maximum. */

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.export;
 
-import dev.panopticon.core.text.Durations;
+import dev.panopticon.core.internal.text.Durations;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -5,7 +5,7 @@ import static dev.panopticon.rules.export.Promql.on;
 import static dev.panopticon.rules.export.Promql.time;
 
 import dev.panopticon.core.cluster.Component;
-import dev.panopticon.core.promql.StoredForms;
+import dev.panopticon.core.internal.promql.StoredForms;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.rules.export.ExportOptions.Engine;
 import java.util.List;

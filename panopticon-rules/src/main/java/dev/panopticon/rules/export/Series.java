@@ -1,7 +1,7 @@
 package dev.panopticon.rules.export;
 
-import dev.panopticon.core.promql.LabelMatcher;
-import dev.panopticon.core.text.Durations;
+import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.text.Durations;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;

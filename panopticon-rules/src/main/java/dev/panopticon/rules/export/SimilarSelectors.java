@@ -1,7 +1,7 @@
 package dev.panopticon.rules.export;
 
-import dev.panopticon.core.promql.LabelMatcher;
-import dev.panopticon.core.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.sample.Labels;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

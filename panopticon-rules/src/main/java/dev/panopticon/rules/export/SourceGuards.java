@@ -5,7 +5,7 @@ import static dev.panopticon.rules.export.Promql.on;
 import static dev.panopticon.rules.export.Promql.union;
 
 import dev.panopticon.core.check.Check;
-import dev.panopticon.core.promql.StoredForms;
+import dev.panopticon.core.internal.promql.StoredForms;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.ReplicaLabels;
 import dev.panopticon.rules.export.ExportOptions.Engine;

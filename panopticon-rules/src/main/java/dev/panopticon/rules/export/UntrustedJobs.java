@@ -6,8 +6,8 @@ import static dev.panopticon.rules.export.Promql.on;
 import static dev.panopticon.rules.export.Promql.union;
 
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.core.promql.LabelMatcher;
-import dev.panopticon.core.text.Names;
+import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.text.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package dev.panopticon.rules.export;
 
-import dev.panopticon.core.promql.MatcherInserter;
-import dev.panopticon.core.promql.Precedence;
-import dev.panopticon.core.promql.PromqlException;
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlExpression.Binary;
-import dev.panopticon.core.promql.PromqlExpression.Call;
-import dev.panopticon.core.promql.PromqlExpression.Parentheses;
-import dev.panopticon.core.promql.PromqlExpression.Selector;
-import dev.panopticon.core.promql.PromqlExpression.Signed;
-import dev.panopticon.core.promql.PromqlParser;
-import dev.panopticon.core.promql.TotalQuery;
+import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.Precedence;
+import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
+import dev.panopticon.core.internal.promql.PromqlExpression.Call;
+import dev.panopticon.core.internal.promql.PromqlExpression.Parentheses;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.PromqlExpression.Signed;
+import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.TotalQuery;
 import java.util.List;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.json;
 
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.text.Text;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;

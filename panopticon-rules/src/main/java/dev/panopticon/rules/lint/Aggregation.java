@@ -1,7 +1,7 @@
 package dev.panopticon.rules.lint;
 
-import dev.panopticon.core.promql.PromqlExpression.Call;
-import dev.panopticon.core.promql.PromqlExpression.Grouping;
+import dev.panopticon.core.internal.promql.PromqlExpression.Call;
+import dev.panopticon.core.internal.promql.PromqlExpression.Grouping;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.util.List;
 import java.util.Optional;

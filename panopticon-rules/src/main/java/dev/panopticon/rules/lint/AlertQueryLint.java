@@ -2,11 +2,11 @@ package dev.panopticon.rules.lint;
 
 import static dev.panopticon.rules.internal.promql.Queries.bare;
 
-import dev.panopticon.core.promql.PromqlException;
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlExpression.Binary;
-import dev.panopticon.core.promql.PromqlExpression.Call;
-import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
+import dev.panopticon.core.internal.promql.PromqlExpression.Call;
+import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.rules.alert.AlertAdvice;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.promql.Queries;

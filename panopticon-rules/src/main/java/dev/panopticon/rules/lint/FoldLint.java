@@ -2,7 +2,7 @@ package dev.panopticon.rules.lint;
 
 import dev.panopticon.core.check.Question.Fold;
 import dev.panopticon.core.check.Question.Input;
-import dev.panopticon.core.text.Names;
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.rules.internal.expression.ExpressionNode;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Binary;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Call;

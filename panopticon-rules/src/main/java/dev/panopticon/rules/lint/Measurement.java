@@ -1,7 +1,7 @@
 package dev.panopticon.rules.lint;
 
 import dev.panopticon.core.check.Question;
-import dev.panopticon.core.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.util.regex.Pattern;
 

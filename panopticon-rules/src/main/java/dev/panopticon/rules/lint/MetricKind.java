@@ -1,8 +1,8 @@
 package dev.panopticon.rules.lint;
 
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlExpression.Range;
-import dev.panopticon.core.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression.Range;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package dev.panopticon.rules.lint;
 
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Combination.Ladder;
 import dev.panopticon.core.rating.Combination.Worst;
 import dev.panopticon.core.sample.SampleText;
-import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.expression.ExpressionNode;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Binary;
 import dev.panopticon.rules.internal.loader.QueryLocation;

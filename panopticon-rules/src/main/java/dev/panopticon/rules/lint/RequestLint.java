@@ -1,14 +1,14 @@
 package dev.panopticon.rules.lint;
 
+import dev.panopticon.core.internal.text.Durations;
+import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.internal.traffic.FailedSeries;
+import dev.panopticon.core.internal.traffic.FailureGuard;
+import dev.panopticon.core.internal.traffic.FailureRule;
+import dev.panopticon.core.internal.traffic.LabelCondition;
+import dev.panopticon.core.internal.traffic.LatencyRule;
+import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.sample.SampleText;
-import dev.panopticon.core.text.Durations;
-import dev.panopticon.core.text.Text;
-import dev.panopticon.core.traffic.FailedSeries;
-import dev.panopticon.core.traffic.FailureGuard;
-import dev.panopticon.core.traffic.FailureRule;
-import dev.panopticon.core.traffic.LabelCondition;
-import dev.panopticon.core.traffic.LatencyRule;
-import dev.panopticon.core.traffic.TrafficRule;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.lint.Lint.CheckLint;

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.lint;
 
 import dev.panopticon.core.check.Check;
-import dev.panopticon.core.text.Text;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.rules.internal.loader.ComponentKind;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.yaml.Node;

@@ -1,11 +1,11 @@
 package dev.panopticon.rules.lint;
 
-import dev.panopticon.core.promql.Constants;
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlExpression.Binary;
-import dev.panopticon.core.promql.PromqlExpression.Call;
-import dev.panopticon.core.promql.PromqlExpression.Range;
-import dev.panopticon.core.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.Constants;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
+import dev.panopticon.core.internal.promql.PromqlExpression.Call;
+import dev.panopticon.core.internal.promql.PromqlExpression.Range;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.util.OptionalDouble;

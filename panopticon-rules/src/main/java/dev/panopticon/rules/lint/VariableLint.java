@@ -1,6 +1,6 @@
 package dev.panopticon.rules.lint;
 
-import dev.panopticon.core.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.promql.Queries;

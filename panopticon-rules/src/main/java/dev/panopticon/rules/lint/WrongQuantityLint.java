@@ -1,16 +1,16 @@
 package dev.panopticon.rules.lint;
 
 import dev.panopticon.core.check.Check;
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlExpression.Binary;
-import dev.panopticon.core.promql.PromqlExpression.Call;
-import dev.panopticon.core.promql.PromqlExpression.Matcher;
-import dev.panopticon.core.promql.PromqlExpression.Range;
-import dev.panopticon.core.promql.PromqlExpression.Selector;
-import dev.panopticon.core.promql.PromqlExpression.Shifted;
-import dev.panopticon.core.text.Names;
-import dev.panopticon.core.traffic.TrafficRule;
-import dev.panopticon.core.traffic.Window;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
+import dev.panopticon.core.internal.promql.PromqlExpression.Call;
+import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.PromqlExpression.Range;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.PromqlExpression.Shifted;
+import dev.panopticon.core.internal.text.Names;
+import dev.panopticon.core.internal.traffic.TrafficRule;
+import dev.panopticon.core.internal.traffic.Window;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;

@@ -1,12 +1,12 @@
 package dev.panopticon.rules.live;
 
 import dev.panopticon.core.check.Question;
-import dev.panopticon.core.promql.PromqlExpression.Call;
+import dev.panopticon.core.internal.promql.PromqlExpression.Call;
+import dev.panopticon.core.internal.text.Numbers;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.text.Numbers;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.QueryLocation;

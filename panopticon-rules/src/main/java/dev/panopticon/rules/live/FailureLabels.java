@@ -1,15 +1,15 @@
 package dev.panopticon.rules.live;
 
+import dev.panopticon.core.internal.text.Names;
+import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.internal.traffic.FailedSeries;
+import dev.panopticon.core.internal.traffic.FailureGuard;
+import dev.panopticon.core.internal.traffic.LabelCondition;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.text.Names;
-import dev.panopticon.core.text.Text;
-import dev.panopticon.core.traffic.FailedSeries;
-import dev.panopticon.core.traffic.FailureGuard;
-import dev.panopticon.core.traffic.LabelCondition;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;

@@ -1,17 +1,17 @@
 package dev.panopticon.rules.live;
 
 import dev.panopticon.core.check.Check;
-import dev.panopticon.core.promql.PromqlExpression.Matcher;
-import dev.panopticon.core.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.text.Names;
+import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.internal.traffic.Window;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.text.Names;
-import dev.panopticon.core.text.Text;
-import dev.panopticon.core.traffic.Window;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;

@@ -1,11 +1,11 @@
 package dev.panopticon.rules.live;
 
-import dev.panopticon.core.promql.LabelMatcher;
-import dev.panopticon.core.promql.PromqlExpression.Matcher;
-import dev.panopticon.core.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.internal.traffic.LabelCondition;
 import dev.panopticon.core.sample.Labels;
-import dev.panopticon.core.text.Text;
-import dev.panopticon.core.traffic.LabelCondition;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.probe.NearMisses;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.live;
 
 import dev.panopticon.core.check.Check;
-import dev.panopticon.core.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;

@@ -4,7 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.check.Question.Split;
-import dev.panopticon.core.promql.TotalQuery;
+import dev.panopticon.core.internal.promql.TotalQuery;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.live;
 
-import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;

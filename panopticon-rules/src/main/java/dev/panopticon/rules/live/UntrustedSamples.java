@@ -1,6 +1,8 @@
 package dev.panopticon.rules.live;
 
-import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.text.Names;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -8,8 +10,6 @@ import dev.panopticon.core.sample.Replicas;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.text.Names;
-import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.internal.probe.Selectors;
 import dev.panopticon.rules.internal.promql.Answers;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.live;
 
 import dev.panopticon.core.check.Voters;
-import dev.panopticon.core.text.Text;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.suppress.Findings;

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.problem;
 
-import dev.panopticon.core.text.Text;
+import dev.panopticon.core.internal.text.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;

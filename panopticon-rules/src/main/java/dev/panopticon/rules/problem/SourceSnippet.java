@@ -1,6 +1,6 @@
 package dev.panopticon.rules.problem;
 
-import dev.panopticon.core.text.Text;
+import dev.panopticon.core.internal.text.Text;
 import java.util.List;
 
 /** Formats the line of a problem with a caret below it. Long lines are shortened. */

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.problem;
 
-import dev.panopticon.core.text.Text;
+import dev.panopticon.core.internal.text.Text;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

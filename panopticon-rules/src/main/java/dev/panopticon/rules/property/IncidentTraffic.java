@@ -4,12 +4,12 @@ import static dev.panopticon.rules.property.TrafficFault.query;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.internal.traffic.FailureRule;
+import dev.panopticon.core.internal.traffic.SteadyRule;
+import dev.panopticon.core.internal.traffic.TrafficRule;
+import dev.panopticon.core.internal.traffic.Window;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.traffic.FailureRule;
-import dev.panopticon.core.traffic.SteadyRule;
-import dev.panopticon.core.traffic.TrafficRule;
-import dev.panopticon.core.traffic.Window;
 import dev.panopticon.rules.internal.probe.Selectors;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -2,9 +2,9 @@ package dev.panopticon.rules.property;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.internal.traffic.FailureRule;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.text.Text;
-import dev.panopticon.core.traffic.FailureRule;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.property.IncidentGenerator.MovableNumber;
 import dev.panopticon.rules.property.IncidentGenerator.Range;

@@ -4,7 +4,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.insight.WhatIf;
-import dev.panopticon.core.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.property;
 
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.promql.Queries;

@@ -2,9 +2,9 @@ package dev.panopticon.rules.property;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.internal.series.RatingSeries;
 import dev.panopticon.core.rating.Votes;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.series.RatingSeries;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

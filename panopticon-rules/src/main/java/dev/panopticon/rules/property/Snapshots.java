@@ -2,8 +2,8 @@ package dev.panopticon.rules.property;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.insight.WhatIf;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.text.Text;
 import java.util.List;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;

@@ -8,7 +8,7 @@ import dev.panopticon.core.cluster.Change.Scenario;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.insight.WhatIf;
-import dev.panopticon.core.promql.ExcusedTargets;
+import dev.panopticon.core.internal.promql.ExcusedTargets;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.trial;
 
-import dev.panopticon.core.traffic.FailedSeries;
-import dev.panopticon.core.traffic.LabelCondition;
+import dev.panopticon.core.internal.traffic.FailedSeries;
+import dev.panopticon.core.internal.traffic.LabelCondition;
 import java.util.List;
 
 /**

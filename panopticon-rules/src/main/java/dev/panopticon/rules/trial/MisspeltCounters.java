@@ -2,10 +2,10 @@ package dev.panopticon.rules.trial;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Component;
-import dev.panopticon.core.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.traffic.Window;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
-import dev.panopticon.core.traffic.Window;
 import dev.panopticon.rules.internal.probe.NearMisses;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.util.List;

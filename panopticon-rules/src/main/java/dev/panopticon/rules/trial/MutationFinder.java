@@ -1,9 +1,9 @@
 package dev.panopticon.rules.trial;
 
-import dev.panopticon.core.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Rung;
-import dev.panopticon.core.text.Durations;
 import dev.panopticon.rules.internal.expression.ExpressionMutants;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;

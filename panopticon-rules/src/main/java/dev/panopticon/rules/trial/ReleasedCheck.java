@@ -1,7 +1,7 @@
 package dev.panopticon.rules.trial;
 
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.SampleText;
-import dev.panopticon.core.text.Durations;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.resource.Resources;
 import dev.panopticon.rules.problem.Place;

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.trial;
 
-import dev.panopticon.core.text.Durations;
+import dev.panopticon.core.internal.text.Durations;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;

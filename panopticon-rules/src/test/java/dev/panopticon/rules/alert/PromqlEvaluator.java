@@ -1,15 +1,15 @@
 package dev.panopticon.rules.alert;
 
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlExpression.Binary;
-import dev.panopticon.core.promql.PromqlExpression.Call;
-import dev.panopticon.core.promql.PromqlExpression.Grouping;
-import dev.panopticon.core.promql.PromqlExpression.Matcher;
-import dev.panopticon.core.promql.PromqlExpression.NumberLiteral;
-import dev.panopticon.core.promql.PromqlExpression.Parentheses;
-import dev.panopticon.core.promql.PromqlExpression.Selector;
-import dev.panopticon.core.promql.PromqlExpression.Signed;
-import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
+import dev.panopticon.core.internal.promql.PromqlExpression.Call;
+import dev.panopticon.core.internal.promql.PromqlExpression.Grouping;
+import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.PromqlExpression.NumberLiteral;
+import dev.panopticon.core.internal.promql.PromqlExpression.Parentheses;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.PromqlExpression.Signed;
+import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;

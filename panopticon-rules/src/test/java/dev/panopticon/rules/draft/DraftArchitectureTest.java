@@ -5,7 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.rules.draft.survey.ServerQueries;
+import dev.panopticon.rules.internal.draft.survey.ServerQueries;
 import dev.panopticon.rules.internal.probe.NoData;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import dev.panopticon.testing.HouseRules;
@@ -15,8 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which step of a draft may use what. */
 class DraftArchitectureTest {
-  private static final String ROOT = "dev.panopticon.rules.draft";
-  private static final JavaClasses MAIN = HouseRules.mainClasses(ROOT);
+  private static final String ENTRY = "dev.panopticon.rules.draft";
+  private static final String ROOT = "dev.panopticon.rules.internal.draft";
+  private static final JavaClasses MAIN = HouseRules.mainClasses(ROOT, ENTRY);
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
@@ -45,7 +46,7 @@ class DraftArchitectureTest {
   void server_isAskedOnlyBySurveyAndMeasure() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(ROOT, ROOT + ".steps", ROOT + ".survey", ROOT + ".measure")
+        .resideOutsideOfPackages(ENTRY, ROOT + ".steps", ROOT + ".survey", ROOT + ".measure")
         .should()
         .dependOnClassesThat()
         .belongToAnyOf(SampleSource.class, ServerQueries.class, NoData.class)

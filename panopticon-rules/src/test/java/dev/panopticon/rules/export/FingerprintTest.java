@@ -3,7 +3,7 @@ package dev.panopticon.rules.export;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.core.series.CheckFingerprint;
+import dev.panopticon.core.internal.series.CheckFingerprint;
 import dev.panopticon.rules.RuleFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.panopticon.prometheus;
 
-import dev.panopticon.prometheus.alerting.AlertmanagerApi;
+import dev.panopticon.prometheus.internal.alerting.AlertmanagerApi;
 import java.time.Clock;
 import java.util.List;
 

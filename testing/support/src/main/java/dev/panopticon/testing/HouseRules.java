@@ -64,7 +64,7 @@ public final class HouseRules {
         .dependOnClassesThat()
         .resideInAnyPackage(
             "dev.panopticon.core.evidence",
-            "dev.panopticon.core.machine",
+            "dev.panopticon.core.internal.machine",
             "dev.panopticon.core.node")
         .allowEmptyShould(true);
   }

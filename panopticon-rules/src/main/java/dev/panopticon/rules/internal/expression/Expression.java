@@ -4,7 +4,7 @@ import dev.panopticon.core.check.Condition.Limit;
 import dev.panopticon.core.check.Condition.Test;
 import dev.panopticon.core.check.Condition.Truth;
 import dev.panopticon.core.check.Row;
-import dev.panopticon.core.series.CompiledFormula;
+import dev.panopticon.core.internal.series.CompiledFormula;
 import dev.panopticon.rules.internal.expression.Expression.Numeric.Column;
 import dev.panopticon.rules.internal.expression.Expression.Numeric.Constant;
 import java.util.List;

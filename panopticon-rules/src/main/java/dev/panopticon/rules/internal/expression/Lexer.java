@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.expression;
 
-import dev.panopticon.core.text.Names;
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.rules.internal.expression.Token.Kind;
 import dev.panopticon.rules.problem.Code;
 import java.util.ArrayList;

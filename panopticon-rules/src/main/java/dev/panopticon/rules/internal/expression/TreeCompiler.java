@@ -1,11 +1,11 @@
 package dev.panopticon.rules.internal.expression;
 
-import static dev.panopticon.core.text.Text.abbreviate;
+import static dev.panopticon.core.internal.text.Text.abbreviate;
 
 import dev.panopticon.core.check.Condition.Test;
 import dev.panopticon.core.check.Condition.Truth;
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.SampleText;
-import dev.panopticon.core.text.Durations;
 import dev.panopticon.rules.internal.expression.Expression.Logical;
 import dev.panopticon.rules.internal.expression.Expression.Numeric;
 import dev.panopticon.rules.internal.expression.Expression.Text;

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.inventory;
 
-import dev.panopticon.core.machine.Addresses;
-import dev.panopticon.core.machine.MachineNames;
+import dev.panopticon.core.internal.machine.Addresses;
+import dev.panopticon.core.internal.machine.MachineNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,8 +1,8 @@
 package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.sample.Labels;
-import dev.panopticon.core.text.Conventions;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

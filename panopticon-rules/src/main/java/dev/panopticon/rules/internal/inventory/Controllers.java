@@ -2,9 +2,9 @@ package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
-import dev.panopticon.core.text.Conventions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

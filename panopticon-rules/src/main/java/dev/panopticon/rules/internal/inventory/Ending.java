@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.inventory;
 
-import dev.panopticon.core.text.PodNames;
+import dev.panopticon.core.internal.text.PodNames;
 import java.util.regex.Pattern;
 
 /** The endings by which related names differ. */

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.inventory;
 
-import dev.panopticon.core.machine.MachineNames;
+import dev.panopticon.core.internal.machine.MachineNames;
 import dev.panopticon.core.sample.Labels;
 import java.util.ArrayList;
 import java.util.Collection;

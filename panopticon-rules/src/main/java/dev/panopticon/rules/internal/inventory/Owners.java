@@ -2,9 +2,9 @@ package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.internal.text.Conventions;
+import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.sample.Labels;
-import dev.panopticon.core.text.Conventions;
-import dev.panopticon.core.text.PodNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.inventory;
 
-import dev.panopticon.core.promql.LabelMatcher;
-import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.MatcherInserter;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;

@@ -1,9 +1,9 @@
 package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.internal.text.Conventions;
+import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.sample.Labels;
-import dev.panopticon.core.text.Conventions;
-import dev.panopticon.core.text.PodNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

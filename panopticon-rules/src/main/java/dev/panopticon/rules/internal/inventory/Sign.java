@@ -1,9 +1,9 @@
 package dev.panopticon.rules.internal.inventory;
 
-import dev.panopticon.core.promql.LabelMatcher;
-import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.util.List;
 import java.util.function.UnaryOperator;

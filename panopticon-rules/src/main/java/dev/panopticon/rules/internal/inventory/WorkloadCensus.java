@@ -2,13 +2,13 @@ package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.internal.text.Conventions;
+import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.text.Conventions;
-import dev.panopticon.core.text.PodNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Workload;
-import dev.panopticon.core.promql.LabelMatcher;
-import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.text.Conventions;
+import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
-import dev.panopticon.core.text.Conventions;
-import dev.panopticon.core.text.PodNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

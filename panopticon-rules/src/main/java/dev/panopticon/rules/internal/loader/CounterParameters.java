@@ -1,8 +1,8 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.promql.MatcherInserter;
-import dev.panopticon.core.promql.PromqlException;
-import dev.panopticon.core.text.Names;
+import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;

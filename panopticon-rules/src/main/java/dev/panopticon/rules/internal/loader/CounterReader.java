@@ -4,9 +4,9 @@ import static dev.panopticon.rules.internal.loader.RequestReader.DURATIONS;
 import static dev.panopticon.rules.internal.loader.RequestReader.REQUESTS;
 
 import dev.panopticon.core.check.RequestCheck;
-import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Node;

@@ -4,7 +4,7 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Cycles;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Impact;
-import dev.panopticon.core.text.Text;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
 import dev.panopticon.rules.problem.Suggestion;

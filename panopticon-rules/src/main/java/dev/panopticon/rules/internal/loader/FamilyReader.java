@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.check.HoldTimes;
-import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;

@@ -1,10 +1,10 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.promql.PromqlLexer;
-import dev.panopticon.core.promql.PromqlLexer.Token;
-import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.PromqlLexer;
+import dev.panopticon.core.internal.promql.PromqlLexer.Token;
+import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.promql.LabelSet;
 import dev.panopticon.rules.internal.schema.Level;

@@ -1,8 +1,8 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.promql.PromqlException;
-import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;

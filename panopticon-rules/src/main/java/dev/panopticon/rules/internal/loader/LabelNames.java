@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.text.Names;
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import java.util.regex.Pattern;
 

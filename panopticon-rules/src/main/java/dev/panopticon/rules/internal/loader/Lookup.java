@@ -1,15 +1,15 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.promql.LabelMatcher;
-import dev.panopticon.core.promql.MatcherInserter;
-import dev.panopticon.core.promql.PromqlException;
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlParser;
-import dev.panopticon.core.promql.StoreLimits;
+import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.StoreLimits;
+import dev.panopticon.core.internal.text.Durations;
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.text.Durations;
-import dev.panopticon.core.text.Names;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.plan.PlannedQueries;
-import dev.panopticon.core.plan.QueryAges;
+import dev.panopticon.core.internal.plan.PlannedQueries;
+import dev.panopticon.core.internal.plan.QueryAges;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.check.NodeMaintenance;
-import dev.panopticon.core.text.Instants;
+import dev.panopticon.core.internal.text.Instants;
 import dev.panopticon.rules.internal.loader.source.SourceFiles;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.yaml.Node;

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.text.Conventions;
+import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.loader.parameter.ParameterValues;

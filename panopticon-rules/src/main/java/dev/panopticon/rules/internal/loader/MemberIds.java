@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.check.Ids;
-import dev.panopticon.core.text.Text;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Labels;
-import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.internal.inventory.Basis;
 import dev.panopticon.rules.internal.inventory.Census;
 import dev.panopticon.rules.internal.inventory.Decision;

@@ -1,11 +1,11 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.evidence.Workload;
-import dev.panopticon.core.promql.LabelMatcher;
-import dev.panopticon.core.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.text.Conventions;
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.text.Conventions;
-import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import java.util.List;

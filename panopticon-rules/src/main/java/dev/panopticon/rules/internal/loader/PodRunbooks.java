@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.text.Conventions;
-import dev.panopticon.core.text.PodNames;
+import dev.panopticon.core.internal.text.Conventions;
+import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;

@@ -1,9 +1,9 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.check.Question.Input;
-import dev.panopticon.core.promql.PromqlLexer;
-import dev.panopticon.core.promql.PromqlLexer.Kind;
-import dev.panopticon.core.promql.PromqlLexer.Token;
+import dev.panopticon.core.internal.promql.PromqlLexer;
+import dev.panopticon.core.internal.promql.PromqlLexer.Kind;
+import dev.panopticon.core.internal.promql.PromqlLexer.Token;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.yaml.Node;

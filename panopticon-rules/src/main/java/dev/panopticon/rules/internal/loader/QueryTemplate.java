@@ -1,9 +1,9 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.internal.text.Durations;
+import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleText;
-import dev.panopticon.core.text.Durations;
-import dev.panopticon.core.text.PodNames;
 import dev.panopticon.rules.internal.promql.PromqlMistake;
 import dev.panopticon.rules.internal.yaml.Layout;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;

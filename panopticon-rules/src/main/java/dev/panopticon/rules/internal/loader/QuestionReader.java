@@ -5,7 +5,7 @@ import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Question.Fold;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.check.Question.Split;
-import dev.panopticon.core.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.expression.ExpressionNode;
 import dev.panopticon.rules.internal.expression.NameRules;

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.promql.Constants;
-import dev.panopticon.core.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.Constants;
+import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.promql.Answers;

@@ -5,7 +5,7 @@ import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
-import dev.panopticon.core.text.Conventions;
+import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.rules.internal.inventory.StackChoice;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.mapping.MappingReader;

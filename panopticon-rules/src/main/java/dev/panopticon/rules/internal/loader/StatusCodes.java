@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.lazy.WeakCache;
+import dev.panopticon.core.internal.lazy.WeakCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

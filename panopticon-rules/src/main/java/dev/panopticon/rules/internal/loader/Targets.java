@@ -1,14 +1,14 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.promql.LabelMatcher;
-import dev.panopticon.core.promql.MatcherInserter;
-import dev.panopticon.core.promql.PromqlException;
-import dev.panopticon.core.promql.PromqlExpression.Matcher;
-import dev.panopticon.core.promql.PromqlExpression.Selector;
-import dev.panopticon.core.promql.PromqlParser;
-import dev.panopticon.core.promql.StoreLimits;
+import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.StoreLimits;
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.text.Names;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import java.time.Duration;
 import java.util.ArrayList;

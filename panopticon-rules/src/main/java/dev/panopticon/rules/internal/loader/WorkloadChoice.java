@@ -2,8 +2,8 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Workload;
-import dev.panopticon.core.text.Conventions;
-import dev.panopticon.core.text.PodNames;
+import dev.panopticon.core.internal.text.Conventions;
+import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.rules.internal.inventory.Ending;
 import dev.panopticon.rules.internal.inventory.FoundWorkload;
 import dev.panopticon.rules.internal.inventory.Scrape;

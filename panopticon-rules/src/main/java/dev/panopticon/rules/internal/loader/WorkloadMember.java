@@ -8,7 +8,7 @@ import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.Workload;
-import dev.panopticon.core.text.PodNames;
+import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.rules.internal.inventory.Decision;
 import dev.panopticon.rules.internal.inventory.Owners;
 import dev.panopticon.rules.internal.inventory.Sign;

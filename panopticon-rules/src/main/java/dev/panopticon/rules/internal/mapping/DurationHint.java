@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.mapping;
 
-import dev.panopticon.core.text.Durations;
+import dev.panopticon.core.internal.text.Durations;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;

@@ -1,11 +1,11 @@
 package dev.panopticon.rules.internal.probe;
 
-import dev.panopticon.core.promql.PromqlExpression.Matcher;
-import dev.panopticon.core.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.text.Names;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.text.Names;
-import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.panopticon.rules.internal.promql;
 
-import dev.panopticon.core.promql.PromqlLexer.Kind;
-import dev.panopticon.core.promql.PromqlLexer.Token;
-import dev.panopticon.core.text.Names;
+import dev.panopticon.core.internal.promql.PromqlLexer.Kind;
+import dev.panopticon.core.internal.promql.PromqlLexer.Token;
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.rules.internal.promql.PromqlHint.QueryForms;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.promql;
 
-import dev.panopticon.core.promql.PromqlLexer.Kind;
-import dev.panopticon.core.promql.PromqlLexer.Token;
+import dev.panopticon.core.internal.promql.PromqlLexer.Kind;
+import dev.panopticon.core.internal.promql.PromqlLexer.Token;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

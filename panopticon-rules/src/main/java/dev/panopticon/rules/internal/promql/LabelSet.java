@@ -1,9 +1,9 @@
 package dev.panopticon.rules.internal.promql;
 
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlExpression.Binary;
-import dev.panopticon.core.promql.PromqlExpression.Call;
-import dev.panopticon.core.promql.PromqlExpression.Grouping;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
+import dev.panopticon.core.internal.promql.PromqlExpression.Call;
+import dev.panopticon.core.internal.promql.PromqlExpression.Grouping;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -3,8 +3,8 @@ package dev.panopticon.rules.internal.promql;
 import static dev.panopticon.rules.internal.promql.PromqlMistake.atToken;
 import static dev.panopticon.rules.internal.promql.PromqlMistake.spanning;
 
-import dev.panopticon.core.promql.PromqlLexer.Kind;
-import dev.panopticon.core.promql.PromqlLexer.Token;
+import dev.panopticon.core.internal.promql.PromqlLexer.Kind;
+import dev.panopticon.core.internal.promql.PromqlLexer.Token;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

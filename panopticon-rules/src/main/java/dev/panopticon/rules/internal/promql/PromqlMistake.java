@@ -1,10 +1,10 @@
 package dev.panopticon.rules.internal.promql;
 
-import dev.panopticon.core.lazy.WeakCache;
-import dev.panopticon.core.promql.Precedence;
-import dev.panopticon.core.promql.PromqlLexer;
-import dev.panopticon.core.promql.PromqlLexer.Kind;
-import dev.panopticon.core.promql.PromqlLexer.Token;
+import dev.panopticon.core.internal.lazy.WeakCache;
+import dev.panopticon.core.internal.promql.Precedence;
+import dev.panopticon.core.internal.promql.PromqlLexer;
+import dev.panopticon.core.internal.promql.PromqlLexer.Kind;
+import dev.panopticon.core.internal.promql.PromqlLexer.Token;
 import dev.panopticon.rules.internal.promql.PromqlHint.QueryForms;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

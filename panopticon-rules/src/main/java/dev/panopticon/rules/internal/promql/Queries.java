@@ -1,9 +1,9 @@
 package dev.panopticon.rules.internal.promql;
 
-import dev.panopticon.core.promql.ExcusedTargets;
-import dev.panopticon.core.promql.PromqlException;
-import dev.panopticon.core.promql.PromqlExpression;
-import dev.panopticon.core.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.ExcusedTargets;
+import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Selector;
 import java.util.List;

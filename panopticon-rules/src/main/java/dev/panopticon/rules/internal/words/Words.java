@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.words;
 
-import dev.panopticon.core.text.Conventions;
+import dev.panopticon.core.internal.text.Conventions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

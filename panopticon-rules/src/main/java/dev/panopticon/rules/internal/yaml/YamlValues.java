@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.yaml;
 
-import dev.panopticon.core.text.Text;
+import dev.panopticon.core.internal.text.Text;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.panopticon.samples.cli;
 
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.live.LiveCheck;
 import dev.panopticon.rules.problem.Code;

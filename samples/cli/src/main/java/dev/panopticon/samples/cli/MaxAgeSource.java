@@ -1,10 +1,10 @@
 package dev.panopticon.samples.cli;
 
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.text.Durations;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package dev.panopticon.samples.cli;
 
-import dev.panopticon.core.text.Durations;
-import dev.panopticon.core.text.Instants;
+import dev.panopticon.core.internal.text.Durations;
+import dev.panopticon.core.internal.text.Instants;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -7,7 +7,7 @@ import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
-import dev.panopticon.prometheus.alerting.NotificationCount;
+import dev.panopticon.prometheus.internal.alerting.NotificationCount;
 import dev.panopticon.rules.explain.EffectiveRules;
 import dev.panopticon.samples.options.CheckSetting;
 import dev.panopticon.samples.options.CommandException;

@@ -1,7 +1,7 @@
 package dev.panopticon.samples.cli;
 
-import dev.panopticon.core.text.Text;
-import dev.panopticon.prometheus.alerting.NotificationCount;
+import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.prometheus.internal.alerting.NotificationCount;
 import dev.panopticon.samples.options.CheckSetting;
 import java.time.Duration;
 import java.util.List;

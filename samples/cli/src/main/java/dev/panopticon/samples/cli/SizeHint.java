@@ -2,10 +2,10 @@ package dev.panopticon.samples.cli;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.sample.VisibleText;
-import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.explain.EffectiveRules;
 import dev.panopticon.rules.explain.Setting;
 import java.util.List;

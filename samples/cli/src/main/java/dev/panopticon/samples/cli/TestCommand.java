@@ -1,7 +1,7 @@
 package dev.panopticon.samples.cli;
 
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.VisibleText;
-import dev.panopticon.core.text.Text;
 import dev.panopticon.rules.RuleFilesException;
 import dev.panopticon.rules.problem.ProblemText;
 import dev.panopticon.rules.trial.Coverage;

@@ -6,7 +6,7 @@ import dev.panopticon.core.watch.History;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.core.watch.Transition;
-import dev.panopticon.prometheus.alerting.NotificationCount;
+import dev.panopticon.prometheus.internal.alerting.NotificationCount;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package dev.panopticon.samples.cli;
 
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.insight.Gate;
-import dev.panopticon.core.text.Durations;
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.options.DurationConverter;
 import dev.panopticon.samples.options.ExitCode;

@@ -17,7 +17,7 @@ import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.rules.draft.DraftException;
-import dev.panopticon.rules.draft.pack.Catalogue;
+import dev.panopticon.rules.internal.draft.pack.Catalogue;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.RemoteWrite;

@@ -2,7 +2,7 @@ package dev.panopticon.samples.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.prometheus.alerting.NotificationCount;
+import dev.panopticon.prometheus.internal.alerting.NotificationCount;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.samples.options.CheckSetting;
 import java.io.IOException;

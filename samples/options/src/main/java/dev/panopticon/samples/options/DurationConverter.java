@@ -1,6 +1,6 @@
 package dev.panopticon.samples.options;
 
-import dev.panopticon.core.text.Durations;
+import dev.panopticon.core.internal.text.Durations;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

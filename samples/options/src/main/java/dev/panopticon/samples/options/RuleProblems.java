@@ -1,6 +1,6 @@
 package dev.panopticon.samples.options;
 
-import dev.panopticon.core.text.Text;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Problem;

@@ -2,13 +2,13 @@ package dev.panopticon.samples.options;
 
 import static java.nio.file.FileVisitOption.FOLLOW_LINKS;
 
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.SampleTextException;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.text.Text;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

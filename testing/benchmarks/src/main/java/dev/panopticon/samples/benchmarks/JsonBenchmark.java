@@ -2,7 +2,7 @@ package dev.panopticon.samples.benchmarks;
 
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
-import dev.panopticon.prometheus.query.AnswerParser;
+import dev.panopticon.prometheus.internal.query.AnswerParser;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

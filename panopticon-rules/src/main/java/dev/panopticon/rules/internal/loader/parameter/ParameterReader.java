@@ -1,8 +1,8 @@
 package dev.panopticon.rules.internal.loader.parameter;
 
-import dev.panopticon.core.promql.PromqlException;
-import dev.panopticon.core.promql.PromqlParser;
-import dev.panopticon.core.text.Durations;
+import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.rules.internal.expression.NameRules;
 import dev.panopticon.rules.internal.loader.parameter.ParameterReader.Parameter.Bounds;
 import dev.panopticon.rules.internal.mapping.MappingReader;

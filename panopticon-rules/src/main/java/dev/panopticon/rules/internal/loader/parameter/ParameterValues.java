@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.loader.parameter;
 
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.SampleText;
-import dev.panopticon.core.text.Durations;
 import dev.panopticon.rules.internal.expression.ExpressionCompiler;
 import dev.panopticon.rules.internal.loader.parameter.ParameterReader.Parameter;
 import dev.panopticon.rules.internal.mapping.DurationHint;

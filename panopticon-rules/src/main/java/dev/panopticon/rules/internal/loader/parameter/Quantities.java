@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.loader.parameter;
 
-import dev.panopticon.core.text.Durations;
+import dev.panopticon.core.internal.text.Durations;
 import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.regex.Matcher;

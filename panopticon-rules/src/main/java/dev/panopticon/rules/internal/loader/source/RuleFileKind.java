@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.loader.source;
 
-import dev.panopticon.core.text.NotTextException;
-import dev.panopticon.core.text.TextDecoder;
+import dev.panopticon.core.internal.text.NotTextException;
+import dev.panopticon.core.internal.text.TextDecoder;
 import dev.panopticon.rules.problem.Problems;
 import dev.panopticon.rules.problem.Suggestion;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.loader.source;
 
-import dev.panopticon.core.lazy.WeakCache;
+import dev.panopticon.core.internal.lazy.WeakCache;
 import dev.panopticon.rules.internal.resource.Resources;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Source;

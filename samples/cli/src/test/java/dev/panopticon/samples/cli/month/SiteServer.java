@@ -8,7 +8,7 @@ import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
-import dev.panopticon.prometheus.alerting.NotificationCount;
+import dev.panopticon.prometheus.internal.alerting.NotificationCount;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.rules.draft.DraftException;

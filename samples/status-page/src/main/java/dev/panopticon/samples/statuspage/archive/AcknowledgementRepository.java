@@ -1,7 +1,7 @@
 package dev.panopticon.samples.statuspage.archive;
 
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.incident.Incidents;
+import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.samples.statuspage.archive.AcknowledgementTable.Entry;

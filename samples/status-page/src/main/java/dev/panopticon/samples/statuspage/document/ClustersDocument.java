@@ -1,8 +1,8 @@
 package dev.panopticon.samples.statuspage.document;
 
 import dev.panopticon.core.cluster.Cause;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.text.Text;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.samples.statuspage.archive.Archive;
 import dev.panopticon.samples.statuspage.archive.ArchiveException;

@@ -1,9 +1,9 @@
 package dev.panopticon.samples.statuspage.document;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Distance;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.text.Text;
 import java.util.Optional;
 import java.util.OptionalInt;
 

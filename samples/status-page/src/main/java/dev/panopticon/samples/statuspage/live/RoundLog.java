@@ -2,8 +2,8 @@ package dev.panopticon.samples.statuspage.live;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.text.Text;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Standing;
 import dev.panopticon.core.watch.Transition;

@@ -1,7 +1,7 @@
 package dev.panopticon.samples.statuspage.summary;
 
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.text.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.panopticon.samples.statuspage.web;
 
-import dev.panopticon.core.text.Instants;
+import dev.panopticon.core.internal.text.Instants;
 import dev.panopticon.rules.problem.Suggestion;
 import io.javalin.http.Context;
 import java.time.DateTimeException;

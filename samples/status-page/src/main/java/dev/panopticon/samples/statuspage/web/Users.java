@@ -3,8 +3,8 @@ package dev.panopticon.samples.statuspage.web;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import at.favre.lib.crypto.bcrypt.BCrypt;
-import dev.panopticon.core.text.NotTextException;
-import dev.panopticon.core.text.TextDecoder;
+import dev.panopticon.core.internal.text.NotTextException;
+import dev.panopticon.core.internal.text.TextDecoder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

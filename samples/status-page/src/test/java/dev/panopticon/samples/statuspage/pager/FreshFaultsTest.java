@@ -8,7 +8,7 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.prometheus.alerting.AlertmanagerApi;
+import dev.panopticon.prometheus.internal.alerting.AlertmanagerApi;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.samples.statuspage.SimulatedPage;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.panopticon.samples.statuspage.pager;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.prometheus.alerting.AlertmanagerApi;
+import dev.panopticon.prometheus.internal.alerting.AlertmanagerApi;
 import dev.panopticon.samples.statuspage.SimulatedPage;
 import java.time.Duration;
 import java.time.Instant;

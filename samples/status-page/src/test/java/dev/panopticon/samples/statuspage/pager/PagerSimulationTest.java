@@ -3,7 +3,7 @@ package dev.panopticon.samples.statuspage.pager;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.prometheus.alerting.AlertmanagerApi;
+import dev.panopticon.prometheus.internal.alerting.AlertmanagerApi;
 import dev.panopticon.samples.statuspage.pager.PagerRule.Violation;
 import dev.panopticon.samples.statuspage.pager.Shop.Rules;
 import dev.panopticon.testing.TestSize;

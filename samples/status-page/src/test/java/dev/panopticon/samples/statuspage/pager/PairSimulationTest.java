@@ -3,7 +3,7 @@ package dev.panopticon.samples.statuspage.pager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.prometheus.alerting.AlertmanagerApi;
+import dev.panopticon.prometheus.internal.alerting.AlertmanagerApi;
 import dev.panopticon.samples.statuspage.SimulatedPage;
 import dev.panopticon.testing.TestSize;
 import java.time.Duration;

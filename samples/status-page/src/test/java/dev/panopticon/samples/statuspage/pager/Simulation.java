@@ -4,7 +4,7 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.prometheus.alerting.AlertmanagerApi;
+import dev.panopticon.prometheus.internal.alerting.AlertmanagerApi;
 import dev.panopticon.samples.statuspage.SimulatedPage;
 import dev.panopticon.samples.statuspage.pager.PagerRule.Violation;
 import dev.panopticon.samples.statuspage.pager.Shop.Fault;

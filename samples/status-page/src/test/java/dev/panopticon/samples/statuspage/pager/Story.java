@@ -4,7 +4,7 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.prometheus.alerting.AlertmanagerApi;
+import dev.panopticon.prometheus.internal.alerting.AlertmanagerApi;
 import dev.panopticon.samples.statuspage.SimulatedPage;
 import dev.panopticon.testing.TestSize;
 import java.time.Duration;

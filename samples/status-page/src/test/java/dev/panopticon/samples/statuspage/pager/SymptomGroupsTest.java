@@ -6,7 +6,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.watch.StatusTracker;
-import dev.panopticon.prometheus.alerting.NotificationCount;
+import dev.panopticon.prometheus.internal.alerting.NotificationCount;
 import dev.panopticon.rules.RuleFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,0 +1,118 @@
+package dev.panopticon.core.internal.plan;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.internal.promql.RangeDurations;
+import dev.panopticon.core.internal.traffic.RequestDefinition;
+import dev.panopticon.core.purpose.Age;
+import dev.panopticon.core.sample.Query;
+import java.util.AbstractCollection;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Distinct queries, with a plan that says when each is needed and how old its answer may be.
+ * Immutable.
+ *
+ * <p>The plan belongs to this collection, not to its elements. A copy is an ordinary collection, of
+ * which a source reads every query.
+ */
+public final class PlannedQueries extends AbstractCollection<Query> {
+  private final Set<Query> all = new LinkedHashSet<>();
+  private final Map<Query, Age> unconditional = new LinkedHashMap<>();
+  private final List<RequestPlan> requests = new ArrayList<>();
+
+  private PlannedQueries() {}
+
+  /**
+   * Plans the queries of some checks.
+   *
+   * @param others further queries, which are read in every fetch
+   */
+  public static PlannedQueries of(List<Check> checks, Collection<Query> others) {
+    PlannedQueries planned = new PlannedQueries();
+    for (Check check : checks) {
+      planned.all.addAll(check.queries());
+      RequestPlan.of(check)
+          .ifPresentOrElse(
+              planned.requests::add,
+              () -> check.queries().forEach(query -> planned.require(query, age(check, query))));
+    }
+    others.forEach(query -> planned.require(query, Age.NOW));
+    return planned;
+  }
+
+  /** Plans queries that are all needed, but whose answers may have some age. */
+  public static PlannedQueries of(Collection<Query> queries, Function<Query, Age> age) {
+    PlannedQueries planned = new PlannedQueries();
+    queries.forEach(query -> planned.require(query, age.apply(query)));
+    return planned;
+  }
+
+  /**
+   * Returns the plan of a collection. If it has none, every query is read in each fetch, and only
+   * one that reads nothing but the past may be answered a round late.
+   */
+  static PlannedQueries from(Collection<Query> queries) {
+    Collection<Query> original =
+        queries instanceof QuerySet set ? set.planned().orElse(queries) : queries;
+    return original instanceof PlannedQueries planned
+        ? planned
+        : of(queries, query -> readsOnlyThePast(query) ? Age.LATEST : Age.NOW);
+  }
+
+  private static boolean readsOnlyThePast(Query query) {
+    return RangeDurations.hasLongRange(query.text())
+        && RangeDurations.endsBefore(Age.LATEST.limit(), query.text());
+  }
+
+  /** Returns how old the answer to a query may be when its check needs it. */
+  static Age age(Check check, Query query) {
+    if (check.trends().contains(query)) {
+      return Age.LATEST;
+    }
+    return check
+            .question()
+            .value()
+            .flatMap(value -> RequestDefinition.of(value.formula()))
+            .filter(definition -> definition.inSteps().contains(query))
+            .isPresent()
+        ? Age.STEP
+        : Age.NOW;
+  }
+
+  private void require(Query query, Age age) {
+    all.add(query);
+    unconditional.merge(query, age, Age::stricter);
+  }
+
+  Map<Query, Age> unconditional() {
+    return unconditional;
+  }
+
+  List<RequestPlan> requests() {
+    return requests;
+  }
+
+  @Override
+  public Iterator<Query> iterator() {
+    return Collections.unmodifiableSet(all).iterator();
+  }
+
+  @Override
+  public boolean contains(Object query) {
+    return all.contains(query);
+  }
+
+  @Override
+  public int size() {
+    return all.size();
+  }
+}

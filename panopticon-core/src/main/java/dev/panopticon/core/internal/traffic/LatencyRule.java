@@ -1,0 +1,112 @@
+package dev.panopticon.core.internal.traffic;
+
+import static dev.panopticon.core.internal.traffic.Window.MEDIUM;
+
+import dev.panopticon.core.rating.Rating;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The rule for latency. It rates the mean, which needs no buckets: many services lack them, or end
+ * them at one second. The short window decides if it has 5 requests. Otherwise the last five
+ * minutes do, if they have 20. Only new requests change a rating.
+ *
+ * @param limits mean durations in seconds
+ * @param outliers the share of the requests that may take any time, if a bucket shows the others to
+ *     be quick
+ */
+public record LatencyRule(Duration window, Limits limits, double outliers) implements TrafficRule {
+  /** The number of requests from which the short window decides. */
+  public static final int FEW = 5;
+
+  /** The name of the optional count of requests that are within the healthy limit. */
+  public static final String QUICK = "quick";
+
+  /** One slow request is always an outlier. Prometheus may extrapolate it to this many. */
+  public static final double ONE_REQUEST = 1.6;
+
+  @Override
+  public Rating rate(Numbers numbers) {
+    Window in = latest(numbers);
+    return in.equals(MEDIUM) && !MEDIUM.hasEnough(numbers) ? Rating.HEALTHY : rate(in, numbers);
+  }
+
+  private Rating rate(Window in, Numbers numbers) {
+    Window recent = Window.recent(window);
+    double quick = numbers.get(recent.name(QUICK));
+    double requests = recent.requests(numbers);
+    if (quick >= FEW && (quick + ONE_REQUEST >= requests || quick >= (1 - outliers) * requests)) {
+      return Rating.HEALTHY;
+    }
+    return limits.rate(limit -> in.seconds(numbers) > limit * in.requests(numbers));
+  }
+
+  private Window latest(Numbers numbers) {
+    Window recent = Window.recent(window);
+    return recent.requests(numbers) >= FEW ? recent : MEDIUM;
+  }
+
+  /**
+   * Returns whether a mean is at least twice the limit, or twice that of the last five minutes.
+   *
+   * @param values the results of a voter's queries, by name
+   */
+  public boolean hasMultiplied(double mean, Map<String, Double> values) {
+    double requests = values.getOrDefault(MEDIUM.name(Window.REQUESTS), 0.0);
+    double seconds = values.getOrDefault(MEDIUM.name(Window.SECONDS), 0.0);
+    return mean >= 2 * limits.healthy() || (seconds > 0 && mean * requests >= 2 * seconds);
+  }
+
+  /** Returns the largest of the usual bounds of buckets that is within a limit. */
+  public static Optional<BigDecimal> boundWithin(double seconds) {
+    return Stream.of("10", "5", "1", "0.5", "0.1")
+        .map(BigDecimal::new)
+        .filter(bound -> bound.doubleValue() <= seconds)
+        .findFirst();
+  }
+
+  @Override
+  public Rating next(Rating last, Numbers numbers) {
+    if (hasNoRequests(numbers)) {
+      return last;
+    }
+    Rating ofNew = rate(Window.newest(window, numbers), numbers);
+    Rating proved = rate(numbers);
+    return proved.isWorseThan(last)
+        ? Rating.worst(last, Rating.best(proved, ofNew))
+        : Rating.best(last, Rating.worst(rate(latest(numbers), numbers), ofNew));
+  }
+
+  @Override
+  public Need need(String name, Numbers numbers) {
+    return Window.recent(window).hasEnough(numbers) && numbers.has(MEDIUM.name(Window.REQUESTS))
+        ? Need.EARLIER_RESULT
+        : Need.CURRENT_RESULT;
+  }
+
+  @Override
+  public double value(Numbers numbers) {
+    Window in = latest(numbers);
+    return in.requests(numbers) > 0 ? in.seconds(numbers) / in.requests(numbers) : 0;
+  }
+
+  @Override
+  public String describe(Rating rating, Numbers numbers) {
+    Window in = latest(numbers);
+    if (in.requests(numbers) == 0) {
+      return rating.isHealthy()
+          ? "no request " + in.words()
+          : "requests were slow, and none has come since";
+    }
+    return "requests take %s s on average (%s %s)"
+        .formatted(Digits.rounded(value(numbers)), Digits.count(in.requests(numbers)), in.words());
+  }
+
+  @Override
+  public String requirement(double limit) {
+    return "at most %s s on average".formatted(Digits.exact(limit, 0));
+  }
+}

@@ -1,9 +1,0 @@
-/**
- * Values that are only computed if they are read, and then kept. Not API.
- *
- * <p>Start with {@link dev.panopticon.core.lazy.Memoized}.
- */
-@NullMarked
-package dev.panopticon.core.lazy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Keeps the active alerts, and exchanges alerts and silences with Alertmanager. Not exported.
- *
- * <p>Start with {@link dev.panopticon.prometheus.alerting.ClusterDelivery}.
- */
-@NullMarked
-package dev.panopticon.prometheus.alerting;
-
-import org.jspecify.annotations.NullMarked;

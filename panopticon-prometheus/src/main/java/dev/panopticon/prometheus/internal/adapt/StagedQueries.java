@@ -1,0 +1,78 @@
+package dev.panopticon.prometheus.internal.adapt;
+
+import dev.panopticon.core.internal.plan.QueryAges;
+import dev.panopticon.core.internal.plan.QueryPlan;
+import dev.panopticon.core.internal.plan.Stage;
+import dev.panopticon.core.purpose.Age;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.prometheus.internal.query.AnswerMaps;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Asks only for the queries that a plan needs, one stage after the other. */
+public record StagedQueries(QueryPlan plan, QueryAges ages) {
+  /** Prepares a fetch. The ages of its queries are noted as they become due. */
+  public StagedQueries(QueryPlan plan) {
+    this(plan, new QueryAges());
+  }
+
+  /**
+   * Returns the answers of one server to the queries that are needed. A query is asked for a second
+   * time if its first answer may be too old for a later stage.
+   *
+   * @param read turns the answers of the server into those that the checks get
+   */
+  public Map<Query, Answer> ask(
+      Function<Set<Query>, Map<Query, Answer>> send, Function<Map<Query, Answer>, Snapshot> read) {
+    Map<Query, Answer> answers = new LinkedHashMap<>();
+    Map<Query, Age> asked = new HashMap<>();
+    Snapshot current = read.apply(answers);
+    for (Stage stage : Stage.values()) {
+      Set<Query> due = new LinkedHashSet<>();
+      plan.needs(stage, current)
+          .forEach(
+              (query, age) -> {
+                Age before = asked.get(query);
+                if ((before == null || age.compareTo(before) < 0)
+                    && !(answers.get(query) instanceof Answer.Failed)) {
+                  asked.put(query, age);
+                  ages.accept(query, age);
+                  due.add(query);
+                }
+              });
+      if (!due.isEmpty()) {
+        answers.putAll(AnswerMaps.failLike(answers, due).orElseGet(() -> send.apply(due)));
+        current = read.apply(answers);
+      }
+    }
+    return answers;
+  }
+
+  /** Returns those of the queries, and of the plan's substitutes for them, that have an answer. */
+  Set<Query> sent(Snapshot answered, Set<Query> queries) {
+    Set<Query> sent = new LinkedHashSet<>(queries);
+    sent.addAll(plan.substitutes().values());
+    sent.retainAll(answered.answers().keySet());
+    return sent;
+  }
+
+  /** Gives each skipped query the answer of its substitute, its check's failure, or no samples. */
+  public Snapshot complete(Snapshot sent, Set<Query> queries) {
+    Map<Query, Answer> failures = plan.failures(sent);
+    Map<Query, Answer> answers = new LinkedHashMap<>(sent.answers());
+    for (Query query : queries) {
+      Query substitute = plan.substitutes().getOrDefault(query, query);
+      answers.putIfAbsent(
+          query,
+          sent.answers().getOrDefault(substitute, failures.getOrDefault(query, Answer.of())));
+    }
+    answers.putAll(plan.withoutUnreadPast(sent.with(answers)));
+    return sent.with(answers);
+  }
+}

@@ -1,0 +1,356 @@
+package dev.panopticon.prometheus.internal.alerting;
+
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.internal.incident.Incidents;
+import dev.panopticon.core.watch.AcknowledgedFaults;
+import dev.panopticon.core.watch.Round;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The firing alerts of one cluster, and those that were resolved recently. Thread-safe. */
+public final class ActiveAlerts {
+  /** The name of all alerts about faults, so that none changes its name while it is firing. */
+  public static final String ALERT_NAME = "ClusterTrouble";
+
+  /** How long a resolved alert is repeated if Alertmanager may not have reported it. */
+  static final Duration KEEPS_RESOLVED = Duration.ofMinutes(15);
+
+  private final AlertSettings settings;
+  private final Acknowledgements acknowledgements = new Acknowledgements();
+  private final AlertRules rules;
+  private final UnprovenRepairs repairs = new UnprovenRepairs();
+  private final Map<Alert.Name, Alert> firing = new LinkedHashMap<>();
+  private final Map<Alert.Name, Resolved> resolved = new LinkedHashMap<>();
+
+  /** The alerts that were silenced when they were last listed, and may have ended since. */
+  private final Set<Alert.Name> silenced = new HashSet<>();
+
+  /** The checks that each firing alert has had. It can outlast them all, as under a silence. */
+  private final Map<Alert.Name, Set<String>> reported = new HashMap<>();
+
+  private Incidents incidents = Incidents.none();
+  private long changes;
+  private boolean isSent;
+  private @Nullable Round last;
+  private Instant firstRoundAt = Instant.EPOCH;
+  private Instant lastRoundAt = Instant.EPOCH;
+  private Duration betweenRounds = Duration.ZERO;
+
+  /** Creates it without alerts. */
+  public ActiveAlerts(AlertSettings settings) {
+    this.settings = settings;
+    this.rules = new AlertRules(settings, acknowledgements);
+  }
+
+  /**
+   * An alert that has ended.
+   *
+   * @param change the value of {@link Notice#changes} with which it ended
+   */
+  record Resolved(Alert alert, Instant at, long change) {}
+
+  /** The alert that fires for as long as the rounds of a cluster keep arriving. */
+  record Heartbeat(String cluster, Instant since) {}
+
+  /**
+   * The alerts that an Alertmanager should get.
+   *
+   * @param changes grows with the first round, and whenever an alert begins or ends
+   */
+  record Notice(
+      long changes, List<Alert> firing, List<Resolved> resolved, Optional<Heartbeat> heartbeat) {
+    Notice withFiring(List<Alert> others) {
+      return new Notice(changes, others, resolved, heartbeat);
+    }
+
+    Notice withResolved(List<Resolved> others) {
+      return new Notice(changes, firing, others, heartbeat);
+    }
+
+    Notice withoutHeartbeat() {
+      return new Notice(changes, firing, resolved, Optional.empty());
+    }
+  }
+
+  AlertSettings settings() {
+    return settings;
+  }
+
+  /**
+   * Updates the alerts from the latest round. Returns whether there are changes to send.
+   *
+   * @param acknowledged the acknowledgements that were in effect before the round
+   */
+  public synchronized boolean update(
+      Round round, Collection<AcknowledgedFaults> acknowledged, Instant machineTime) {
+    Instant now = machineTime.truncatedTo(ChronoUnit.MILLIS);
+    long before = changes;
+    if (last == null) {
+      firstRoundAt = now;
+      repairs.interrupted(now);
+      changes++;
+    } else {
+      betweenRounds = Duration.between(lastRoundAt, now);
+    }
+    last = round;
+    lastRoundAt = now;
+    // Until then, the alerts that must be reopened may still be waiting to be adopted.
+    if (isSent) {
+      acknowledgements.clearExceeded();
+    }
+    incidents = incidents.next(round.status());
+    acknowledgements.update(acknowledged, round, incidents);
+    evaluate(round, now);
+    return changes != before;
+  }
+
+  private void evaluate(Round round, Instant now) {
+    Map<Alert.Name, Alert> wanted = new LinkedHashMap<>();
+    SourceState source = new SourceState(round.status());
+    for (Alert next : rules.next(round, incidents, firing.values(), betweenRounds, now)) {
+      Alert open = firing.get(next.name());
+      Alert alert = open == null ? reopenedIfUnnoticed(next, round, now) : next;
+      Instant seenAt =
+          open == null || source.confirms(alert, round.status()) ? lastRoundAt : open.seenAt();
+      wanted.put(alert.name(), notAfter(alert.seen(seenAt), now));
+    }
+    if (source.isUnanswered() || source.isEmpty()) {
+      repairs.interrupted(now);
+    }
+    keepUnproven(wanted, round.status(), now);
+    changes += wanted.keySet().equals(firing.keySet()) ? 0 : 1;
+    for (Alert alert : firing.values()) {
+      if (!wanted.containsKey(alert.name())) {
+        Alert ended =
+            ResolvedAlerts.of(alert, reported.getOrDefault(alert.name(), Set.of()), round.status());
+        resolved.put(alert.name(), new Resolved(notAfter(ended, now), now, changes));
+      }
+    }
+    resolved.keySet().removeAll(wanted.keySet());
+    // By then, an Alertmanager that was never told has let the alert expire.
+    Instant oldest = now.minus(KEEPS_RESOLVED).minus(settings.lifetime());
+    resolved.values().removeIf(ended -> ended.at().isBefore(oldest));
+    firing.clear();
+    firing.putAll(wanted);
+    reported.keySet().retainAll(firing.keySet());
+    firing.forEach(
+        (name, alert) ->
+            reported
+                .computeIfAbsent(name, first -> new HashSet<>())
+                .addAll(alert.evidence().checks().keySet()));
+    silenced.removeIf(name -> !firing.containsKey(name) && !resolved.containsKey(name));
+  }
+
+  /**
+   * Keeps the alerts of a group together. They start anew, so that the return of their fault is not
+   * taken for a later one.
+   */
+  private void keepUnproven(Map<Alert.Name, Alert> wanted, ClusterStatus status, Instant now) {
+    Set<String> failing =
+        wanted.values().stream()
+            .filter(
+                alert -> !alert.evidence().checks().isEmpty() || !firing.containsKey(alert.name()))
+            .map(alert -> alert.name().component())
+            .collect(Collectors.toSet());
+    List<Alert> passing =
+        firing.values().stream().filter(one -> !failing.contains(one.name().component())).toList();
+    Set<String> unproven =
+        passing.stream()
+            .filter(alert -> repairs.keeps(alert, status, now))
+            .map(alert -> alert.name().fault())
+            .collect(Collectors.toSet());
+    for (Alert alert : passing) {
+      if (unproven.contains(alert.name().fault())) {
+        wanted.put(alert.name(), alert.startedAt(now));
+      }
+    }
+  }
+
+  /**
+   * Alertmanager does not report the end of a silenced alert, and would take the next outage for a
+   * repetition. The silence may be that of another replica, which this one cannot end first.
+   */
+  private Alert reopenedIfUnnoticed(Alert alert, Round round, Instant now) {
+    if (!silenced.contains(alert.name()) || !resolved.containsKey(alert.name())) {
+      return alert;
+    }
+    Alert.Name name =
+        alert.name().begun(alert.severity(), Optional.of(now), round.status().cluster());
+    return new Alert(name, alert.startsAt(), alert.notes(), alert.evidence());
+  }
+
+  /** Returns whether the component of an alert, or its cause, is measured as failing. */
+  synchronized boolean isFailing(Alert.Name name) {
+    ClusterStatus status = Objects.requireNonNull(last).status();
+    return Stream.of(name.component(), name.cause())
+        .flatMap(id -> status.component(id).stream())
+        .flatMap(component -> component.checks().stream())
+        .anyMatch(check -> !name.severity().isWorseThan(check.freshFault()));
+  }
+
+  /** Returns whether an alert was silenced when Alertmanager last listed it. */
+  synchronized boolean wasSilenced(Alert.Name name) {
+    return silenced.contains(name);
+  }
+
+  /**
+   * Takes over the alerts that an earlier run of the host application left firing. They continue
+   * under their labels, or are resolved, as the latest round requires.
+   *
+   * @param found the alerts that are firing in an Alertmanager, of any cluster
+   */
+  synchronized void adopt(List<Alert> found, Instant machineTime) {
+    Round round = last;
+    if (round == null) {
+      return;
+    }
+    List<Alert> adopted =
+        found.stream()
+            .filter(alert -> alert.name().cluster().equals(round.status().cluster().id()))
+            .filter(alert -> !isSent || !resolved.containsKey(alert.name()))
+            .filter(alert -> !isSent || !firing.containsKey(alert.name()))
+            .toList();
+    if (adopted.isEmpty()) {
+      return;
+    }
+    if (!isSent) {
+      // The adopted alerts also report the effects of their faults.
+      Set<String> components = new HashSet<>();
+      adopted.forEach(alert -> components.add(alert.name().component()));
+      round.status().rootCauses().stream()
+          .filter(cause -> !cause.id().equals(RootCause.SOURCE) && components.contains(cause.id()))
+          .toList()
+          .forEach(cause -> components.addAll(cause.takesDown()));
+      firing.keySet().removeIf(name -> components.contains(name.component()));
+    }
+    takeOver(adopted, round, machineTime);
+  }
+
+  /**
+   * Follows the alerts of other replicas. One for a fault that this replica would report under
+   * other labels replaces its own. One whose sender has died or lost its source is taken over.
+   *
+   * @param found the alerts that are firing in an Alertmanager
+   * @param muted those of them that are silenced
+   */
+  synchronized void follow(List<Alert> found, List<Alert> muted, Instant machineTime) {
+    Round round = Objects.requireNonNull(last);
+    Set<Alert.Name> listed = found.stream().map(Alert::name).collect(Collectors.toSet());
+    Set<Alert.Name> stillSilenced = muted.stream().map(Alert::name).collect(Collectors.toSet());
+    silenced.removeIf(name -> listed.contains(name) && !stillSilenced.contains(name));
+    List<Alert> adopted = new ArrayList<>();
+    for (Alert alert : found) {
+      Alert.Name name = alert.name();
+      // A later outage must not continue under the labels and the silence of one that is over.
+      if (settings.isRecent(alert.seenAt(), machineTime) && !silenced.contains(name)) {
+        resolved.computeIfPresent(
+            name, (same, end) -> alert.seenAt().isAfter(end.at()) ? null : end);
+      }
+      if (firing.containsKey(name)
+          || resolved.containsKey(name)
+          || alert.seenAt().equals(Instant.EPOCH)
+          || !name.cluster().equals(round.status().cluster().id())) {
+        continue;
+      }
+      boolean replacesOwn =
+          firing
+              .keySet()
+              .removeIf(
+                  own ->
+                      !listed.contains(own)
+                          && own.component().equals(name.component())
+                          && own.severity() == name.severity());
+      if (replacesOwn
+          || alert
+              .seenAt()
+              .plus(settings.confirmedWithin())
+              .plus(betweenRounds)
+              .isBefore(lastRoundAt)) {
+        adopted.add(alert);
+      }
+    }
+    silenced.addAll(stillSilenced);
+    if (!adopted.isEmpty()) {
+      takeOver(adopted, round, machineTime);
+    }
+  }
+
+  private void takeOver(List<Alert> adopted, Round round, Instant machineTime) {
+    for (Alert alert : adopted) {
+      // An alert about lost nodes names all its checks. If it has none, they have recovered.
+      boolean mayLackChecks = alert.evidence().checks().isEmpty() && alert.name().nodes().isEmpty();
+      AlertEvidence evidence =
+          round
+              .status()
+              .component(alert.name().component())
+              .filter(component -> mayLackChecks)
+              .map(component -> AlertEvidence.assumed(component, alert.severity()))
+              .orElse(alert.evidence());
+      firing.put(alert.name(), alert.with(evidence));
+    }
+    changes++;
+    evaluate(round, machineTime.truncatedTo(ChronoUnit.MILLIS));
+  }
+
+  /** Records that an Alertmanager may have the alerts, so that none may be dropped silently. */
+  synchronized void markSent() {
+    isSent = true;
+  }
+
+  /** Returns the id of the cluster; empty before the first round. */
+  synchronized Optional<String> cluster() {
+    return Optional.ofNullable(last).map(round -> round.status().cluster().id());
+  }
+
+  /** Returns whether rounds have arrived, and the next one is long overdue. */
+  synchronized boolean isAbandoned(Instant now) {
+    Instant overdue =
+        lastRoundAt.plus(settings.heartbeatLifetime()).plus(betweenRounds.multipliedBy(2));
+    return last != null && !now.isBefore(overdue);
+  }
+
+  /**
+   * Handles clocks that differ or were set back: Alertmanager rejects an alert that ends before it
+   * starts.
+   */
+  private static Alert notAfter(Alert alert, Instant now) {
+    Instant start = alert.startsAt().truncatedTo(ChronoUnit.MILLIS);
+    return alert.startedAt(start.isAfter(now) ? now : start);
+  }
+
+  /**
+   * Returns the alerts to send now.
+   *
+   * @param since the time since which the Alertmanager may have missed requests
+   */
+  synchronized Notice notice(Instant now, Instant since) {
+    return new Notice(
+        changes,
+        firing.values().stream().map(alert -> notAfter(alert, now)).toList(),
+        resolved.values().stream()
+            .filter(ended -> !ended.at().plus(KEEPS_RESOLVED).isBefore(since))
+            .toList(),
+        heartbeat(now));
+  }
+
+  private Optional<Heartbeat> heartbeat(Instant now) {
+    return cluster()
+        .filter(id -> settings.withHeartbeat() && !isAbandoned(now))
+        .map(id -> new Heartbeat(id, firstRoundAt.isAfter(now) ? now : firstRoundAt));
+  }
+}

@@ -1,0 +1,212 @@
+package dev.panopticon.prometheus.internal.alerting;
+
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.cluster.StatusSummary;
+import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.Since;
+import dev.panopticon.core.watch.Standing;
+import dev.panopticon.core.watch.Subject;
+import dev.panopticon.core.watch.TrackerState.Tracked;
+import dev.panopticon.prometheus.internal.exchange.OneLine;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes the faults of one round: their annotations, and when they began. */
+final class AlertTexts {
+  private static final int MAX_SUMMARY = 300;
+  private static final int MAX_REASON = 500;
+  private static final int MAX_NAMED = 3;
+
+  private static final String WAS_REMOVED =
+      " was removed from the rules, and may still be failing.";
+
+  private static final String IS_NOT_FOUND =
+      " was removed from the rules or is no longer discovered, and may still be failing.";
+
+  /** How much of the time before a fault its links show. */
+  private static final Duration LINK_LEAD = Duration.ofHours(1);
+
+  private final Round round;
+  private final StatusSummary summary;
+  private final Map<String, RootCause> rootCauses = new HashMap<>();
+
+  AlertTexts(Round round) {
+    this.round = round;
+    this.summary = StatusSummary.of(round.status());
+    round.status().rootCauses().forEach(cause -> rootCauses.put(cause.id(), cause));
+  }
+
+  /** Returns the annotations of the alert about the source of samples. */
+  Alert.Notes source(RootCause cause) {
+    ClusterStatus status = round.status();
+    List<ComponentStatus> unseen =
+        status.components().stream().filter(one -> failures(one).findAny().isPresent()).toList();
+    if (unseen.isEmpty()) {
+      return notes(summary.fault(cause), cause.reasons(), "", "");
+    }
+    boolean isAll =
+        unseen.size()
+            == status.components().stream().filter(one -> !one.checks().isEmpty()).count();
+    String what =
+        isAll
+            ? status.cluster().id()
+            : Text.list(unseen.stream().map(one -> one.component().id()).toList(), MAX_NAMED);
+    String why = failures(unseen.get(0)).findFirst().orElseThrow();
+    return notes(
+        "Metrics of %s cannot be read, so an outage could go unnoticed: %s.".formatted(what, why),
+        cause.reasons(),
+        "",
+        "");
+  }
+
+  private static Stream<String> failures(ComponentStatus component) {
+    return component.checks().stream()
+        .map(CheckStatus::measured)
+        .filter(check -> !check.isRejected())
+        .flatMap(check -> check.failures().stream());
+  }
+
+  /** Returns the annotations of an alert about a component that misses the given lost nodes. */
+  Alert.Notes notes(ComponentStatus component, Rating severity, List<String> gone, Instant start) {
+    Optional<RootCause> blamed = blamed(component, severity);
+    Rating rating = blamed.map(RootCause::rating).orElse(component.rating());
+    List<String> reasons =
+        new ArrayList<>(blamed.map(RootCause::reasons).orElseGet(component::because));
+    rootCause(component)
+        .map(summary::change)
+        .filter(text -> !text.isEmpty())
+        .ifPresent(reasons::add);
+    rootCause(component)
+        .filter(cause -> !cause.takesDown().isEmpty())
+        .ifPresent(cause -> reasons.add("takes down: " + String.join(", ", cause.takesDown())));
+    String lost =
+        gone.isEmpty()
+            ? ""
+            : String.join(", ", gone) + Text.plural(gone.size(), " is gone. ", " are gone. ");
+    return notes(
+        lost + summary(component, rating),
+        reasons,
+        runbook(component, Rating.best(rating, component.own())),
+        links(component.component(), start));
+  }
+
+  /** Returns the last annotations of an alert whose fault cannot be seen at the moment. */
+  Alert.Notes held(Alert.Notes last, ComponentStatus component, AlertEvidence evidence) {
+    return evidence.removedSince().isEmpty()
+        ? last
+        : last.startingWith("A failing check of " + component.component().id() + WAS_REMOVED);
+  }
+
+  /** Returns the last annotations of an alert whose component is no longer in the cluster. */
+  static Alert.Notes removed(Alert.Notes last, String component, Cluster cluster) {
+    return last.startingWith(
+        component + (cluster.discovery().isPresent() ? IS_NOT_FOUND : WAS_REMOVED));
+  }
+
+  /** Returns the time at which a component got the rating for which it has an alert. */
+  Instant start(ComponentStatus component, Rating severity) {
+    Subject subject = Subject.component(component.component().id());
+    Tracked tracked = Objects.requireNonNull(round.state().subjects().get(subject));
+    Optional<RootCause> blamed = blamed(component, severity);
+    Optional<Instant> start =
+        component.isRecovering()
+            ? blamed.flatMap(cause -> tracked.before()).map(Standing::since)
+            : blamed.flatMap(round::since).map(Since::at);
+    // A dependency may have given the component this rating long before its own fault began.
+    Instant rated = tracked.standing().since();
+    // An outage that a gap has hidden is late already. Alertmanager does not delay an old alert.
+    boolean wasHidden =
+        severity == Rating.CRITICAL
+            && tracked.before().filter(before -> before.rating() == Rating.UNKNOWN).isPresent();
+    return start
+        .or(() -> component.since().filter(since -> wasHidden || rated.isBefore(since)))
+        .orElse(rated);
+  }
+
+  /** An alert for a lesser or an ended fault must not describe the component's current rating. */
+  private Optional<RootCause> blamed(ComponentStatus component, Rating severity) {
+    return rootCause(component)
+        .filter(cause -> cause.rating() != component.rating() || component.isRecovering())
+        .filter(cause -> !severity.isWorseThan(cause.rating()));
+  }
+
+  private Optional<RootCause> rootCause(ComponentStatus component) {
+    return Optional.ofNullable(rootCauses.get(component.component().id()));
+  }
+
+  /** Returns the fault, what changed and the effects, worded as in the status text. */
+  private String summary(ComponentStatus component, Rating rating) {
+    String id = component.component().id();
+    Optional<RootCause> cause = rootCause(component).filter(root -> root.rating() == rating);
+    if (cause.isPresent()) {
+      RootCause root = cause.get();
+      return Stream.of(summary.fault(root), summary.change(root), summary.effects(root))
+          .filter(sentence -> !sentence.isEmpty())
+          .collect(Collectors.joining(" "));
+    }
+    List<String> causes = component.explainedBy();
+    String guess = "";
+    if (!causes.isEmpty() && IncidentGroups.planned(round).containsAll(causes)) {
+      guess =
+          " %s of the maintenance of %s."
+              .formatted(
+                  component.isExplainedByGuess() ? "Probably because" : "Because",
+                  Text.and(causes));
+    } else if (component.isExplainedByGuess()) {
+      guess = " Probably because of " + Text.and(causes) + ".";
+    }
+    return component.checks().stream().anyMatch(check -> check.rating() == rating)
+        ? summary.fault(new RootCause(id, rating, List.of(), List.of())) + guess
+        : "%s is %s: %s".formatted(id, rating.word(), String.join("; ", component.because()));
+  }
+
+  static Alert.Notes notes(String summary, List<String> reasons, String runbook, String links) {
+    List<String> lines = reasons.stream().map(line -> OneLine.of(line, MAX_REASON)).toList();
+    return new Alert.Notes(
+        OneLine.of(summary, MAX_SUMMARY),
+        String.join("\n", lines),
+        Stream.of(runbook.split("\r?\n", -1)).map(Text::visible).collect(Collectors.joining("\n")),
+        links);
+  }
+
+  /** Returns the runbook of a check with this rating, or else that of the component. */
+  private static String runbook(ComponentStatus component, Rating rating) {
+    return component.checks().stream()
+        .filter(check -> !check.rating().isHealthy())
+        .filter(check -> check.rating() == rating)
+        .map(CheckStatus::runbook)
+        .filter(runbook -> !runbook.isEmpty())
+        .findFirst()
+        .orElseGet(() -> component.component().about().runbook());
+  }
+
+  private String links(Component component, Instant start) {
+    Instant to = round.status().at();
+    Instant from = (start.isBefore(to) ? start : to).minus(LINK_LEAD);
+    return component.about().links().entrySet().stream()
+        .map(
+            link ->
+                link.getKey()
+                    + ": "
+                    + link.getValue()
+                        .replace("{from}", Long.toString(from.toEpochMilli()))
+                        .replace("{to}", Long.toString(to.toEpochMilli())))
+        .map(Text::visible)
+        .collect(Collectors.joining("\n"));
+  }
+}

@@ -1,0 +1,105 @@
+package dev.panopticon.prometheus.internal.alerting;
+
+import dev.panopticon.core.internal.text.Text;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Gives all alerts of a group the summary of their cause. Templates of pagers show {@code
+ * CommonAnnotations.summary}, which is empty if any two alerts of a notification differ, even
+ * resolved ones. An alert's own summary becomes the first line of its explanation.
+ */
+final class GroupSummaries {
+  private static final int MAX_NAMED = 5;
+  private static final String ALSO = " Also affected: ";
+
+  private GroupSummaries() {}
+
+  static ActiveAlerts.Notice shared(ActiveAlerts.Notice notice) {
+    Map<String, String> summaries = new HashMap<>();
+    // The summary of an alert that ended earlier than the rest of its group may no longer be true.
+    Map<String, Long> lastChanges = new HashMap<>();
+    notice
+        .resolved()
+        .forEach(one -> lastChanges.merge(one.alert().name().fault(), one.change(), Math::max));
+    byGroup(
+            notice.resolved().stream()
+                .filter(
+                    one -> one.change() == lastChanges.getOrDefault(one.alert().name().fault(), 0L))
+                .map(ActiveAlerts.Resolved::alert))
+        .forEach((group, alerts) -> summaries.put(group, leader(alerts).notes().summary()));
+    byGroup(notice.firing().stream().sorted(Comparator.comparing(Alert::severity).reversed()))
+        .forEach((group, alerts) -> summaries.put(group, ofFiring(alerts)));
+    return notice
+        .withFiring(notice.firing().stream().map(alert -> with(summaries, alert)).toList())
+        .withResolved(
+            notice.resolved().stream()
+                .map(
+                    one ->
+                        new ActiveAlerts.Resolved(
+                            isOverForItsTeam(one.alert(), notice.firing())
+                                ? one.alert()
+                                : with(summaries, one.alert()),
+                            one.at(),
+                            one.change()))
+                .toList());
+  }
+
+  /**
+   * Returns whether only other teams still have alerts in the group. Its team should not read their
+   * summary.
+   */
+  private static boolean isOverForItsTeam(Alert resolved, List<Alert> firing) {
+    List<Map<String, String>> teams =
+        firing.stream()
+            .map(Alert::name)
+            .filter(name -> name.fault().equals(resolved.name().fault()))
+            .map(Alert.Name::custom)
+            .toList();
+    return !teams.isEmpty() && !teams.contains(resolved.name().custom());
+  }
+
+  private static Map<String, List<Alert>> byGroup(Stream<Alert> alerts) {
+    return alerts.collect(Collectors.groupingBy(alert -> alert.name().fault()));
+  }
+
+  /** Returns the first alert of a cause, or else the first of a symptom. */
+  private static Alert leader(List<Alert> group) {
+    return group.stream()
+        .filter(alert -> alert.name().cause().isEmpty())
+        .findFirst()
+        .orElse(group.get(0));
+  }
+
+  /**
+   * Adds the components that the cause does not name, because their team may see no other alert.
+   */
+  private static String ofFiring(List<Alert> group) {
+    Alert leader = leader(group);
+    String summary = leader.notes().summary();
+    List<String> words = List.of(summary.toLowerCase(Locale.ROOT).split("[^a-z0-9-]+", -1));
+    List<String> others =
+        group.stream()
+            .filter(alert -> !alert.notes().summary().equals(summary))
+            .map(alert -> alert.name().component())
+            .filter(id -> !id.equals(leader.name().component()) && !words.contains(id))
+            .distinct()
+            .toList();
+    return others.isEmpty() ? summary : summary + ALSO + Text.list(others, MAX_NAMED) + ".";
+  }
+
+  private static Alert with(Map<String, String> summaries, Alert alert) {
+    Alert.Notes own = alert.notes();
+    String summary = summaries.getOrDefault(alert.name().fault(), own.summary());
+    boolean isSaid =
+        summary.startsWith(own.summary()) || own.explanation().startsWith(own.summary());
+    String explanation =
+        isSaid ? own.explanation() : (own.summary() + "\n" + own.explanation()).strip();
+    return alert.with(new Alert.Notes(summary, explanation, own.runbook(), own.links()));
+  }
+}

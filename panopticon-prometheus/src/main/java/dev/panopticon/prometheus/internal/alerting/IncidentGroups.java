@@ -1,0 +1,127 @@
+package dev.panopticon.prometheus.internal.alerting;
+
+import dev.panopticon.core.cluster.Cause;
+import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.internal.incident.Incidents;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.watch.Round;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Maps the incidents of a round to groups of alerts. A group has the name of its cause, and is led
+ * by the alert of that cause, unless the cause is in maintenance or waits for its hold time.
+ */
+final class IncidentGroups {
+  private final Round round;
+  private final Incidents incidents;
+  private final AlertSeverities severities;
+  private final Acknowledgements acknowledgements;
+  private final Collection<Alert> after;
+
+  /** The causes whose alerts maintenance keeps back. */
+  private final Set<String> planned;
+
+  /**
+   * Reads a round.
+   *
+   * @param after the alerts that fire after it, of the components that are done; causes come first
+   */
+  IncidentGroups(
+      Round round,
+      Incidents incidents,
+      AlertSeverities severities,
+      Acknowledgements acknowledgements,
+      Collection<Alert> after) {
+    this.round = round;
+    this.incidents = incidents;
+    this.severities = severities;
+    this.acknowledgements = acknowledgements;
+    this.after = after;
+    this.planned = Set.copyOf(planned(round));
+  }
+
+  /** Returns the ids of the root causes that maintenance mutes. */
+  static List<String> planned(Round round) {
+    return round.status().causes().stream()
+        .filter(round::isMuted)
+        .map(Cause::explains)
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /**
+   * Returns the group for the symptoms of a component; empty if they need one of their own.
+   *
+   * @param joined the group that they are in, which they keep while it has a critical cause
+   */
+  Optional<String> of(ComponentStatus component, Rating severity, Optional<Alert> joined) {
+    String id = component.component().id();
+    Optional<String> current = joined.map(alert -> alert.name().cause());
+    List<String> causes = component.explainedBy();
+    List<String> critical = joined.isPresent() ? causes : severities.guessedCauses(component);
+    Stream<String> led =
+        leaders()
+            .filter(
+                leader ->
+                    leader.severity() == Rating.CRITICAL
+                        ? critical.contains(leader.component())
+                            || current.equals(Optional.of(leader.fault()))
+                        // It may inhibit a milder cause, which must be one alert for the same team.
+                        : causes.contains(leader.component())
+                            && leader.nodes().isEmpty()
+                            && severity.isWorseThan(leader.severity())
+                            && isOfTeam(leader, id))
+            .sorted(Comparator.comparing(Alert.Name::severity).reversed())
+            .map(Alert.Name::fault);
+    Stream<String> unled =
+        causes.stream().filter(cause -> planned.contains(cause) || severities.isWaiting(cause));
+    List<String> groups = Stream.concat(led, unled).toList();
+    return current.filter(groups::contains).or(() -> groups.stream().findFirst());
+  }
+
+  /** Returns whether the cause of a group has a critical alert, or is in maintenance. */
+  boolean isOpen(String group) {
+    return planned.contains(group) || criticalLeaders(group).findAny().isPresent();
+  }
+
+  /**
+   * Returns whether an alert must stay although its checks may pass, because an incident is
+   * resolved as a whole. Otherwise, the rest of its group would notify again.
+   */
+  boolean keeps(Alert.Name alert, ComponentStatus component) {
+    String id = alert.component();
+    if (!alert.cause().isEmpty()) {
+      // Another team hears that its service works again.
+      return criticalLeaders(alert.cause())
+          .anyMatch(leader -> isOfTeam(leader, id) || !component.troubled().isEmpty());
+    }
+    // Alertmanager would not notify of a fault that returns after its silence.
+    return !acknowledgements.hasEnded(id)
+        && (incidents.isUnproven(id)
+            || (alert.severity() == Rating.CRITICAL && incidents.isPaused(id)));
+  }
+
+  /** Returns whether an alert may leave its own group for the incident that has taken it in. */
+  boolean isTakenIn(ComponentStatus component) {
+    return incidents.hasTakenIn(component)
+        && acknowledgements.at(component.component().id()).isEmpty();
+  }
+
+  /** Returns whether an alert has the labels of a component, and so the same receiver. */
+  boolean isOfTeam(Alert.Name alert, String component) {
+    return alert.custom().equals(round.status().cluster().labelsOf(component));
+  }
+
+  private Stream<Alert.Name> criticalLeaders(String group) {
+    return leaders().filter(one -> one.severity() == Rating.CRITICAL && one.fault().equals(group));
+  }
+
+  private Stream<Alert.Name> leaders() {
+    return after.stream().map(Alert::name).filter(name -> name.cause().isEmpty());
+  }
+}

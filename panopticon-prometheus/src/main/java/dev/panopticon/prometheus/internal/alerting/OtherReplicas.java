@@ -1,0 +1,123 @@
+package dev.panopticon.prometheus.internal.alerting;
+
+import dev.panopticon.core.cluster.RootCause;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Infers from the list of one Alertmanager what other replicas have sent to it, and withholds the
+ * alerts about which they know more. Not thread-safe.
+ */
+final class OtherReplicas {
+  private final AlertSettings settings;
+
+  /** The alerts that another replica has resolved, with the time at which that was noticed. */
+  private final Map<Alert.Name, Instant> ended = new HashMap<>();
+
+  /** The alerts that were firing after the last request, with their {@link Alert#seenAt}. */
+  private final Map<Alert.Name, Instant> firing = new HashMap<>();
+
+  /** When another replica was last known to be without its source. */
+  private Instant blindAt = Instant.EPOCH;
+
+  private long acceptedChanges;
+
+  OtherReplicas(AlertSettings settings) {
+    this.settings = settings;
+  }
+
+  /** Reads the list of firing alerts, and returns those that have disappeared from it. */
+  List<Alert.Name> read(List<Alert> listed) {
+    Map<Alert.Name, Instant> before = new HashMap<>(firing);
+    firing.clear();
+    for (Alert alert : listed) {
+      firing.put(alert.name(), alert.seenAt());
+      ended.remove(alert.name());
+      if (!alert.seenAt().equals(before.remove(alert.name())) && isOfSource(alert)) {
+        blindAt = alert.seenAt();
+      }
+    }
+    return List.copyOf(before.keySet());
+  }
+
+  /** Records that another replica has resolved these alerts. */
+  void haveEnded(List<Alert.Name> names, Instant now) {
+    names.forEach(name -> ended.put(name, now));
+  }
+
+  /** Records what the Alertmanager has accepted from this replica. */
+  void accepted(ActiveAlerts.Notice notice) {
+    acceptedChanges = notice.changes();
+    notice.firing().forEach(alert -> firing.put(alert.name(), alert.seenAt()));
+    notice.resolved().forEach(one -> firing.remove(one.alert().name()));
+  }
+
+  /**
+   * Returns the part of a notice that neither revives nor ends what another replica knows. A
+   * resolved alert is not repeated while another of its group fires: if that one is silenced,
+   * Alertmanager would report the whole group as resolved.
+   *
+   * @param needsRepeating whether a resolved alert that was accepted may still be unreported
+   */
+  ActiveAlerts.Notice filter(
+      ActiveAlerts.Notice notice, Predicate<Alert.Name> needsRepeating, Instant now) {
+    ended
+        .keySet()
+        .retainAll(notice.firing().stream().filter(this::staysEnded).map(Alert::name).toList());
+    Set<String> groups =
+        Stream.concat(firing.keySet().stream(), notice.firing().stream().map(Alert::name))
+            .map(Alert.Name::fault)
+            .collect(Collectors.toSet());
+    // The last notification of an outage lists all its alerts, with one summary.
+    Set<String> stillFiring =
+        notice.firing().stream().map(alert -> alert.name().fault()).collect(Collectors.toSet());
+    Map<String, Instant> ending = new HashMap<>();
+    for (ActiveAlerts.Resolved one : notice.resolved()) {
+      String group = one.alert().name().fault();
+      if (one.change() > acceptedChanges && !stillFiring.contains(group)) {
+        ending.put(group, one.alert().startsAt());
+      }
+    }
+    return new ActiveAlerts.Notice(
+        notice.changes(),
+        notice.firing().stream()
+            .filter(alert -> !ended.containsKey(alert.name()) && !isOutdated(alert, now))
+            .toList(),
+        notice.resolved().stream()
+            .filter(one -> !isOfSource(one.alert()) || !settings.isRecent(blindAt, now))
+            .filter(
+                one ->
+                    one.change() > acceptedChanges
+                        || firing.containsKey(one.alert().name())
+                        || one.at()
+                            .isAfter(ending.getOrDefault(one.alert().name().fault(), Instant.MAX))
+                        || (!groups.contains(one.alert().name().fault())
+                            && needsRepeating.test(one.alert().name())))
+            .toList(),
+        notice.heartbeat());
+  }
+
+  /** A replica that still measures the fault an interval later is not just behind. */
+  private boolean staysEnded(Alert alert) {
+    Instant noticed = ended.get(alert.name());
+    return noticed != null
+        && !alert.startsAt().isAfter(noticed)
+        && alert.seenAt().isBefore(noticed.plus(settings.resendEvery()));
+  }
+
+  private boolean isOutdated(Alert alert, Instant now) {
+    Instant listed = firing.getOrDefault(alert.name(), Instant.EPOCH);
+    return listed.isAfter(alert.seenAt()) && settings.isRecent(listed, now) && !isOfSource(alert);
+  }
+
+  /** Each replica has its own source, so this alert lasts until the last of them has samples. */
+  private static boolean isOfSource(Alert alert) {
+    return alert.name().component().equals(RootCause.SOURCE);
+  }
+}

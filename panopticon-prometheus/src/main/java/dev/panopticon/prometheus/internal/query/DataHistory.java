@@ -1,0 +1,150 @@
+package dev.panopticon.prometheus.internal.query;
+
+import dev.panopticon.core.internal.plan.QueryAges;
+import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.purpose.Age;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Snapshot;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * Distinguishes a server that never had data for some rules from a cluster that has vanished.
+ *
+ * <p>The answers of both are empty. But a cluster that vanished, for example from service
+ * discovery, had samples within a day.
+ */
+public final class DataHistory {
+  private static final Query JOBS = Query.of("group by (job) (up)");
+  private static final int MAX_NAMED = 5;
+
+  /** A job that pushes its samples has one of these series instead of {@code up}. */
+  private static final List<String> OF_PUSHED_JOBS = List.of("target_info", "push_time_seconds");
+
+  private final Function<Set<Query>, List<Snapshot>> ask;
+  private final QueryAges ages;
+
+  /**
+   * Creates a history that sends its queries with a function, which returns one snapshot per
+   * instant or per cluster.
+   */
+  public DataHistory(Function<Set<Query>, List<Snapshot>> ask, QueryAges ages) {
+    this.ask = ask;
+    this.ages = ages;
+  }
+
+  /**
+   * Returns snapshots in which the answers have failed wherever the server has no data. If that
+   * cannot be determined, the answers stay empty.
+   *
+   * @param snapshots one for each snapshot that the function returns
+   */
+  public List<Snapshot> explain(List<Snapshot> snapshots) {
+    Map<Set<Query>, List<Query>> pastByQueries = new HashMap<>();
+    Map<Integer, List<Query>> open = new TreeMap<>();
+    for (int i = 0; i < snapshots.size(); i++) {
+      Set<Query> queries = snapshots.get(i).answers().keySet();
+      // A search of the past often finds nothing, which needs no explanation.
+      if (snapshots.get(i).isEmpty() && queries.stream().anyMatch(one -> ages.of(one) == Age.NOW)) {
+        open.put(i, pastByQueries.computeIfAbsent(queries, DataHistory::past));
+      }
+    }
+    open.values().removeIf(List::isEmpty);
+    if (open.isEmpty()) {
+      return snapshots;
+    }
+    // In an outage the first one has samples, and the server is spared the others.
+    List<Snapshot> found = removeKnown(open, past -> past.subList(0, 1));
+    if (open.values().stream().anyMatch(past -> past.size() > 1)) {
+      found = removeKnown(open, past -> past.subList(1, past.size()));
+    }
+    List<Snapshot> explained = new ArrayList<>(snapshots);
+    for (int i : open.keySet()) {
+      String cause =
+          "no series of these rules within a day; the server has "
+              + jobs(found.get(i).answer(JOBS));
+      explained.set(i, snapshots.get(i).withoutData(cause));
+    }
+    return explained;
+  }
+
+  /**
+   * Removes the snapshots before which there were samples, or for which that is unknown.
+   *
+   * @param open the day-long queries, by the index of their snapshot
+   * @param part selects which of them to send
+   * @return the answers, including the list of jobs. That query is cheap, so a server that fails
+   *     the day-long queries still answers one and is not marked as dead
+   */
+  private List<Snapshot> removeKnown(
+      Map<Integer, List<Query>> open, UnaryOperator<List<Query>> part) {
+    Set<Query> queries = new LinkedHashSet<>();
+    open.values().forEach(past -> queries.addAll(part.apply(past)));
+    queries.forEach(query -> ages.accept(query, Age.LATEST));
+    queries.add(JOBS);
+    List<Snapshot> found = ask.apply(queries);
+    open.entrySet()
+        .removeIf(
+            past ->
+                !part.apply(past.getValue()).stream()
+                    .allMatch(query -> isEmpty(found.get(past.getKey()).answer(query))));
+    return found;
+  }
+
+  private static boolean isEmpty(Answer answer) {
+    return answer instanceof Answer.Samples found
+        && found.samples().isEmpty()
+        && !found.isPartial();
+  }
+
+  private static String jobs(Answer answer) {
+    Set<String> jobs = new TreeSet<>();
+    if (answer instanceof Answer.Samples samples) {
+      samples.samples().forEach(sample -> jobs.add(sample.labels().value("job")));
+    }
+    jobs.remove("");
+    return jobs.isEmpty() ? "no jobs" : "the jobs " + Text.list(jobs, MAX_NAMED);
+  }
+
+  /**
+   * Returns a query for each selector, the one for {@code up} first: each counts the series of a
+   * day. Returns none if a query cannot be read, as some servers know more than PromQL.
+   */
+  private static List<Query> past(Collection<Query> queries) {
+    Set<String> selectors = new LinkedHashSet<>();
+    for (Query query : queries) {
+      try {
+        for (PromqlExpression.Selector selector : PromqlParser.parse(query.text()).selectors()) {
+          String text = query.text().substring(selector.start(), selector.end());
+          selectors.add(text);
+          if (text.startsWith("up{")) {
+            OF_PUSHED_JOBS.forEach(metric -> selectors.add(metric + text.substring(2)));
+          }
+        }
+      } catch (PromqlException unknown) {
+        return List.of();
+      }
+    }
+    return selectors.stream()
+        .sorted((one, other) -> Boolean.compare(isUp(other), isUp(one)))
+        .map(selector -> Query.of("count(last_over_time(" + selector + "[1d]))"))
+        .toList();
+  }
+
+  private static boolean isUp(String selector) {
+    return selector.equals("up") || selector.startsWith("up{");
+  }
+}

@@ -1,0 +1,68 @@
+package dev.panopticon.prometheus.internal.alerting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.panopticon.core.rating.Rating;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The alerts of a store, and of a service of another team that fails with it. */
+class GroupSummariesTest {
+  private static Alert alert(String id, String summary) {
+    Alert.Name name =
+        new Alert.Name(
+            "site",
+            id,
+            Rating.CRITICAL,
+            List.of(),
+            id.equals("db") ? "" : "db",
+            "",
+            true,
+            Map.of("team", id));
+    return new Alert(name, Instant.EPOCH, new Alert.Notes(summary, "", "", ""), AlertEvidence.NONE);
+  }
+
+  /** The resolved alerts have ended one after the other. */
+  private static List<String> summaries(List<Alert> firing, Alert... resolved) {
+    List<ActiveAlerts.Resolved> ended =
+        IntStream.range(0, resolved.length)
+            .mapToObj(i -> new ActiveAlerts.Resolved(resolved[i], Instant.EPOCH, i))
+            .toList();
+    ActiveAlerts.Notice sent =
+        GroupSummaries.shared(new ActiveAlerts.Notice(9, firing, ended, Optional.empty()));
+    return Stream.concat(
+            sent.firing().stream(), sent.resolved().stream().map(ActiveAlerts.Resolved::alert))
+        .map(alert -> alert.notes().summary())
+        .toList();
+  }
+
+  @Test
+  void summary_namesEachComponentOnce() {
+    assertThat(
+            summaries(
+                List.of(
+                    alert("db", "db is down, and explains web."),
+                    alert("web", "web fails."),
+                    alert("mail", "mail is down."))))
+        .containsOnly("db is down, and explains web. Also affected: mail.");
+  }
+
+  @Test
+  void team_whoseAlertsHaveEnded_readsThat() {
+    assertThat(summaries(List.of(alert("web", "web fails.")), alert("db", "db is back.")))
+        .containsExactly("web fails.", "db is back.");
+  }
+
+  @Test
+  void endOfAnOutage_hasTheNewestSummary() {
+    assertThat(
+            summaries(
+                List.of(), alert("db", "db is not healthy yet."), alert("web", "web is back.")))
+        .containsOnly("web is back.");
+  }
+}

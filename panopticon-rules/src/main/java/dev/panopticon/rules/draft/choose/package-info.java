@@ -1,8 +1,0 @@
-/**
- * Decides which parts a site has, and which packs rate them. Start with {@link
- * dev.panopticon.rules.draft.choose.Choose}.
- */
-@NullMarked
-package dev.panopticon.rules.draft.choose;
-
-import org.jspecify.annotations.NullMarked;

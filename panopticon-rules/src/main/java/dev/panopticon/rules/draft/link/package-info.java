@@ -1,8 +1,0 @@
-/**
- * Puts parts into stacks, and finds what each of them depends on. Start with {@link
- * dev.panopticon.rules.draft.link.Link}.
- */
-@NullMarked
-package dev.panopticon.rules.draft.link;
-
-import org.jspecify.annotations.NullMarked;

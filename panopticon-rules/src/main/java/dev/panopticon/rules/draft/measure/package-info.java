@@ -1,8 +1,0 @@
-/**
- * Asks a server for the numbers that the chosen parts need. Start with {@link
- * dev.panopticon.rules.draft.measure.Measure}.
- */
-@NullMarked
-package dev.panopticon.rules.draft.measure;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * What is known before a server is asked: the packs and the shapes of counters. Start with {@link
- * dev.panopticon.rules.draft.pack.Catalogue}.
- */
-@NullMarked
-package dev.panopticon.rules.draft.pack;
-
-import org.jspecify.annotations.NullMarked;

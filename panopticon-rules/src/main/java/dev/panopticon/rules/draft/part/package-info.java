@@ -1,8 +1,0 @@
-/**
- * The typed content of a cluster file, which each step takes and returns. Start with {@link
- * dev.panopticon.rules.draft.part.Draft}.
- */
-@NullMarked
-package dev.panopticon.rules.draft.part;
-
-import org.jspecify.annotations.NullMarked;

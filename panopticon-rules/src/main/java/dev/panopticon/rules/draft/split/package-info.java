@@ -1,8 +1,0 @@
-/**
- * Divides jobs that hold several applications, systems or teams. Start with {@link
- * dev.panopticon.rules.draft.split.Split}.
- */
-@NullMarked
-package dev.panopticon.rules.draft.split;
-
-import org.jspecify.annotations.NullMarked;

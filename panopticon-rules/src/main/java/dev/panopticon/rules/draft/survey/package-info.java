@@ -1,8 +1,0 @@
-/**
- * Asks a server what it has, and decides nothing about rules. Start with {@link
- * dev.panopticon.rules.draft.survey.Survey}.
- */
-@NullMarked
-package dev.panopticon.rules.draft.survey;
-
-import org.jspecify.annotations.NullMarked;

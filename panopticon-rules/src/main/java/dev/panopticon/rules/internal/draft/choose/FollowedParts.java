@@ -1,0 +1,138 @@
+package dev.panopticon.rules.internal.draft.choose;
+
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.internal.text.PodNames;
+import dev.panopticon.rules.internal.draft.pack.Ids;
+import dev.panopticon.rules.internal.draft.pack.Pack;
+import dev.panopticon.rules.internal.draft.part.Count;
+import dev.panopticon.rules.internal.draft.part.Draft;
+import dev.panopticon.rules.internal.draft.part.Following;
+import dev.panopticon.rules.internal.draft.part.Part;
+import dev.panopticon.rules.internal.draft.part.Templates;
+import dev.panopticon.rules.internal.draft.site.KnownWorkloads;
+import dev.panopticon.rules.internal.draft.site.Site;
+import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Ending;
+import dev.panopticon.rules.internal.inventory.Owners;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Chooses the parts that are left to discovery: the services and stores whose targets are the pods
+ * of a workload.
+ */
+record FollowedParts(Site site, Owners owners) {
+
+  /** Returns whether Kubernetes lists workloads, and the packs for them are there. */
+  static boolean arePossible(Site site) {
+    return !site.workloads().descriptions().isEmpty()
+        && site.catalogue().named(Following.PACK).isPresent()
+        && site.applications().pack().isPresent();
+  }
+
+  /** Returns a draft in which these parts have the ids of their workloads. */
+  static Draft choose(Draft draft) {
+    Site site = draft.site();
+    if (!arePossible(site)) {
+      return draft;
+    }
+    FollowedParts choice =
+        new FollowedParts(site, new Owners(site.workloads().descriptions().keySet()));
+    // A workload has one template, so the job of a sidecar keeps a component of its own.
+    Map<WorkloadName, String> chosen = new LinkedHashMap<>();
+    draft.parts().stream()
+        .sorted(Comparator.comparing(Templates::isPlain).thenComparing(Part::kind))
+        .forEach(
+            part -> choice.workload(part).ifPresent(name -> chosen.putIfAbsent(name, part.id())));
+    Set<String> taken =
+        draft.parts().stream()
+            .map(Part::id)
+            .filter(id -> !chosen.containsValue(id))
+            .collect(Collectors.toCollection(HashSet::new));
+    Map<String, Long> namesakes =
+        site.workloads().descriptions().keySet().stream()
+            .map(WorkloadName::of)
+            .distinct()
+            .collect(Collectors.groupingBy(WorkloadName::id, Collectors.counting()));
+    Map<String, String> ids = new HashMap<>();
+    Map<String, WorkloadName> workloads = new HashMap<>();
+    chosen.forEach(
+        (name, old) -> {
+          String id =
+              Ids.free(
+                  namesakes.getOrDefault(name.id(), 0L) > 1 || taken.contains(name.id())
+                      ? name.longId()
+                      : name.id(),
+                  taken);
+          taken.add(id);
+          ids.put(old, id);
+          workloads.put(id, name);
+        });
+    // A workload that is scaled to zero has no targets, but is not left out.
+    Map<String, String> omissions = new LinkedHashMap<>(draft.remarks().omissions());
+    omissions
+        .keySet()
+        .removeIf(job -> namesakes.containsKey(Ending.SERVICE.strip(job.replaceFirst(".*/", ""))));
+    Draft renamed =
+        draft
+            .withRemarks(draft.remarks().withOmissions(omissions))
+            .map(part -> part.withId(ids.getOrDefault(part.id(), part.id())));
+    return Families.withoutReplacedChecks(
+            renamed,
+            site.catalogue().named(Following.PACK).orElseThrow(),
+            "rated for each workload")
+        .withFollowing(new Following(workloads, Map.of()));
+  }
+
+  private Optional<WorkloadName> workload(Part part) {
+    List<Optional<Workload>> all =
+        site.targets(part.jobs()).stream()
+            .filter(one -> !PodNames.isOfCronJob(one.pod()))
+            .map(one -> owners.of(one.labels()))
+            .distinct()
+            .toList();
+    if (part.jobs().size() != 1
+        || part.job().pushes()
+        || all.contains(Optional.empty())
+        || !site.facts(part.job()).lastSuccesses().isEmpty()
+        || part.packs().stream().anyMatch(pack -> pack.suitsAnyJob() && !pack.ratesFailures())) {
+      return Optional.empty();
+    }
+    List<Workload> workloads = all.stream().flatMap(Optional::stream).toList();
+    boolean isService =
+        part.isApplication() || (part.kind() == Kind.UNKNOWN && Templates.isPlain(part));
+    return workloads.stream()
+        .filter(any -> isService || isOwnStore(part, workloads))
+        .map(WorkloadName::of)
+        .min(Comparator.naturalOrder());
+  }
+
+  /**
+   * Kubernetes knows the size of a store only if each of its pods is one target, and it has no
+   * other numbers.
+   */
+  private boolean isOwnStore(Part part, List<Workload> workloads) {
+    return part.kind() == Kind.STORE
+        && workloads.stream().noneMatch(KnownWorkloads::isExporter)
+        && workloads.stream().map(one -> WorkloadName.of(one).withoutRole()).distinct().count() == 1
+        && part.counts().stream().allMatch(count -> count.use() == Count.Use.SIZE)
+        && part.packs().stream()
+                .flatMap(pack -> pack.parameters().stream())
+                .filter(Pack.Parameter::isJob)
+                .map(Pack.Parameter::name)
+                .distinct()
+                .count()
+            == 1
+        && Target.values(site.targets(part.jobs()), Target::pod).size()
+            == site.targets(part.jobs()).size();
+  }
+}

@@ -1,0 +1,69 @@
+package dev.panopticon.rules.internal.draft.choose;
+
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.rules.internal.draft.pack.Shapes;
+import dev.panopticon.rules.internal.draft.part.Draft;
+import dev.panopticon.rules.internal.draft.part.Part;
+import dev.panopticon.rules.internal.draft.part.Resolver;
+import dev.panopticon.rules.internal.draft.part.Value;
+import dev.panopticon.rules.internal.draft.site.Job;
+import dev.panopticon.rules.internal.draft.site.Metric;
+import dev.panopticon.rules.internal.draft.site.Site;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the proxies that no pack knows, by labels that name their backends. */
+final class Proxies {
+
+  private Proxies() {}
+
+  /** Returns the components, with the kind and the check of a proxy where their labels show one. */
+  static Draft mark(Draft draft) {
+    Site site = draft.site();
+    List<Part> parts = draft.parts();
+    Resolver resolver = new Resolver(site, parts);
+    List<Part> marked = new ArrayList<>();
+    for (Part one : parts) {
+      boolean isProxy =
+          (one.kind() == Kind.UNKNOWN || one.has(Shapes.PACK))
+              && site.applications().backendNames(one.job()).stream()
+                  .map(name -> resolver.resolve(name, parts))
+                  .anyMatch(
+                      found ->
+                          !found.contains(one) && found.stream().anyMatch(Part::isApplication));
+      marked.add(withHealth(site, isProxy ? one.withKind(Kind.PROXY) : one));
+    }
+    return draft.withParts(marked);
+  }
+
+  private static Part withHealth(Site site, Part part) {
+    Job job = part.job();
+    for (Metric metric : site.applications().metrics(job)) {
+      List<String> by =
+          site.applications().backendLabels().stream().filter(metric.labels()::contains).toList();
+      if (site.applications().isBackendHealth(metric.name()) && !by.isEmpty() && !job.pushes()) {
+        return part.withPack(
+            site,
+            "proxy-backends",
+            one ->
+                one.withParameter("backends_metric", Value.name(metric.name()))
+                    .withCheckKey("backends", "by", Value.name(by.get(0))));
+      }
+    }
+    return part;
+  }
+
+  /** Returns the components that are clearly a backend of a proxy among them. */
+  static List<Part> backendsAmong(List<Part> all, Site site) {
+    Resolver resolver = new Resolver(site, all);
+    List<Part> services = all.stream().filter(Part::isApplication).toList();
+    List<Part> found = new ArrayList<>();
+    for (Part proxy : all.stream().filter(one -> one.kind() == Kind.PROXY).toList()) {
+      resolver.backends(proxy).stream()
+          .map(backend -> resolver.resolve(backend, services))
+          .filter(matches -> matches.size() == 1)
+          .forEach(found::addAll);
+    }
+    return found;
+  }
+}

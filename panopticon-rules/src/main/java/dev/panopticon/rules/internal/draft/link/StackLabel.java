@@ -1,0 +1,236 @@
+package dev.panopticon.rules.internal.draft.link;
+
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.internal.text.Conventions;
+import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.rules.internal.draft.part.Draft;
+import dev.panopticon.rules.internal.draft.part.Family;
+import dev.panopticon.rules.internal.draft.part.Links;
+import dev.panopticon.rules.internal.draft.part.Part;
+import dev.panopticon.rules.internal.draft.part.Value;
+import dev.panopticon.rules.internal.draft.site.Job;
+import dev.panopticon.rules.internal.draft.site.Members;
+import dev.panopticon.rules.internal.draft.site.Site;
+import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.StackChoice;
+import dev.panopticon.rules.internal.words.Words;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the target label that divides a site into stacks, and gives each component its stack. */
+final class StackLabel {
+
+  /** With more stores or services in one stack, guesses will often be wrong. */
+  private static final int LARGE = 10;
+
+  private final Site site;
+  private final List<Part> parts;
+  private final List<Job> services;
+  private final String label;
+
+  /** The stacks that have a service. */
+  private final Set<String> stacks;
+
+  private final Set<String> called;
+
+  /** The further stacks that use a store or proxy, by its id. */
+  private final Map<String, Set<String>> guests = new HashMap<>();
+
+  StackLabel(Draft draft) {
+    this.called = draft.familyOfCalls().map(one -> one.members().namespaces()).orElse(Set.of());
+    this.site = draft.site();
+    this.parts = draft.withReplaced();
+    this.services = jobs(Part::isApplication);
+    Stream<String> unusual =
+        site.targets(services).stream()
+            .flatMap(target -> target.labels().asMap().keySet().stream())
+            .distinct()
+            .sorted()
+            .filter(name -> !Words.PLACE_LABELS.matcher(name).matches() && groupsJobs(name));
+    // A label with a single value is used too, so that the stack keeps its name when a second one
+    // comes.
+    // Discovery takes the stack of a workload from its namespace.
+    List<Target> pods = site.targets(draft.following().isPresent() ? site.jobs() : List.of());
+    this.label =
+        Stream.of(
+                Conventions.NAMESPACE_LABELS.stream()
+                    .filter(
+                        name -> pods.stream().anyMatch(one -> !one.labels().value(name).isEmpty())),
+                Words.STACK_LABELS.stream()
+                    .filter(name -> values(name, services).size() > 1 && isOnMost(name)),
+                Stream.of("namespace").filter(name -> called.size() > 1),
+                unusual,
+                Words.STACK_LABELS.stream().filter(this::isOnMost))
+            .flatMap(names -> names)
+            .findFirst()
+            .orElse("");
+    this.stacks = values(label, services);
+    if (label.contains("namespace")) {
+      stacks.addAll(called);
+    }
+  }
+
+  void share(Part part, Collection<String> with) {
+    guests.computeIfAbsent(part.id(), id -> new TreeSet<>()).addAll(with);
+  }
+
+  /**
+   * Shares a store with the stacks that have none of its kind, if it has only tools beside it. They
+   * have no users, or there is just one, and several other stacks have no store at all.
+   */
+  void shareStores(Predicate<Part> hasUsers) {
+    int total = stores(parts).size();
+    for (List<Part> group : groupsWithStores()) {
+      boolean isCentral =
+          stacks.size() > 2
+              && stores(group).size() == total
+              && group.stream().filter(Part::isApplication).count() == 1;
+      if (isCentral || group.stream().noneMatch(hasUsers)) {
+        for (Part store : stores(group)) {
+          Set<String> lacking = new TreeSet<>(stacks);
+          parts.stream().filter(store::isSameSystem).map(this::values).forEach(lacking::removeAll);
+          share(store, lacking);
+        }
+      }
+    }
+  }
+
+  /** Returns the parts of each stack that has stores which other stacks might use. */
+  List<List<Part>> groupsWithStores() {
+    Map<String, List<Part>> groups = new TreeMap<>();
+    for (Part part : parts) {
+      of(part).forEach(name -> groups.computeIfAbsent(name, key -> new ArrayList<>()).add(part));
+    }
+    groups
+        .keySet()
+        .removeIf(name -> stacks.size() < 2 || !stacks.contains(name) || called.contains(name));
+    return groups.values().stream().filter(group -> !stores(group).isEmpty()).toList();
+  }
+
+  private List<Part> stores(List<Part> among) {
+    return among.stream().filter(one -> one.isStore(site)).toList();
+  }
+
+  private List<Job> jobs(Predicate<Part> which) {
+    return parts.stream().filter(which).flatMap(one -> one.jobs().stream()).toList();
+  }
+
+  private boolean isOnMost(String name) {
+    return 2
+            * services.stream()
+                .filter(job -> !values(name, List.of(job)).contains(Links.DEFAULT_STACK))
+                .count()
+        >= Math.max(1, services.size());
+  }
+
+  /**
+   * Returns whether no service has two values of a label, and two values have a service and a store
+   * or proxy.
+   */
+  private boolean groupsJobs(String name) {
+    Set<String> groups = values(name, services);
+    groups.retainAll(
+        values(name, jobs(one -> one.kind() == Kind.STORE || one.kind() == Kind.PROXY)));
+    groups.remove(Links.DEFAULT_STACK);
+    return groups.size() > 1
+        && isOnMost(name)
+        && services.stream().allMatch(job -> values(name, List.of(job)).size() <= 1);
+  }
+
+  private Set<String> values(String name, List<Job> jobs) {
+    return site.targets(jobs).stream()
+        .map(target -> target.labels().value(name))
+        .map(
+            value ->
+                value.isEmpty()
+                    ? Links.DEFAULT_STACK
+                    : value.replaceAll("[^\\p{L}\\p{N}_.-]+", "-"))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** A store is in the namespace of its workload, which need not be that of its exporter. */
+  private Set<String> values(Part part) {
+    return !part.workloads().isEmpty() && label.contains("namespace")
+        ? new TreeSet<>(Set.of(part.workloads().get(0).namespace()))
+        : values(label, part.jobs());
+  }
+
+  /** Returns the stacks of a component. A group without a service is shared by all. */
+  List<String> of(Part part) {
+    Set<String> own = values(part);
+    // These serve other namespaces than the one in which they run.
+    boolean isShared =
+        label.contains("namespace")
+            && (part.kind() == Kind.PROBE
+                || part.kind() == Kind.MACHINES
+                || part.isUsedByPods()
+                || part.has("kubernetes-workloads"));
+    boolean lacksLabel = !part.isApplication() && own.contains(Links.DEFAULT_STACK);
+    if (label.isEmpty()) {
+      return List.of(Links.DEFAULT_STACK);
+    }
+    boolean isEverywhere =
+        own.addAll(guests.getOrDefault(part.id(), Set.of())) && own.equals(stacks);
+    return new StackChoice(
+            own,
+            isShared || isEverywhere || lacksLabel || own.isEmpty(),
+            /* mayBeShared= */ true,
+            stacks)
+        .decide()
+        .found();
+  }
+
+  /** Returns the team that all targets of a component name, or else its only stack. */
+  Optional<String> teamOf(Part part) {
+    return Links.teamOf(List.copyOf(values(Links.TEAM, part.jobs())))
+        .or(() -> Links.teamOf(of(part)));
+  }
+
+  /** Returns a family whose members are each in the stack that their label names. */
+  Family place(Family family) {
+    Part template = family.template();
+    Members members = family.members();
+    Set<String> namespaces = members.areJobs() ? Set.of() : members.namespaces();
+    boolean isByNamespace = label.contains("namespace") && !namespaces.isEmpty();
+    Set<String> all = new TreeSet<>(isByNamespace ? stacks : of(template));
+    if (isByNamespace) {
+      all.addAll(namespaces);
+    }
+    String source = isByNamespace ? Members.namespaceLabel(members.pack()) : label;
+    Value each =
+        Value.field(
+            "labels",
+            source.equals(Links.TEAM)
+                ? Value.name(source)
+                : Value.field(Links.TEAM, Value.name(source)));
+    boolean isLabelled =
+        isByNamespace || all.size() > 1 || Links.teamOf(List.copyOf(all)).isPresent();
+    Part service =
+        template
+            .withLinks(Links.NONE.withStacks(List.copyOf(all)))
+            .withKey("init", Value.field("kind", Value.text("service")));
+    return family.withTemplate(isLabelled ? service.withKey("each", each) : service);
+  }
+
+  /** Says how the site was divided, or how to divide a large one. */
+  Optional<String> summary() {
+    if (stacks.size() > 1) {
+      return Optional.of(
+          "stacks, by the label %s: %s".formatted(label, Text.list(List.copyOf(stacks), LARGE)));
+    }
+    long stores = parts.stream().filter(one -> one.kind() == Kind.STORE).count();
+    return Optional.of(
+            "all is one stack, so any store can be blamed for any service; to divide it, edit `stack` in the file, or give the targets a label such as team")
+        .filter(advice -> stores > 1 && Math.max(stores, services.size()) > LARGE);
+  }
+}

@@ -1,0 +1,204 @@
+package dev.panopticon.rules.internal.draft.measure;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Question;
+import dev.panopticon.core.check.Question.Input;
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.internal.text.PodNames;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.rules.internal.draft.part.Value;
+import dev.panopticon.rules.internal.loader.RatedInputs;
+import dev.panopticon.rules.internal.probe.NoData;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Rates a new file, and finds the checks that are unknown or failing only because their series have
+ * not existed for a day. A component that is down keeps them, as they may be answered once it is
+ * back. So does a check that is healthy without series: it waits for trouble.
+ */
+final class UnseenMetrics {
+  private final Snapshot snapshot;
+  private final Set<String> leftOut;
+
+  /** For checks without samples, whose selectors match nothing as they are written. */
+  private final NoData series;
+
+  /**
+   * For checks that rate a missing series, such as that of a master. Its whole metric must lack.
+   */
+  private final NoData metrics;
+
+  /**
+   * Keeps what the server answers now.
+   *
+   * @param leftOut the jobs that cannot be scraped
+   * @param isScope whether a label besides {@code job} selects a component
+   */
+  UnseenMetrics(Snapshot snapshot, Set<String> leftOut, Predicate<String> isScope) {
+    this.snapshot = snapshot;
+    this.leftOut = leftOut;
+    this.series = NoData.ofExactSelectors(snapshot);
+    this.metrics = new NoData(snapshot, isScope);
+  }
+
+  /**
+   * Returns the value of {@code enabled} for each of these checks, by component and check. If a
+   * check could be critical, each status says that it is missing.
+   *
+   * @param neverUp the components that have never answered, and so have had no users
+   */
+  Map<String, Map<String, Value>> find(SampleSource source, Cluster cluster, Set<String> neverUp) {
+    List<ComponentStatus> components = cluster.evaluate(snapshot).components();
+    List<CheckStatus> troubled =
+        components.stream()
+            .filter(this::answers)
+            .flatMap(component -> component.troubled().stream())
+            .toList();
+    series.ask(source, checks(troubled, UnseenMetrics::isSilent), List.of());
+    metrics.ask(source, checks(troubled, UnseenMetrics::ratesGaps), List.of());
+
+    Map<String, Map<String, Value>> reasons = new LinkedHashMap<>();
+    for (ComponentStatus component : components) {
+      String id = component.component().id();
+      Map<String, Value> own = new LinkedHashMap<>();
+      reasons.put(id, own);
+      boolean runs = answers(component) && component.troubled().stream().noneMatch(this::isOutage);
+      for (CheckStatus status : component.troubled()) {
+        Check check = status.check();
+        Optional<String> unseen = runs ? unseenSelector(status) : Optional.empty();
+        if (isOfLeftOutJob(check)) {
+          own.put(check.id(), Value.of(false).because("its job never answered"));
+        } else if (neverUp.contains(id) && check.isSymptom() && isSilent(status)) {
+          own.put(check.id(), off(check, "it was never up; delete this line once it works"));
+        } else if (unseen.isPresent()) {
+          own.put(check.id(), off(check, "no series for a day: " + brief(unseen.get())));
+        }
+      }
+    }
+    return reasons;
+  }
+
+  private static List<Check> checks(List<CheckStatus> all, Predicate<CheckStatus> test) {
+    return all.stream().filter(test).map(CheckStatus::check).toList();
+  }
+
+  private static String brief(String selector) {
+    return PodNames.abbreviate(selector).replaceFirst(",instance=~\"[^\"]*\"", "");
+  }
+
+  private static Value off(Check check, String why) {
+    boolean isDecisive = check.bands().otherwise() == Rating.CRITICAL && check.atMost().isEmpty();
+    return (isDecisive ? Value.text("unmeasured") : Value.of(false)).because(why);
+  }
+
+  /** Returns a selector without series that leaves a check without the number that it rates. */
+  private Optional<String> unseenSelector(CheckStatus status) {
+    Check check = status.check();
+    Question question = check.question();
+    if (!isSilent(status)) {
+      return ratesGaps(status)
+          ? selector(metrics.in(check), input -> RatedInputs.isInValue(input, check))
+          : Optional.empty();
+    }
+    // With `absent`, another query than the first is only missed if its stand-in cannot be rated.
+    Input first = question.inputs().get(0);
+    return selector(
+        series.in(check),
+        input ->
+            question.absent().isEmpty()
+                || input.equals(first)
+                || (!isEmpty(first)
+                    && (RatedInputs.isInValue(input, check)
+                        || RatedInputs.isInValid(input, check))));
+  }
+
+  private Optional<String> selector(List<NoData.Dead> dead, Predicate<Input> isNeeded) {
+    return dead.stream()
+        .filter(one -> isNeeded.test(one.input()) && isEmpty(one.input()))
+        .map(NoData.Dead::selector)
+        .findFirst();
+  }
+
+  private boolean isEmpty(Input input) {
+    return input.alternatives().stream().allMatch(query -> samples(query).isEmpty());
+  }
+
+  private static boolean isSilent(CheckStatus check) {
+    return check.evidence() == CheckStatus.Evidence.UNPROVED;
+  }
+
+  /** A check that counts series, such as one for each connected replica, has measured zero. */
+  private static boolean ratesGaps(CheckStatus check) {
+    Question question = check.check().question();
+    return check.evidence() == CheckStatus.Evidence.PROVED
+        && question.absent().isPresent()
+        && !question.fold().equals(Optional.of(Question.Fold.COUNT));
+  }
+
+  private boolean isOutage(CheckStatus check) {
+    return check.rating() == Rating.CRITICAL && !isSilent(check) && unseenSelector(check).isEmpty();
+  }
+
+  /** Returns whether each of its exporters and services answers somewhere, or else any check. */
+  private boolean answers(ComponentStatus component) {
+    Map<List<String>, Boolean> answers = new HashMap<>();
+    for (CheckStatus check : component.checks()) {
+      if (!check.isAnswered()) {
+        return false;
+      }
+      for (Query query : check.check().queries()) {
+        for (Sample sample : samples(query)) {
+          String metric = sample.labels().metric();
+          String job = sample.labels().value("job");
+          if ((metric.equals("up") || metric.endsWith("_up")) && !leftOut.contains(job)) {
+            answers.merge(List.of(metric, job), sample.value() > 0, Boolean::logicalOr);
+          }
+        }
+      }
+    }
+    return answers.isEmpty()
+        ? component.checks().stream().noneMatch(check -> check.check().isUp())
+            && !component.checks().stream().allMatch(UnseenMetrics::isSilent)
+        : !answers.containsValue(false);
+  }
+
+  /** Returns the ids of the components that keep all their checks because an answer is missing. */
+  static List<String> unanswered(Cluster cluster, Snapshot snapshot) {
+    return cluster.components().stream()
+        .filter(
+            component ->
+                component.checks().stream()
+                    .flatMap(check -> check.queries().stream())
+                    .map(snapshot::answer)
+                    .anyMatch(UnseenMetrics::isMissing))
+        .map(Component::id)
+        .toList();
+  }
+
+  private static boolean isMissing(Answer answer) {
+    return answer instanceof Answer.Failed failed && failed.trouble() == Answer.Trouble.NO_ANSWER;
+  }
+
+  private boolean isOfLeftOutJob(Check check) {
+    return samples(check.question().inputs().get(0).alternatives().get(0)).stream()
+        .anyMatch(sample -> leftOut.contains(sample.labels().value("job")));
+  }
+
+  private List<Sample> samples(Query query) {
+    return snapshot.answer(query) instanceof Answer.Samples answer ? answer.samples() : List.of();
+  }
+}

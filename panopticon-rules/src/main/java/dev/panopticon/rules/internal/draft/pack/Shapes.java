@@ -1,0 +1,104 @@
+package dev.panopticon.rules.internal.draft.pack;
+
+import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.yaml.Node;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import dev.panopticon.rules.internal.yaml.YamlReader;
+import dev.panopticon.rules.problem.Problems;
+import dev.panopticon.rules.problem.Source;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The patterns by which the metrics of any service are recognized. Their file explains each. */
+public final class Shapes {
+  /** The pack whose parameters they find. */
+  public static final String PACK = "service";
+
+  private static final String FILE = "service.shapes";
+
+  private final Mapping keys;
+  private final Mapping words;
+  private final Map<String, Pattern> patterns = new ConcurrentHashMap<>();
+  private final Map<String, List<Shapes>> entries = new ConcurrentHashMap<>();
+
+  private Shapes(Mapping keys, Mapping words) {
+    this.keys = keys;
+    this.words = words;
+  }
+
+  /** Reads the file, if it is on the class path. */
+  public static Optional<Shapes> read() {
+    return Packs.open(FILE).map(Shapes::parse).map(file -> new Shapes(file, file.section("words")));
+  }
+
+  private static Mapping parse(InputStream file) {
+    try (file) {
+      String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
+      Problems problems = new Problems();
+      return YamlReader.read(Source.of(FILE, text), text, problems)
+          .orElseThrow(() -> new IllegalStateException(problems.sorted().toString()));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /** Returns whether a key is set. */
+  public boolean has(String key) {
+    return keys.has(key);
+  }
+
+  /** Returns a value with its words inserted. A long pattern may be folded after a bar. */
+  public String text(String key) {
+    String text = keys.text(key).replace("| ", "|");
+    for (String word : words.keys()) {
+      text = text.replace("<" + word + ">", words.text(word));
+    }
+    return text;
+  }
+
+  /** Returns a matcher of the pattern under a key. */
+  public Matcher matcher(String key, String value) {
+    return compile(key, () -> text(key)).matcher(value);
+  }
+
+  /** Returns whether a value matches the pattern under a key. */
+  public boolean matches(String key, String value) {
+    return has(key) && matcher(key, value).matches();
+  }
+
+  /** Returns whether a pattern matches whole words of a metric's name. */
+  public boolean matchesWord(String key, String metric) {
+    return compile("word of " + key, () -> "(^|_)(" + text(key) + ")(_|$)").matcher(metric).find();
+  }
+
+  private Pattern compile(String name, Supplier<String> pattern) {
+    return patterns.computeIfAbsent(
+        name, unused -> Pattern.compile(pattern.get(), Pattern.CASE_INSENSITIVE));
+  }
+
+  /** Returns the names under a key. */
+  public List<String> list(String key) {
+    return keys.get(key).stream().flatMap(Node::scalars).map(Scalar::text).toList();
+  }
+
+  /** Returns the maps under a key, each with patterns of its own. */
+  public List<Shapes> entries(String key) {
+    return entries.computeIfAbsent(
+        key,
+        unused ->
+            keys.get(key).stream()
+                .flatMap(node -> node.items().stream())
+                .map(item -> new Shapes((Mapping) item, words))
+                .toList());
+  }
+}

@@ -1,0 +1,56 @@
+package dev.panopticon.rules.internal.draft.part;
+
+import dev.panopticon.core.evidence.Position;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The place of a part among the others.
+ *
+ * @param stacks its stacks
+ * @param proxies the labels by which each proxy in front of it names it, by the id of the proxy
+ * @param edges its dependencies, by their ids
+ * @param team the label by which its alerts are routed; empty if it belongs to no single team
+ */
+public record Links(
+    List<String> stacks,
+    Map<String, Map<String, List<String>>> proxies,
+    Map<String, Edge> edges,
+    Optional<String> team) {
+  /** The links of a part before it is placed. */
+  public static final Links NONE = new Links(List.of(), Map.of(), Map.of(), Optional.empty());
+
+  /** The stack of a site that no label divides. */
+  public static final String DEFAULT_STACK = "main";
+
+  /** The label of alerts that names their team. */
+  public static final String TEAM = "team";
+
+  /** Copies the collections. */
+  public Links {
+    stacks = List.copyOf(stacks);
+    proxies = Collections.unmodifiableMap(new LinkedHashMap<>(proxies));
+    edges = Collections.unmodifiableMap(new LinkedHashMap<>(edges));
+  }
+
+  /** Returns whether a proxy counts the requests of the part. */
+  public boolean isBehindProxy() {
+    return !proxies.isEmpty();
+  }
+
+  /** Returns a copy with other stacks. */
+  public Links withStacks(List<String> other) {
+    return new Links(other, proxies, edges, team);
+  }
+
+  /** Returns the team for some stacks: the only one of them, if a label has named it. */
+  public static Optional<String> teamOf(List<String> stacks) {
+    return stacks.stream()
+        .findFirst()
+        .filter(
+            one -> stacks.size() == 1 && !one.equals(DEFAULT_STACK) && !one.equals(Position.ALL));
+  }
+}

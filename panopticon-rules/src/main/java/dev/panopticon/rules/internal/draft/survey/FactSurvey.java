@@ -1,0 +1,209 @@
+package dev.panopticon.rules.internal.draft.survey;
+
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.text.Names;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.Selector;
+import dev.panopticon.rules.internal.draft.pack.Catalogue;
+import dev.panopticon.rules.internal.draft.pack.Ids;
+import dev.panopticon.rules.internal.draft.pack.Pack;
+import dev.panopticon.rules.internal.draft.pack.Shapes;
+import dev.panopticon.rules.internal.draft.site.Applications;
+import dev.panopticon.rules.internal.draft.site.Inventory;
+import dev.panopticon.rules.internal.draft.site.Job;
+import dev.panopticon.rules.internal.draft.site.JobFacts;
+import dev.panopticon.rules.internal.draft.site.RefusalException;
+import dev.panopticon.rules.internal.draft.site.Target.State;
+import dev.panopticon.rules.internal.words.Words;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Asks for the {@link JobFacts} of all jobs.
+ *
+ * @param omissions receives the reason for each search that the server refuses
+ */
+record FactSurvey(
+    ServerQueries server,
+    Catalogue catalogue,
+    Inventory inventory,
+    Applications applications,
+    RetiredTargets retired,
+    Map<String, String> omissions) {
+  private static final String CONNECTIONS = "count by (job, instance, __name__) (%s <= 1)";
+
+  Map<Job, JobFacts> run() throws RefusalException {
+    List<Job> open = jobsExcept(Pack::isSystem);
+    Map<Job, String> connections = open.isEmpty() ? Map.of() : connectionMetrics(open);
+    // A node exporter serves the text files that cron jobs write.
+    List<Sample> successes =
+        lastSuccesses(jobsExcept(pack -> pack.isSystem() && pack.kind() != Kind.MACHINES));
+    CallSurvey calls = new CallSurvey(server, inventory);
+    Map<Job, Set<String>> called = calls.names(open);
+    List<Pack> found = catalogue.packs().stream().filter(pack -> !jobs(pack).isEmpty()).toList();
+    Map<Job, Set<String>> clients = open.isEmpty() ? Map.of() : calls.clients(found);
+    Map<Job, JobFacts> facts = new HashMap<>();
+    for (Job job : inventory.jobs()) {
+      List<Pack> packs = found.stream().filter(pack -> jobs(pack).contains(job)).toList();
+      facts.put(
+          job,
+          new JobFacts(
+              Optional.ofNullable(connections.get(job)),
+              metrics(job, successes),
+              called.getOrDefault(job, Set.of()),
+              clients.getOrDefault(job, Set.of()),
+              calls.backends(job, withAdditions(packs)),
+              conditions(job, packs),
+              lists(job, packs),
+              retired.instances(job, inventory.targets(List.of(job))),
+              wasNeverUp(job)));
+    }
+    return facts;
+  }
+
+  /** Returns the jobs that a pack may get as its main job. */
+  private Set<Job> jobs(Pack pack) {
+    Set<Job> jobs = new HashSet<>(inventory.jobs(pack.hints().single()));
+    pack.selectors().stream()
+        .limit(pack.isSystem() ? 1 : 0)
+        .map(inventory::jobs)
+        .forEach(jobs::addAll);
+    return jobs;
+  }
+
+  private List<Pack> withAdditions(List<Pack> bases) {
+    return bases.stream().flatMap(base -> catalogue.withAdditions(base).stream()).toList();
+  }
+
+  private List<Job> jobsExcept(Predicate<Pack> packs) {
+    List<String> selectors =
+        catalogue.packs().stream()
+            .filter(packs)
+            .flatMap(pack -> pack.selectors().stream().limit(1))
+            .toList();
+    return inventory.jobs().stream()
+        .filter(
+            job -> !inventory.leftOut().contains(job.label()) && !inventory.hasAny(job, selectors))
+        .toList();
+  }
+
+  private Set<String> conditions(Job job, List<Pack> packs) throws RefusalException {
+    Set<String> met = new TreeSet<>();
+    for (Pack pack : packs) {
+      if (meetsCondition(server, pack, job)) {
+        met.add(pack.name());
+      }
+    }
+    return met;
+  }
+
+  static boolean meetsCondition(ServerQueries server, Pack pack, Job job) throws RefusalException {
+    String when = pack.hints().when();
+    return when.isEmpty() || !server.ask(MatcherInserter.insert(job.matchers(), when)).isEmpty();
+  }
+
+  private Map<String, List<String>> lists(Job job, List<Pack> packs) throws RefusalException {
+    Map<String, List<String>> lists = new HashMap<>();
+    for (Pack pack : packs) {
+      for (Map.Entry<String, String> list : pack.hints().lists().entrySet()) {
+        List<Sample> found = server.ask(MatcherInserter.insert(job.matchers(), list.getValue()));
+        lists.put(
+            list.getKey(),
+            found.stream()
+                .flatMap(one -> one.labels().asMap().values().stream())
+                .sorted()
+                .toList());
+      }
+    }
+    return lists;
+  }
+
+  /** Without an answer, a job that is down is taken for an ordinary outage. */
+  private boolean wasNeverUp(Job job) {
+    String query = "max(max_over_time(up{%s}[7d])) == 0".formatted(job.matchers());
+    return inventory.targets(List.of(job)).stream().allMatch(one -> one.state() == State.DOWN)
+        && !server.tryToAsk(query).orElse(List.of()).isEmpty();
+  }
+
+  private List<Sample> lastSuccesses(List<Job> jobs) {
+    Shapes shapes = applications.shapes().orElse(null);
+    if (shapes == null || jobs.isEmpty()) {
+      return List.of();
+    }
+    Optional<List<Sample>> times =
+        server.tryToAsk(MetricSearch.lastSuccesses(jobs) + " > 1e9 < 1e10"); // Unix times
+    if (times.isEmpty()) {
+      omissions.put(
+          "the last success of batch jobs",
+          "the server refuses to search for it, or takes too long");
+    }
+    // With very many jobs, the selector also matches the others.
+    Set<String> asked = Set.copyOf(Job.labels(jobs));
+    return times.orElse(List.of()).stream()
+        .filter(one -> asked.contains(one.labels().value("job")))
+        .filter(one -> Names.isMetric(one.labels().metric()))
+        .filter(one -> shapes.matches("last-success", one.labels().metric()))
+        .toList();
+  }
+
+  private static List<String> metrics(Job job, List<Sample> found) {
+    Selector own = Selector.parse("{" + job.matchers() + "}");
+    return found.stream()
+        .map(Sample::labels)
+        .filter(own::matches)
+        .filter(labels -> job.usesGateway() || labels.value(Job.EXPORTED).isEmpty())
+        .map(Labels::metric)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Returns the one metric of each job that ends with {@code _up} and is 0 or 1. */
+  private Map<Job, String> connectionMetrics(List<Job> jobs) throws RefusalException {
+    String series = "{__name__=~\".+_up\",%s}".formatted(Job.among(Job.labels(jobs)));
+    Optional<List<Sample>> found = server.tryToAsk(CONNECTIONS.formatted(series));
+    Map<Job, String> up = new HashMap<>();
+    for (Sample sample : found.isPresent() ? found.get() : likelyConnections(jobs)) {
+      inventory
+          .jobOf(sample.labels())
+          .filter(jobs::contains)
+          .filter(job -> !applications.isBackendHealth(sample.labels().metric()))
+          .ifPresent(
+              job -> up.merge(job, sample.labels().metric(), (a, b) -> a.equals(b) ? a : ""));
+    }
+    up.values().removeIf(String::isEmpty);
+    return up;
+  }
+
+  /**
+   * Tries common names and those that the jobs suggest, on a server that refuses a pattern of
+   * names.
+   */
+  private List<Sample> likelyConnections(List<Job> jobs) throws RefusalException {
+    omissions.put(
+        "metrics that end in _up and have unusual names",
+        "the server refuses a pattern of names, or takes too long");
+    String all = Job.among(Job.labels(jobs));
+    List<String> queries = new ArrayList<>();
+    Words.EXPORTER_PREFIXES.forEach(
+        word -> queries.add(CONNECTIONS.formatted(MatcherInserter.insert(all, word + "_up"))));
+    for (Job job : jobs) {
+      String name = Ids.ofUnknownJob(job.name());
+      Stream.concat(Stream.of(name.replace('-', '_')), Stream.of(name.split("-", -1)))
+          .filter(word -> word.matches("[a-z].*"))
+          .distinct()
+          .forEach(word -> queries.add(CONNECTIONS.formatted(job.limit(word + "_up"))));
+    }
+    return server.askAll(queries).values().stream().flatMap(List::stream).toList();
+  }
+}

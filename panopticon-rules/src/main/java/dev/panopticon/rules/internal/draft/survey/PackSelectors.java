@@ -1,0 +1,95 @@
+package dev.panopticon.rules.internal.draft.survey;
+
+import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.rules.internal.draft.pack.Catalogue;
+import dev.panopticon.rules.internal.draft.site.RefusalException;
+import dev.panopticon.rules.internal.probe.Selectors;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Asks a server which instances have the metrics by which packs are chosen. */
+final class PackSelectors {
+  /** In this form, the source also reads native histograms and OpenTelemetry's dotted names. */
+  private static final String NOW = "last_over_time(%s[5m])";
+
+  private static final String LAST_DAY = "last_over_time(%s[1d])";
+  private static final String FOUND = "found";
+
+  /** The length from which a query takes no further selectors. The source may expand each one. */
+  private static final int FULL_LENGTH = 4000;
+
+  /**
+   * An instance that has series of a selector.
+   *
+   * @param selector one selector, or several joined by {@code or}
+   * @param labels the job and the instance
+   */
+  record Found(String selector, Labels labels) {
+    String job() {
+      return labels.value("job");
+    }
+  }
+
+  private final ServerQueries server;
+  private final List<String> selectors;
+
+  PackSelectors(ServerQueries server, Catalogue catalogue) {
+    this.server = server;
+    this.selectors = catalogue.selectors();
+  }
+
+  List<Found> now() throws RefusalException {
+    return ask(selectors.stream().map(selector -> count(selector, selector, NOW)).toList());
+  }
+
+  /**
+   * Returns the metrics of the last day, except those of some jobs.
+   *
+   * @param skipped the labels of the jobs whose past is not needed
+   * @param now the result of {@link #now}. A selector only excludes the jobs that have its series,
+   *     which keeps most queries short
+   */
+  List<Found> lastDay(Set<String> skipped, List<Found> now) throws RefusalException {
+    List<String> parts = new ArrayList<>();
+    for (String selector : selectors) {
+      List<String> excluded =
+          now.stream()
+              .filter(one -> one.selector().equals(selector))
+              .map(Found::job)
+              .filter(skipped::contains)
+              .toList();
+      for (String matchers : OtherJobs.than(excluded)) {
+        for (String series : Selectors.in(selector)) {
+          parts.add(count(selector, MatcherInserter.insert(matchers, series), LAST_DAY));
+        }
+      }
+    }
+    return ask(parts).stream().filter(one -> !skipped.contains(one.job())).toList();
+  }
+
+  private String count(String selector, String series, String period) {
+    return "label_replace(count by (job, instance) (%s), \"%s\", \"%d\", \"job\", \".*\")"
+        .formatted(Selectors.wrapEach(series, period), FOUND, selectors.indexOf(selector));
+  }
+
+  private List<Found> ask(List<String> parts) throws RefusalException {
+    List<String> queries = new ArrayList<>();
+    for (String part : parts) {
+      int last = queries.size() - 1;
+      if (last < 0 || queries.get(last).length() + part.length() > FULL_LENGTH) {
+        queries.add(part);
+      } else {
+        queries.set(last, queries.get(last) + " or " + part);
+      }
+    }
+    List<Found> found = new ArrayList<>();
+    for (Sample sample : server.askAll(queries).values().stream().flatMap(List::stream).toList()) {
+      String selector = selectors.get(Integer.parseInt(sample.labels().value(FOUND)));
+      found.add(new Found(selector, sample.labels().without(List.of(FOUND))));
+    }
+    return found;
+  }
+}
