@@ -68,6 +68,7 @@ components:
         hover: 6h
         undercount: value == 0
         witness: true
+        means: state
         combine: { healthy: all, warning: 50% }
         at-most: unknown
         enabled: true

@@ -42,6 +42,7 @@ public final class Check {
   private final Optional<Unit> unit;
   private final boolean isSymptom;
   private final boolean isWitness;
+  private final Optional<Meaning> declaredMeaning;
   private final Optional<Condition> idle;
   private final Duration hover;
   private final Optional<ExporterSignal> exporter;
@@ -50,6 +51,7 @@ public final class Check {
   private final Set<Query> trends;
   private final Function<Row, Rating> worstVote;
   private final Supplier<Boolean> isUp = new Memoized<>(this::readsUp);
+  private final Supplier<Meaning> inferredMeaning = new Memoized<>(() -> InferredMeaning.of(this));
   private final Supplier<String> definition = new Memoized<>(this::printDefinition);
 
   private Check(Builder builder) {
@@ -67,6 +69,7 @@ public final class Check {
     unit = builder.unit;
     isSymptom = builder.isSymptom;
     isWitness = builder.isWitness;
+    declaredMeaning = builder.meaning;
     idle = builder.idle;
     hover = builder.hover;
     exporter = builder.exporter;
@@ -213,6 +216,15 @@ public final class Check {
   /** Returns whether {@link Builder#witness()} was called. */
   public boolean isWitness() {
     return isWitness;
+  }
+
+  /**
+   * Returns what the check measures. Unless that was {@linkplain Builder#means declared}, it is
+   * inferred from the metrics of its first query, and from whether it is a symptom that can be
+   * idle.
+   */
+  public Meaning meaning() {
+    return declaredMeaning.orElseGet(inferredMeaning);
   }
 
   /**
@@ -424,6 +436,7 @@ public final class Check {
     private Optional<Unit> unit = Optional.empty();
     private boolean isSymptom;
     private boolean isWitness;
+    private Optional<Meaning> meaning = Optional.empty();
     private Optional<Condition> idle = Optional.empty();
     private Duration hover = Duration.ZERO;
     private Optional<ExporterSignal> exporter = Optional.empty();
@@ -604,6 +617,12 @@ public final class Check {
       return this;
     }
 
+    /** Declares what the check measures, which decides the rules for causes that apply to it. */
+    public Builder means(Meaning subject) {
+      meaning = Optional.of(subject);
+      return this;
+    }
+
     private Condition requireValue(Condition condition) {
       if (!question.isAboutOneNumber() && condition.needsValue()) {
         throw missingValue();
@@ -663,6 +682,7 @@ public final class Check {
       unit = other.unit;
       isSymptom = other.isSymptom;
       isWitness = other.isWitness;
+      meaning = other.declaredMeaning;
       idle = other.idle;
       hover = other.hover;
       exporter = other.exporter;

@@ -317,6 +317,7 @@ public final class RequestCheck {
       inputs.add(Input.of(SteadyRule.QUIETEST, requests.quietest()));
     }
     return check(new SteadyRule(recent.length(), limits, busyFrom), inputs, "requests a second")
+        .means(busyFrom > 0 ? Meaning.TRAFFIC : Meaning.THROUGHPUT)
         .about(About.titled("Incoming requests"))
         .fault("no longer gets requests")
         .holdTimes(holdTimes(60, 0));

@@ -1,8 +1,8 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import java.util.ArrayList;

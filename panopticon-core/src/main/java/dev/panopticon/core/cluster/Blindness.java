@@ -3,10 +3,10 @@ package dev.panopticon.core.cluster;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.lazy.Memoized;
@@ -130,7 +130,7 @@ final class Blindness {
         && check.isAnswered()
         && (check.check().isUp()
             || !Signs.provesFault(check)
-            || Meaning.of(check.check()) == Meaning.TRAFFIC);
+            || check.check().meaning() == Meaning.TRAFFIC);
   }
 
   private static boolean isCandidate(List<CheckStatus> checks) {

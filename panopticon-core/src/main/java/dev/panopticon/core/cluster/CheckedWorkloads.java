@@ -1,8 +1,9 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
-import dev.panopticon.core.evidence.Meaning;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.internal.text.Conventions;
@@ -31,7 +32,7 @@ record CheckedWorkloads(Snapshot snapshot) {
   }
 
   static boolean isByName(CheckStatus check) {
-    return Meaning.of(check.check()) == Meaning.NAMED_WORKLOADS;
+    return check.check().meaning() == Meaning.PODS;
   }
 
   private static Stream<Query> queries(CheckStatus check) {
@@ -47,7 +48,7 @@ record CheckedWorkloads(Snapshot snapshot) {
 
   /** On the series of a workload, the label {@code pod} is that of kube-state-metrics itself. */
   Stream<Workload> failing(CheckStatus check) {
-    if (!Meaning.of(check.check()).isOfWorkloads()) {
+    if (!Signs.isOfWorkloads(check.check())) {
       return Stream.empty();
     }
     List<String> by = check.check().voters().by();

@@ -1,8 +1,8 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.evidence.CheckClauses;
-import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.ProbeSteps;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
@@ -237,7 +237,7 @@ final class ComponentFaults {
           : "First: read the error of the scrape on the targets page of Prometheus.";
     }
     if (checks.stream()
-        .anyMatch(one -> one.isRejected() && Meaning.of(one.check()) != Meaning.WORKLOAD_LIST)) {
+        .anyMatch(one -> one.isRejected() && one.check().meaning() != Meaning.DISCOVERY)) {
       return "First: correct the query in the rule file.";
     }
     if (liveness.isPresent() && checks.stream().noneMatch(check -> rank(check) == 0)) {

@@ -1,8 +1,8 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.cluster.ClusterExplanation.ComponentReasons;
-import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
@@ -224,7 +224,7 @@ public final class ComponentStatus {
    */
   public boolean isRemoved() {
     // A workload that is wanted again keeps its check on the removal while its pods start.
-    return component().checks().stream().anyMatch(check -> Meaning.of(check) == Meaning.REMOVAL)
+    return component().checks().stream().anyMatch(check -> check.meaning() == Meaning.REMOVAL)
         && component().checks().stream().noneMatch(Signs::isReadiness);
   }
 

@@ -1,12 +1,11 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
-import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
 import java.util.List;
@@ -71,7 +70,7 @@ record Trouble(
   }
 
   boolean means(Meaning meaning) {
-    return check != null && Meaning.of(check.check()) == meaning;
+    return check != null && check.check().meaning() == meaning;
   }
 
   /** Returns whether a busy service has lost its requests. */
@@ -151,7 +150,7 @@ record Trouble(
    * Returns whether this may be due to nothing but missing series or scrapes of kube-state-metrics.
    */
   boolean lacksStateMetrics() {
-    if (check == null || isCritical() || means(Meaning.WORKLOAD_LIST)) {
+    if (check == null || isCritical() || means(Meaning.DISCOVERY)) {
       return false;
     }
     boolean isItsScrape =
@@ -160,7 +159,6 @@ record Trouble(
         && (isItsScrape ? component.checks() : List.of(check.check()))
             .stream()
                 .filter(one -> !one.isUp() && !one.isSymptom())
-                .flatMap(one -> one.queries().stream())
-                .anyMatch(query -> Conventions.readsWorkloads(query.text()));
+                .anyMatch(Signs::readsStateMetrics);
   }
 }

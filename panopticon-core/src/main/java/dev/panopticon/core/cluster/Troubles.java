@@ -1,7 +1,7 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
-import dev.panopticon.core.evidence.Meaning;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
@@ -133,7 +133,7 @@ final class Troubles {
     slowServices = new Memoized<>(() -> new SlowServices(topology, faults()));
     innerStacks = new Memoized<>(() -> new InnerStacks(cluster, faults()));
     faults().forEach(fault -> repeated.put(fault.index(), workloads.repeatedBy(fault)));
-    ofWorkloadList = faults().stream().filter(one -> one.means(Meaning.WORKLOAD_LIST)).toList();
+    ofWorkloadList = faults().stream().filter(one -> one.means(Meaning.DISCOVERY)).toList();
     afterChanges =
         faults().stream()
             .filter(

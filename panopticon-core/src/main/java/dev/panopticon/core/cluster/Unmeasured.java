@@ -2,9 +2,9 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Coverage;
-import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.SwitchedOff;
 import dev.panopticon.core.evidence.UnratedProtocols;
@@ -148,7 +148,7 @@ final class Unmeasured {
   private boolean isRemovedOrStarting(String id) {
     return status.cluster().component(id).stream()
         .flatMap(one -> one.checks().stream())
-        .anyMatch(one -> Meaning.of(one) == Meaning.REMOVAL);
+        .anyMatch(one -> one.meaning() == Meaning.REMOVAL);
   }
 
   /** A member of a service graph or mesh is rated without reading its job. */
@@ -174,7 +174,7 @@ final class Unmeasured {
   /** Groups, families and components that only have dependencies are rated through others. */
   private boolean needsChecks(Component component) {
     return component.group().isEmpty()
-        && component.checks().stream().noneMatch(one -> Meaning.of(one) == Meaning.REMOVAL)
+        && component.checks().stream().noneMatch(one -> one.meaning() == Meaning.REMOVAL)
         && (!component.checks().isEmpty()
             || component.dependencies().stream()
                 .allMatch(edge -> edge.impact().passes(Rating.CRITICAL).isHealthy()))

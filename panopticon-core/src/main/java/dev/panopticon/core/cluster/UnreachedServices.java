@@ -1,7 +1,7 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
-import dev.panopticon.core.evidence.Meaning;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.traffic.Window;
@@ -46,7 +46,7 @@ final class UnreachedServices {
 
   private static boolean showsOwnFault(CheckStatus check) {
     Rating rating = Diagnosis.upcoming(check);
-    return (rating == Rating.CRITICAL && Meaning.of(check.check()) != Meaning.TRAFFIC)
+    return (rating == Rating.CRITICAL && check.check().meaning() != Meaning.TRAFFIC)
         || (check.check().isUp() && Signs.provesFault(check));
   }
 

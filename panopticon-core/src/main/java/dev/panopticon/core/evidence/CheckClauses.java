@@ -1,6 +1,7 @@
 package dev.panopticon.core.evidence;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Combination;
@@ -54,7 +55,7 @@ public final class CheckClauses {
         check.check().fault().isEmpty()
             ? which(check) + " has failed"
             : name + " " + check.check().fault();
-    String place = Meaning.of(check.check()) == Meaning.REMOVAL ? "" : on(check, names);
+    String place = check.check().meaning() == Meaning.REMOVAL ? "" : on(check, names);
     return fault + place + "; the check passes again, but not yet for long enough";
   }
 
@@ -76,7 +77,7 @@ public final class CheckClauses {
       return noAnswer(check);
     }
     Votes votes = Signs.votes(check);
-    if (Meaning.of(check.check()) == Meaning.WORKLOAD_LIST && votes.usable() == 0) {
+    if (check.check().meaning() == Meaning.DISCOVERY && votes.usable() == 0) {
       return "no workload is listed, so kube-state-metrics is probably down";
     }
     boolean isExact = check.check().combination() instanceof Combination.Exactly;

@@ -2,6 +2,7 @@ package dev.panopticon.core.evidence;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Condition;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.Unit;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.internal.text.Conventions;
@@ -95,7 +96,7 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
 
   /** Returns {@code " on node1"} or {@code " for orders"}; empty if the voters have no names. */
   static String place(Check check, String names) {
-    if (Meaning.of(check) == Meaning.REMOVAL) {
+    if (check.meaning() == Meaning.REMOVAL) {
       return " ago";
     }
     if (Signs.isReadiness(check) && names.matches("[^ ]+, [^ ]+")) {

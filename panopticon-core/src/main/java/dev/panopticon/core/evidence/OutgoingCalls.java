@@ -1,6 +1,7 @@
 package dev.panopticon.core.evidence;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.internal.text.Conventions;
@@ -76,7 +77,7 @@ public final class OutgoingCalls {
   private static Optional<String> targets(List<Check> checks) {
     return Stream.concat(
             checks.stream().filter(Check::isUp),
-            checks.stream().filter(one -> Meaning.of(one) == Meaning.REQUESTS))
+            checks.stream().filter(one -> one.meaning() == Meaning.REQUESTS))
         .flatMap(check -> PromqlParser.tryParse(check.queries().get(0).text()).stream())
         .flatMap(query -> query.selectors().stream().limit(1))
         .map(

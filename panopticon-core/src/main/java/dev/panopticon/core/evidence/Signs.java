@@ -3,10 +3,11 @@ package dev.panopticon.core.evidence;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.internal.lazy.WeakCache;
-import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.internal.promql.RangeDurations;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
@@ -25,6 +26,8 @@ public final class Signs {
   private static final WeakCache<String, List<Duration>> RANGES = new WeakCache<>();
 
   private static final WeakCache<Check, Boolean> OF_USERS = new WeakCache<>();
+
+  private static final WeakCache<Check, Boolean> READS_STATE_METRICS = new WeakCache<>();
 
   private Signs() {}
 
@@ -54,8 +57,27 @@ public final class Signs {
 
   /** Returns whether a check is about {@code up}, even if all targets have one vote together. */
   public static boolean readsTargets(Check check) {
-    return check.isUp()
-        || (check.queries().size() == 1 && check.queries().get(0).text().startsWith("up{"));
+    return check.isUp() || (check.queries().size() == 1 && startsWithUp(check.queries().get(0)));
+  }
+
+  private static boolean startsWithUp(Query query) {
+    return ReadMetrics.named("up", query.text()).stream()
+        .anyMatch(one -> one.start() == 0 && one.name().orElse("").equals("up"));
+  }
+
+  /** Returns whether a check rates the pods of Kubernetes workloads. */
+  public static boolean isOfWorkloads(Check check) {
+    return check.meaning() == Meaning.PODS || check.meaning() == Meaning.WORKLOADS;
+  }
+
+  /** Returns whether a check needs the series of kube-state-metrics. */
+  public static boolean readsStateMetrics(Check check) {
+    return READS_STATE_METRICS.get(check, one -> reads(one, Conventions.STATE_METRICS));
+  }
+
+  private static boolean reads(Check check, String partOfName) {
+    return check.queries().stream()
+        .anyMatch(query -> !ReadMetrics.named(partOfName, query.text()).isEmpty());
   }
 
   /**
@@ -65,19 +87,17 @@ public final class Signs {
     return check.isSymptom()
         && OF_USERS.get(
             check,
-            one ->
-                one.queries().stream()
-                    .noneMatch(query -> Conventions.countsReconciles(query.text())));
+            one -> Conventions.OPERATOR_METRICS.stream().noneMatch(name -> reads(one, name)));
   }
 
   /** Returns whether a check lets Kubernetes vouch for the pods of its component. */
   public static boolean isReadiness(Check check) {
-    return check.isWitness() && Meaning.of(check) == Meaning.NAMED_WORKLOADS;
+    return check.isWitness() && check.meaning() == Meaning.PODS;
   }
 
   /** Returns whether a check is a symptom that does not count the requests of users. */
   public static boolean isProbe(Check check) {
-    return Meaning.of(check) == Meaning.PROBE;
+    return check.meaning() == Meaning.PROBE;
   }
 
   /**
@@ -88,7 +108,7 @@ public final class Signs {
     return check.isSymptom()
         || isLiveness(check)
         || readsTargets(check)
-        || Meaning.of(check).isOfWorkloads()
+        || isOfWorkloads(check)
         || check.isWitness()
         || check.countsNodes().isPresent()
         || check.combination() instanceof Combination.Exactly
@@ -103,7 +123,7 @@ public final class Signs {
 
   /** Returns whether a symptom counts failures, as opposed to the speed or number of requests. */
   public static boolean countsFailures(Check check) {
-    Meaning meaning = Meaning.of(check);
+    Meaning meaning = check.meaning();
     return (meaning == Meaning.REQUESTS || meaning == Meaning.PROBE) && !isLatency(check);
   }
 
@@ -117,8 +137,7 @@ public final class Signs {
   }
 
   private static boolean readsProbes(Query query) {
-    return PromqlParser.tryParse(query.text()).stream()
-        .flatMap(whole -> whole.selectors().stream())
+    return ReadMetrics.named(Conventions.PROBE_SUCCESS, query.text()).stream()
         .anyMatch(selector -> selector.name().orElse("").equals(Conventions.PROBE_SUCCESS));
   }
 

@@ -2,6 +2,7 @@ package dev.panopticon.core.watch;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
@@ -10,7 +11,6 @@ import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.cluster.Role;
-import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.RecentChange.Outcome;
 import dev.panopticon.core.evidence.Signs;
@@ -250,7 +250,7 @@ final class ChangeFinder {
         Collections.max(
             List.of(start.minus(RecentChange.MAX_DELAY), change.at().plus(Signs.HARMLESS_AFTER)));
     List<Check> symptoms =
-        changed.checks().stream().filter(check -> Meaning.of(check) == Meaning.REQUESTS).toList();
+        changed.checks().stream().filter(check -> check.meaning() == Meaning.REQUESTS).toList();
     if (symptoms.isEmpty()
         || !change.isDeliberate()
         || !change.component().equals(changed.id())

@@ -4,10 +4,10 @@ import dev.panopticon.core.check.Bands;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Condition;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
-import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
@@ -45,7 +45,7 @@ final class Disappearances {
 
     /** A workload that is wanted again has its checks on pods back. */
     boolean isGone() {
-      return Meaning.of(check.check()) != Meaning.REMOVAL || pods().findAny().isEmpty();
+      return check.check().meaning() != Meaning.REMOVAL || pods().findAny().isEmpty();
     }
 
     boolean isStarting() {
@@ -100,8 +100,9 @@ final class Disappearances {
 
   /** Returns when a workload disappeared, if this check shows that it has. */
   private Optional<Instant> time(Subject subject, CheckStatus check, ComponentStatus workload) {
-    if (Meaning.of(check.check()) == Meaning.REMOVAL && !check.voters().isEmpty()) {
-      double seconds = check.voters().get(0).values().getOrDefault(Meaning.SINCE_REMOVAL, 0.0);
+    if (check.check().meaning() == Meaning.REMOVAL && !check.voters().isEmpty()) {
+      String query = check.check().question().names().get(0);
+      double seconds = check.voters().get(0).values().getOrDefault(query, 0.0);
       // The query is not exact, so a time that is already known stays.
       return faults.values().stream()
           .flatMap(one -> causes(one, subject))

@@ -1,10 +1,10 @@
 package dev.panopticon.core.watch;
 
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Role;
-import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.OutgoingCalls;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.text.Text;
@@ -67,7 +67,7 @@ final class FailingHosts {
   private static boolean failsRequests(ComponentStatus service) {
     return service.role() == Role.ROOT_CAUSE
         && service.troubled().stream()
-            .filter(check -> Meaning.of(check.check()) == Meaning.REQUESTS)
+            .filter(check -> check.check().meaning() == Meaning.REQUESTS)
             .anyMatch(check -> Signs.provesFault(check) && service.explainedBy(check).isEmpty());
   }
 

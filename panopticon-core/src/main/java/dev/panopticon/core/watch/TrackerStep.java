@@ -2,6 +2,7 @@ package dev.panopticon.core.watch;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
@@ -9,7 +10,6 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.RootCause;
-import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
@@ -214,7 +214,7 @@ final class TrackerStep {
   private boolean listsWorkloads(String family) {
     return cluster.component(family).stream()
         .flatMap(one -> one.checks().stream())
-        .anyMatch(check -> Meaning.of(check) == Meaning.WORKLOAD_LIST);
+        .anyMatch(check -> check.meaning() == Meaning.DISCOVERY);
   }
 
   private void keep(Subject subject, Tracked tracked) {

@@ -65,7 +65,7 @@ final class CheckSettings {
     orBuiltIn("else", check.bands().otherwise().word());
     expression("expect");
     expression("undercount");
-    keys.add("symptom", "exporter", "witness", "hover");
+    keys.add("symptom", "means", "exporter", "witness", "hover");
     bands.ifPresent(this::bands);
     voters();
     by(hostLabel);

@@ -2,7 +2,6 @@ package dev.panopticon.core.internal.text;
 
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * The names that Kubernetes, the blackbox exporter and OpenTelemetry give to metrics and labels.
@@ -82,8 +81,12 @@ public final class Conventions {
               "net_peer_name",
               "http_status_code=~\"5..\""));
 
-  private static final Pattern WORKLOAD_MATCHER =
-      Pattern.compile("[{,](deployment|statefulset|pod)=");
+  /** The start of the names of the metrics of kube-state-metrics. */
+  public static final String STATE_METRICS = "kube_";
+
+  /** Parts of the names of the counters of Kubernetes operators. */
+  public static final List<String> OPERATOR_METRICS =
+      List.of("controller_runtime_", "_operator_reconcile");
 
   /**
    * A counter of outgoing calls.
@@ -94,19 +97,4 @@ public final class Conventions {
   public record ClientCounter(String metric, String hostLabel, String failed) {}
 
   private Conventions() {}
-
-  /** Returns whether a query reads kube-state-metrics. */
-  public static boolean readsWorkloads(String query) {
-    return query.contains("kube_");
-  }
-
-  /** Returns whether a query selects workloads or their pods by name. */
-  public static boolean namesWorkloads(String query) {
-    return WORKLOAD_MATCHER.matcher(query).find();
-  }
-
-  /** Returns whether a query reads the counters of a Kubernetes operator. */
-  public static boolean countsReconciles(String query) {
-    return query.contains("controller_runtime_") || query.contains("_operator_reconcile");
-  }
 }

@@ -15,7 +15,6 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.cluster.Impact;
-import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
@@ -461,7 +460,7 @@ class AlertLifecycleTest {
     if (faults.contains("deleted")) {
       Question since =
           new Question(
-              List.of(Question.Input.of(Meaning.SINCE_REMOVAL, Query.of("kube_removal"))),
+              List.of(Question.Input.of("since_removal", Query.of("kube_removal"))),
               Optional.empty(),
               Optional.empty(),
               Optional.empty(),

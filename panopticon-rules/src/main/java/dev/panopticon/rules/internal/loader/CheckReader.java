@@ -5,6 +5,7 @@ import dev.panopticon.core.check.Bands;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Condition;
 import dev.panopticon.core.check.HoldTimes;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Unit;
 import dev.panopticon.core.check.Voters;
@@ -25,12 +26,16 @@ import dev.panopticon.rules.problem.Code;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Reads one check. */
 final class CheckReader {
   private static final List<String> CONDITIONS =
       List.of("valid", "healthy", "warning", "expect", "idle", "undercount");
+
+  private static final Set<Meaning> SYMPTOMS =
+      Set.of(Meaning.REQUESTS, Meaning.PROBE, Meaning.TRAFFIC, Meaning.THROUGHPUT);
 
   private final String id;
   private final MappingReader fields;
@@ -135,13 +140,22 @@ final class CheckReader {
     QuestionReader questions = new QuestionReader(fields, context, by);
     Optional<Question> question = questions.read();
     Rating otherwise = otherwise();
-    requireHealthy();
-    Optional<Bands> bands = question.flatMap(asked -> bands(questions.scope(asked), otherwise));
+    Optional<Meaning> meaning = fields.oneOf("means", Choices.MEANS);
+    boolean hasLimits = fields.has("healthy") || !meaning.equals(Optional.of(Meaning.REMOVAL));
+    if (hasLimits) {
+      requireHealthy();
+    }
+    Optional<Bands> bands =
+        question.flatMap(
+            asked ->
+                hasLimits
+                    ? bands(questions.scope(asked), otherwise)
+                    : anyAge(asked, questions.scope(asked)));
     if (question.isEmpty()) {
       CONDITIONS.forEach(key -> fields.scalar(key).ifPresent(context.compiler()::syntax));
     }
     Optional<String> counted = question.flatMap(this::countsNodes);
-    Consumer<Check.Builder> evidence = evidence(question.map(questions::scope));
+    Consumer<Check.Builder> evidence = evidence(question.map(questions::scope), meaning);
     if (bands.isEmpty()) {
       return Optional.empty();
     }
@@ -152,13 +166,14 @@ final class CheckReader {
   }
 
   /** Reads the keys that say what a result proves, and returns a function that sets them. */
-  private Consumer<Check.Builder> evidence(Optional<Scope> scope) {
-    boolean isSymptom = fields.flag("symptom", false);
+  private Consumer<Check.Builder> evidence(Optional<Scope> scope, Optional<Meaning> meaning) {
+    boolean isSymptom = fields.flag("symptom", meaning.filter(SYMPTOMS::contains).isPresent());
     boolean isWitness = fields.flag("witness", false);
     Optional<Condition> idle = scope.flatMap(names -> condition("idle", names));
     Optional<Condition> undercount = scope.flatMap(names -> condition("undercount", names));
     Optional<Duration> hover = new CommonKeysReader(fields, context).duration("hover");
     return check -> {
+      meaning.ifPresent(check::means);
       hover.ifPresent(check::hover);
       if (isSymptom) {
         check.symptom();
@@ -196,6 +211,12 @@ final class CheckReader {
     return isWhole
         ? Optional.of(new Bands(valid, healthy.get(), warning, otherwise, expect))
         : Optional.empty();
+  }
+
+  /** A removal has no limit. Whether it is a fault depends on the symptoms that follow it. */
+  private Optional<Bands> anyAge(Question question, Scope scope) {
+    Scalar condition = Scalar.of(question.names().get(0) + " >= 0", fields.place());
+    return context.compiler().condition(condition, scope).map(Bands::healthy);
   }
 
   private void requireHealthy() {

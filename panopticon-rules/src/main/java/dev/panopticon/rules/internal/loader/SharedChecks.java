@@ -1,9 +1,9 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.Row;
 import dev.panopticon.core.cluster.Component;
-import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.traffic.TrafficRule;
@@ -101,7 +101,7 @@ record SharedChecks(
 
   private static boolean hasRequests(Check check, Row row) {
     List<String> names = check.question().names();
-    return Meaning.of(check) == Meaning.REQUESTS
+    return check.meaning() == Meaning.REQUESTS
         && check
             .question()
             .value()

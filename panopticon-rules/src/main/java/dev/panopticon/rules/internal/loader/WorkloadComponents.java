@@ -6,6 +6,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Condition;
 import dev.panopticon.core.check.Condition.Truth;
 import dev.panopticon.core.check.HoldTimes;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.check.Voters;
@@ -13,7 +14,6 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.internal.traffic.FailureGuard;
 import dev.panopticon.core.rating.Combination;
@@ -45,6 +45,7 @@ import java.util.stream.Stream;
  * it is constructed.
  */
 final class WorkloadComponents {
+  private static final String LISTED = "listed_workloads";
 
   /**
    * Shorter than the hold times of the checks that read kube-state-metrics, so that their cause
@@ -316,14 +317,14 @@ final class WorkloadComponents {
     double limit = findings.canCompute() ? findings.count() : Double.POSITIVE_INFINITY;
     Condition isKnown =
         new Condition(
-            Meaning.LISTED + " <= " + SampleText.number(limit),
+            LISTED + " <= " + SampleText.number(limit),
             "workloads at the time of discovery",
             new Condition.Limit(
                 0, problem.isEmpty() ? limit : -1, Truth.HOLDS, Truth.HOLDS, Truth.FAILS),
             List.of());
     Question question =
         new Question(
-            List.of(new Input(Meaning.LISTED, count, Optional.empty(), Optional.empty())),
+            List.of(new Input(LISTED, count, Optional.empty(), Optional.empty())),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -341,6 +342,7 @@ final class WorkloadComponents {
                 Map.of()))
         .combine(Combination.worst())
         .holdTimes(HOLD)
+        .means(Meaning.DISCOVERY)
         .unknownBecause(problem)
         .build();
   }

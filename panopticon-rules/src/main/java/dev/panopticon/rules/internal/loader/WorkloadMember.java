@@ -2,9 +2,9 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.HoldTimes;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.Workload;
@@ -446,8 +446,8 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
       boolean isUncounted =
           !countsRequests && template.subject(check.id()) == WorkloadTemplate.Subject.REQUESTS;
       boolean expectsLife =
-          Meaning.of(check) == Meaning.TRAFFIC
-              || (read.position().isOfProxy(check) && Meaning.of(check) != Meaning.REQUESTS);
+          check.meaning() == Meaning.TRAFFIC
+              || (read.position().isOfProxy(check) && check.meaning() != Meaning.REQUESTS);
       if (!isUncounted && !(choice.wasRemoved() && expectsLife)) {
         Check own =
             choice.isRemoved() && check.isSymptom() ? SharedChecks.whileCalled(check) : check;

@@ -1,9 +1,9 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.LabelMatcher;
@@ -88,9 +88,7 @@ record WorkloadRules(
                 id,
                 selectors(
                         one,
-                        check ->
-                            Meaning.of(check) == Meaning.NAMED_WORKLOADS
-                                && !WorkloadMember.isAddition(one))
+                        check -> check.meaning() == Meaning.PODS && !WorkloadMember.isAddition(one))
                     .toList()));
     named.values().removeIf(List::isEmpty);
     List<Selector> taken =
@@ -139,7 +137,7 @@ record WorkloadRules(
     Set<String> kinds = new HashSet<>();
     for (LoadedComponent component : written) {
       component.component().checks().stream()
-          .filter(check -> Meaning.of(check) == Meaning.ALL_WORKLOADS)
+          .filter(check -> check.meaning() == Meaning.WORKLOADS)
           .filter(check -> check.bands().otherwise() == Rating.CRITICAL)
           .forEach(check -> kinds.addAll(check.voters().by()));
     }

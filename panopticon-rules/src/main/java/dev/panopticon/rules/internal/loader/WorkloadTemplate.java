@@ -1,8 +1,8 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.evidence.Meaning;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.MatcherInserter;
@@ -213,7 +213,7 @@ record WorkloadTemplate(
   }
 
   private static Subject subjectOf(Check check) {
-    if (Meaning.of(check) == Meaning.REMOVAL) {
+    if (check.meaning() == Meaning.REMOVAL) {
       return Subject.REMOVAL;
     }
     if (check.voters().by().contains(Workload.DEPLOYMENT)) {

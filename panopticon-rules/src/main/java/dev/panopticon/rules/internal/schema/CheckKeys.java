@@ -97,6 +97,16 @@ final class CheckKeys {
                 + "When it fails, any dependency with a fault that is at least as bad can be "
                 + "named as the cause."),
         Key.optional(
+            "means",
+            Notation.words(Choices.MEANS),
+            "inferred from its metrics, `symptom` and `idle`",
+            "What the check measures, which decides the rules for causes that apply to it. "
+                + "`requests`, `probe`, `traffic` and `throughput` are kinds of symptoms, and make "
+                + "`symptom: true` the default. `pods` are those of the component's own Kubernetes "
+                + "workloads, and `workloads` are those of any. The query of a `removal` returns the "
+                + "seconds since a workload was removed, and the check fails while that explains "
+                + "symptoms which began with it. Everything else is a `state`."),
+        Key.optional(
             "hover",
             Notation.DURATION,
             "Makes one warning of a value that hovers around its limit: in a watch, a warning does "
@@ -145,7 +155,7 @@ final class CheckKeys {
             "healthy",
             Either.of(Notation.CONDITION, Notation.LIMIT),
             "The condition that a sample must meet to be healthy, or the limit of a request check. "
-                + "It is required, except with `steady`."),
+                + "It is required, except with `steady` or `means: removal`."),
         Key.optional(
             "warning",
             Either.of(Notation.CONDITION, Notation.LIMIT),

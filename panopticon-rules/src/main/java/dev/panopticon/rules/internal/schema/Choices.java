@@ -1,9 +1,11 @@
 package dev.panopticon.rules.internal.schema;
 
 import dev.panopticon.core.check.Check.ExporterSignal;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.Question.Fold;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.rating.Rating;
+import java.util.EnumSet;
 import java.util.List;
 
 /** The words that keys with a fixed set of values accept, in the order of messages and docs. */
@@ -23,6 +25,10 @@ public final class Choices {
 
   /** The signals that {@code exporter} accepts. */
   public static final List<ExporterSignal> EXPORTER = List.of(ExporterSignal.values());
+
+  /** The meanings that {@code means} accepts. The check on discovery is not written in a file. */
+  public static final List<Meaning> MEANS =
+      List.copyOf(EnumSet.complementOf(EnumSet.of(Meaning.DISCOVERY)));
 
   /** The units whose numbers are converted for readers. */
   public static final List<String> UNIT = List.of("ratio", "bytes", "seconds");

@@ -93,7 +93,8 @@ public enum Level {
           "idle",
           "hover",
           "undercount",
-          "witness");
+          "witness",
+          "means");
 
   /** The keys that only a request check can have, besides its counter. */
   public static final List<String> OF_COUNTERS =

@@ -69,7 +69,7 @@ public sealed interface Relation {
       case CHECK ->
           List.of(
               new Requires(Level.OF_SOURCES, false),
-              new Requires(List.of("healthy", "steady"), false),
+              new Requires(List.of("healthy", "steady", "means"), false),
               new Excludes("query", List.of("queries"), false),
               new Excludes("requests", Level.OF_FORMULAS, false),
               new Excludes("durations", Level.OF_FORMULAS, false),
