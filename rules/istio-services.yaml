@@ -55,11 +55,8 @@ calls:
   from: source_workload
   to: destination_workload
 changes:
-  rollout: >-             # rises when another replica set gets pods, unless the deployment had none
-    (1 + count by (namespace) (kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+"} > 0
-      unless on (namespace, replicaset) kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+"} offset 1m > 0
-      unless on (namespace) kube_deployment_spec_replicas{deployment="${name}"} offset 1m == 0)
-    or group by (namespace) (kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+"}))
+  rollout: >-
+    kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+"}
     and on (namespace) label_replace(group by (destination_workload_namespace) (istio_requests_total{destination_workload="${name}"}),
       "namespace", "$1", "destination_workload_namespace", "(.+)")
 checks:

@@ -1,6 +1,7 @@
 # A component for each deployment that wants pods, by kube-state-metrics. One that is deleted or scaled to zero is removed.
 # Those with one name in several namespaces are one component, which has the worst of their ratings. To rate one
 # namespace, add `where: { namespace: shop }`. kubernetes-workloads.yaml rates all workloads as a single component.
+# workload.yaml inherits the checks.
 panopticon: 1
 component: kubernetes-deployments
 title: Kubernetes deployments
@@ -22,11 +23,7 @@ each:
   query: kube_deployment_spec_replicas{namespace!~"${kubernetes_ignored}"} > 0
   label: deployment
 changes:
-  rollout: >-             # rises when another replica set gets pods, unless the deployment had none
-    (1 + count by (namespace) (kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+",namespace!~"${kubernetes_ignored}"} > 0
-      unless on (namespace, replicaset) kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+",namespace!~"${kubernetes_ignored}"} offset 1m > 0
-      unless on (namespace) kube_deployment_spec_replicas{deployment="${name}"} offset 1m == 0)
-    or group by (namespace) (kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+",namespace!~"${kubernetes_ignored}"}))
+  rollout: kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+",namespace!~"${kubernetes_ignored}"}
 checks:
   pods:
     title: Available pods

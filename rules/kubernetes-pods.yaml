@@ -18,11 +18,8 @@ needs:
 jobs: ${deployment_job}
 voters: { at-least: 0 }
 changes:
-  rollout: >-             # rises when another replica set gets pods, unless the deployment had none
-    (1 + count by (namespace) (kube_replicaset_spec_replicas{replicaset=~"${deployment}-[a-z0-9]+"} > 0
-      unless on (namespace, replicaset) kube_replicaset_spec_replicas{replicaset=~"${deployment}-[a-z0-9]+"} offset 1m > 0
-      unless on (namespace) kube_deployment_spec_replicas{deployment="${deployment}"} offset 1m == 0)
-    or group by (namespace) (kube_replicaset_spec_replicas{replicaset=~"${deployment}-[a-z0-9]+"}))
+  rollout: >-
+    kube_replicaset_spec_replicas{replicaset=~"${deployment}-[a-z0-9]+"}
     unless on (namespace) (kube_replicaset_spec_replicas{replicaset=~"${deployment}-[a-z0-9]+"} and on () up{job="${deployment_job}",namespace!=""}
       unless on (namespace) up{job="${deployment_job}"})
 checks:

@@ -60,11 +60,8 @@ calls:
   from: deployment
   to: dst_deployment
 changes:
-  rollout: >-             # rises when another replica set gets pods, unless the deployment had none
-    (1 + count by (namespace) (kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+"} > 0
-      unless on (namespace, replicaset) kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+"} offset 1m > 0
-      unless on (namespace) kube_deployment_spec_replicas{deployment="${name}"} offset 1m == 0)
-    or group by (namespace) (kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+"}))
+  rollout: >-
+    kube_replicaset_spec_replicas{replicaset=~"${name}-[a-z0-9]+"}
     and on (namespace) (response_total{deployment="${name}"}
       or label_replace(group by (dst_namespace) (response_total{dst_deployment="${name}"}), "namespace", "$1", "dst_namespace", "(.+)"))
 checks:

@@ -1,19 +1,28 @@
 # Turns other packs into a template for Kubernetes workloads: `extends: [classpath:redis.yaml, classpath:workload.yaml]`.
 # Each deployment or stateful set becomes a component with the checks of the template whose metrics its pods have.
 # Discovery fills in the jobs, the number of instances, and the parameters whose names start with "workload".
+#
+# A workload gets only the checks for its kind. Failed requests that a check explains end its wait.
+#
+#   check         kind              fails if                                     rating                       after
+#   pods          deployment        less than half of the pods are available     warning, critical with none  5m
+#   missing-pods  deployment        a pod is missing outside of an update        warning                      15m
+#   rollout       deployment        the progress deadline has passed             warning                      5m
+#   ready-pods    stateful set      no majority of the pods is ready             critical                     5m
+#   unready-pods  stateful set      a pod is not ready                           warning                      15m
+#   owned-pods    other controller  less than half of the pods are ready         warning, critical with none  5m
+#   crash-loops   any               a pod stays in CrashLoopBackOff              warning                      10m
+#   scraped       scraped           Prometheus lacks a target for a ready pod    warning, unknown with none   5m
+#   removed       just removed      its callers began to fail with its removal   that of their failures
 panopticon: 1
 component: workload
-extends: kubernetes-pod-reasons.yaml
+extends: [classpath:kubernetes-deployments.yaml, classpath:kubernetes-pod-reasons.yaml]
 title: Kubernetes workload
 description: A deployment or stateful set. It is found while Panopticon runs, and forgotten after Kubernetes has removed it.
 runbook: >-
   First: `kubectl -n ${workload_namespace} get pods | grep ${name}`, then `kubectl describe` for a pod that is not ready.
   Its events say why.
 parameters:
-  kubernetes_ignored:
-    type: list
-    default: [kube-node-lease]
-    description: namespaces whose workloads are not rated, such as those of test environments
   workloads: { type: list, default: [WORKLOAD], description: "the name of the workload, and those of its canary or its replicas" }
   workload_namespace: { type: text, default: NAMESPACE, description: its namespace }
   workload_job: { type: text, default: JOB, description: the job label of its pods }
@@ -27,16 +36,9 @@ init:
     - kubernetes-workloads/rollouts
     - kubernetes-workloads/stateful-sets
     - kubernetes-nodes-trends/stateful-sets
-needs:
-  exporter: kube-state-metrics (scraped with honor_labels), through Prometheus
-  versions: kube-state-metrics 2.0 to 2.20
 each: workload
 changes:
-  rollout: >-             # rises when another replica set gets pods, unless the deployment had none
-    (1 + count by (namespace) (kube_replicaset_spec_replicas{replicaset=~"(${workloads})-[a-z0-9]+",namespace="${workload_namespace}"} > 0
-      unless on (namespace, replicaset) kube_replicaset_spec_replicas{replicaset=~"(${workloads})-[a-z0-9]+",namespace="${workload_namespace}"} offset 1m > 0
-      unless on (namespace) kube_deployment_spec_replicas{deployment=~"${workloads}",namespace="${workload_namespace}"} offset 1m == 0)
-    or group by (namespace) (kube_replicaset_spec_replicas{replicaset=~"(${workloads})-[a-z0-9]+",namespace="${workload_namespace}"}))
+  rollout: kube_replicaset_spec_replicas{replicaset=~"(${workloads})-[a-z0-9]+",namespace="${workload_namespace}"}
 checks:
   removed:
     title: Time since its removal
@@ -57,33 +59,20 @@ checks:
     healthy: since_removal >= 0
     for: 0s
     recover-for: 0s
+
+  # kubernetes-deployments.yaml defines the next three checks. Here they select the deployments of one workload.
   pods:
-    title: Available pods
-    fault: has too few pods
-    unit: pods
     witness: true         # while its pods are ready, failed scrapes are a fault of the monitoring
     queries:
       wanted: &wanted kube_deployment_spec_replicas{deployment=~"${workloads}",namespace="${workload_namespace}"}
       available: &available kube_deployment_status_replicas_available{deployment=~"${workloads}",namespace="${workload_namespace}"}
-      # Kubernetes' own condition: at least the wanted pods less maxUnavailable. A rolling restart keeps it.
       enough: kube_deployment_status_condition{deployment=~"${workloads}",namespace="${workload_namespace}",condition="Available",status="true"}
-      # Users can do without a canary, and without the exporter of a store.
       spare: kube_deployment_spec_replicas{deployment=~"${workloads}",namespace="${workload_namespace}",deployment=~".+-canary|(.+-)?(db|pg|postgres(ql)?|mysqld?|redis|memcached|mongodb|elasticsearch|kafka|rabbitmq)-exporter(-.+)?"}
     by: &deployment [namespace, deployment]
     join-on: &one-deployment [instance, namespace, deployment]
-    voters: any
-    silent: unknown       # kube-state-metrics is down, which says nothing about the pods
-    absent: 0
-    value: available
     # Half is enough for now: the pods of a dead node take over five minutes to be replaced.
     healthy: enough == 1 && available > 0 || 2 * available >= wanted
-    warning: available > 0 || spare > 0
-    combine: worst
-    for: 5m               # as in kubernetes-workloads.yaml; failed requests that this explains end the wait
   missing-pods:
-    title: Missing pods
-    fault: lacks pods
-    unit: pods
     runbook: &events "First: `kubectl -n ${workload_namespace} get events --field-selector type=Warning`. A quota, full nodes or crashes keep pods away."
     queries:
       wanted: *wanted
@@ -92,33 +81,16 @@ checks:
       updated: kube_deployment_status_replicas_updated{deployment=~"${workloads}",namespace="${workload_namespace}"}
     by: *deployment
     join-on: *one-deployment
-    voters: any
-    silent: unknown
-    absent: 0
-    value: available
-    # Pods of an older version mean an update, and `rollout` rates one that gets stuck.
-    healthy: available >= wanted || updated < existing
-    else: warning
-    combine: worst
-    for: 15m              # the mixin of Kubernetes
   rollout:
-    title: Rollout
-    fault: has a rollout that is stuck
     runbook: "First: `kubectl -n ${workload_namespace} rollout status deployment/${name}`. Old pods may still serve."
-    # Kubernetes itself waits for the progress deadline, 10 minutes by default. Without one there is no such condition.
     queries:
       wanted: *wanted
       stuck: kube_deployment_status_condition{deployment=~"${workloads}",namespace="${workload_namespace}",condition="Progressing",status="false"}
     by: *deployment
     join-on: *one-deployment
-    voters: any
-    silent: unknown
-    absent: 0
-    value: stuck
-    healthy: stuck == 0 || wanted == 0
-    else: warning
-    combine: worst
     for: 5m               # kube-state-metrics may be moving to another node
+
+  # Stateful sets
   ready-pods:
     title: Ready pods
     fault: has too few ready pods
@@ -153,7 +125,9 @@ checks:
     else: warning
     combine: worst
     for: 15m              # the mixin; an update that takes longer is a warning
-  owned-pods:             # of an Argo Rollout, a daemon set, or a cluster of CloudNativePG or Strimzi
+
+  # Argo Rollouts, daemon sets, and clusters of CloudNativePG or Strimzi
+  owned-pods:
     title: Ready pods of its controller
     fault: has too few ready pods
     unit: pods
@@ -176,6 +150,8 @@ checks:
     warning: ready > 0
     combine: worst
     for: 5m
+
+  # Workloads of any kind
   crash-loops:
     title: Crashing pods
     fault: has pods that crash again and again

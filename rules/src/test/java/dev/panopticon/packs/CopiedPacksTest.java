@@ -19,7 +19,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,13 +31,6 @@ class CopiedPacksTest {
 
   static Stream<Pack> packs() {
     return Pack.all().stream().filter(Pack::isAlone);
-  }
-
-  /** The packs for workloads extend this one, which must lie next to their copies. */
-  @BeforeEach
-  void copyReasonsOfPods() throws IOException {
-    String name = "kubernetes-pod-reasons.yaml";
-    Files.copy(Path.of(name), folder.resolve(name));
   }
 
   @ParameterizedTest

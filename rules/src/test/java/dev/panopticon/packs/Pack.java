@@ -48,7 +48,11 @@ record Pack(String file, Map<?, ?> keys) {
     if (!own.containsKey("extends")) {
       return own;
     }
-    Map<?, ?> all = merge(read(text(own, "extends")), own);
+    Map<?, ?> bases = Map.of();
+    for (Object name : list(own.get("extends"))) {
+      bases = merge(bases, read(name.toString().replace("classpath:", "")));
+    }
+    Map<?, ?> all = merge(bases, own);
     map(own, "with").keySet().forEach(map(all, "parameters")::remove);
     return all;
   }

@@ -28,6 +28,8 @@ final class ChangeReader {
   /** A process loads its configuration within this time of its start. That is no reload. */
   private static final Duration STARTUP = Duration.ofMinutes(1);
 
+  private static final String REPLICA_SETS = "kube_replicaset_spec_replicas";
+
   private final String component;
   private final String hostLabel;
   private final List<RecentChange> found = new ArrayList<>();
@@ -50,6 +52,13 @@ final class ChangeReader {
   }
 
   private void read(Kind kind, Map<Instant, List<Sample>> steps) {
+    if (kind == Kind.ROLLOUT
+        && steps.values().stream()
+            .flatMap(List::stream)
+            .allMatch(sample -> sample.labels().metric().equals(REPLICA_SETS))) {
+      replicaSets(steps);
+      return;
+    }
     if (kind != Kind.VERSION) {
       rises(kind, steps);
       return;
@@ -148,6 +157,40 @@ final class ChangeReader {
 
   private static String instance(Sample sample) {
     return sample.labels().value("instance");
+  }
+
+  /**
+   * Finds the times when a replica set gets pods that was not among the last to have any. So
+   * scaling is no rollout, even from zero. A change during a gap does not count.
+   */
+  private void replicaSets(Map<Instant, List<Sample>> steps) {
+    Map<String, Set<String>> lastInUse = new HashMap<>();
+    steps.forEach(
+        (at, samples) -> {
+          Map<String, Set<String>> inUse = replicaSetsInUse(samples);
+          lastInUse.keySet().retainAll(inUse.keySet());
+          inUse.values().removeIf(Set::isEmpty);
+          inUse.forEach(
+              (namespace, sets) -> {
+                Set<String> before = lastInUse.put(namespace, sets);
+                if (before != null && !before.containsAll(sets)) {
+                  found.add(new RecentChange(Kind.ROLLOUT, component, at, List.of(), "", ""));
+                }
+              });
+        });
+  }
+
+  /** Returns the replica sets that want pods, for each namespace that has a sample. */
+  private static Map<String, Set<String>> replicaSetsInUse(List<Sample> samples) {
+    return samples.stream()
+        .collect(
+            Collectors.groupingBy(
+                one -> one.labels().value(Conventions.NAMESPACE_LABEL),
+                HashMap::new,
+                Collectors.filtering(
+                    one -> one.value() > 0,
+                    Collectors.mapping(
+                        one -> one.labels().value("replicaset"), Collectors.toSet()))));
   }
 
   /** Finds series whose value rose. A generation that rose during a gap does not count. */
