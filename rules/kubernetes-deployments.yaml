@@ -28,6 +28,7 @@ checks:
   pods:
     title: Available pods
     fault: has too few pods
+    means: pods
     unit: pods
     queries:
       wanted: kube_deployment_spec_replicas{deployment="${name}",namespace!~"${kubernetes_ignored}"}
@@ -49,6 +50,7 @@ checks:
   missing-pods:
     title: Missing pods
     fault: lacks pods
+    means: pods
     unit: pods
     runbook: "First: `kubectl get events -n NAMESPACE --field-selector type=Warning`. A quota, full nodes or crashes keep pods away."
     queries:
@@ -70,6 +72,7 @@ checks:
   rollout:
     title: Rollout
     fault: has a rollout that is stuck
+    means: pods
     runbook: "First: `kubectl rollout status -n NAMESPACE deployment/${name}`. Old pods may still serve."
     # Kubernetes itself waits for the progress deadline, 10 minutes by default. Without one there is no such condition.
     queries:

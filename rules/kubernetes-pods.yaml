@@ -48,6 +48,7 @@ checks:
   available:
     title: Available pods
     fault: has no available pod
+    means: pods
     unit: pods
     queries:
       wanted: kube_deployment_spec_replicas{deployment="${deployment}"}
@@ -63,6 +64,7 @@ checks:
   replicas:
     title: Pods of the deployment
     fault: lacks pods
+    means: pods
     unit: pods
     queries:
       wanted: kube_deployment_spec_replicas{deployment="${deployment}"}
@@ -82,6 +84,7 @@ checks:
   progress:
     title: Progress of the rollout
     fault: has a rollout that is stuck
+    means: pods
     runbook: "First: `kubectl rollout status -n NAMESPACE deployment/${deployment}`. Old pods may still serve."
     # Kubernetes itself waits for the progress deadline, 10 minutes by default.
     queries:
@@ -97,6 +100,7 @@ checks:
   crash-loops:
     title: Crashing pods
     fault: has pods that crash again and again
+    means: pods
     runbook: "First: `kubectl logs -n NAMESPACE POD --previous`, and the exit code in `kubectl describe pod`."
     # As in kubernetes-workloads-trends.yaml.
     query: >-

@@ -18,6 +18,7 @@ checks:
   ready-pods:
     title: Ready pods
     fault: has too few ready pods
+    means: pods
     unit: pods
     runbook: *first
     queries:

@@ -25,6 +25,7 @@ checks:
   pods:
     title: Ready pods
     fault: has too few pods
+    means: pods
     unit: pods
     queries:
       wanted: kube_statefulset_replicas{statefulset="${name}",namespace!~"${kubernetes_ignored}"}

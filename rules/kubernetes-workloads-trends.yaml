@@ -54,6 +54,7 @@ checks:
   crash-loops:
     title: Crashing pods
     fault: have pods that crash again and again
+    means: workloads
     runbook: "First: `kubectl logs -n NAMESPACE POD --previous`, and the exit code in `kubectl describe pod`."
     # In the last 5 minutes, and 10 minutes before: between two crashes the container runs, and has no such series.
     query: >-
@@ -69,6 +70,7 @@ checks:
   pending:
     title: Pending pods
     fault: have pods that wait for their start
+    means: workloads
     unit: seconds
     runbook: "First: `kubectl describe pod -n NAMESPACE POD`: no node has room, an image cannot be pulled, or a volume is missing."
     # Pods of jobs may queue, and a scheduling gate holds a pod back on purpose.
@@ -86,6 +88,7 @@ checks:
   daemon-set-pods:
     title: Pods of daemon sets
     fault: lack pods of a daemon set
+    means: workloads
     unit: pods
     runbook: "First: `kubectl describe -n NAMESPACE daemonset/NAME`, then `kubectl get pods -n NAMESPACE -o wide` for the nodes that lack a pod."
     # As `daemon-sets` in kubernetes-workloads.yaml, but a rollout that makes progress may lack pods, and so may a
@@ -112,6 +115,7 @@ checks:
   jobs:
     title: Failed and hanging jobs
     fault: have a job that failed or hangs
+    means: workloads
     runbook: "First: `kubectl describe job -n NAMESPACE JOB`, then `kubectl logs -n NAMESPACE job/JOB`."
     # A failed job stays until somebody deletes it: after a day it is no news. `cron-jobs` rates those of cron jobs.
     # The first `max` finds failed jobs, and the second those that run for more than `kubernetes_job_hours`.
@@ -131,6 +135,7 @@ checks:
   cron-jobs:
     title: Failed and overdue cron jobs
     fault: have a cron job that failed or is overdue
+    means: workloads
     runbook: "First: `kubectl get jobs -n NAMESPACE`, then `kubectl logs -n NAMESPACE job/JOB` for the last run."
     # The last run did not succeed and has ended, or the next one should have begun `kubernetes_cron_delay` seconds ago.
     # A frequent job that retries is always active, so a failed run since the last success counts as well.
@@ -160,6 +165,7 @@ checks:
   volume-growth:
     title: Volumes that fill up within four days
     fault: fill their volumes
+    means: workloads
     runbook: "First: `kubectl exec -n NAMESPACE POD -- df -h`, then find out what grows."
     # The mixin: less than 15 % free, and at the pace of the last six hours nothing in four days.
     query: >-

@@ -89,6 +89,7 @@ checks:
   deployments:
     title: Available deployments
     fault: have a deployment with too few pods
+    means: workloads
     unit: pods
     runbook: "First: `kubectl describe -n NAMESPACE deployment/NAME`, then the same for a pod that is not ready."
     queries:
@@ -110,6 +111,7 @@ checks:
   missing-pods:
     title: Pods of deployments
     fault: lack pods of a deployment
+    means: workloads
     unit: pods
     runbook: "First: `kubectl get events -n NAMESPACE --field-selector type=Warning`. A quota, full nodes or crashes keep pods away."
     queries:
@@ -129,6 +131,7 @@ checks:
   rollouts:
     title: Rollouts of deployments
     fault: have a rollout that is stuck
+    means: workloads
     runbook: "First: `kubectl rollout status -n NAMESPACE deployment/NAME`. Old pods may still serve."
     # Kubernetes itself waits for the progress deadline, 10 minutes by default. Without one there is no such condition.
     queries:
@@ -143,6 +146,7 @@ checks:
   stateful-sets:
     title: Stateful sets
     fault: lack pods of a stateful set
+    means: workloads
     unit: pods
     runbook: "First: `kubectl describe -n NAMESPACE statefulset/NAME`, then the same for the pod that is not ready."
     queries:
@@ -161,6 +165,7 @@ checks:
   daemon-sets:
     title: Daemon sets
     fault: lack pods of a daemon set
+    means: workloads
     unit: pods
     runbook: "First: `kubectl describe -n NAMESPACE daemonset/NAME`, then `kubectl get pods -n NAMESPACE -o wide` for the nodes that lack a pod."
     queries:

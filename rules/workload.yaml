@@ -43,6 +43,7 @@ checks:
   removed:
     title: Time since its removal
     fault: was removed or scaled to zero
+    means: removal
     unit: seconds
     runbook: "First: `kubectl -n ${workload_namespace} get events | grep ${name}`. Bring it back, or change what still uses it."
     # Only a workload that was just removed has this check. It fails only while that explains failures which began with it.
@@ -56,7 +57,6 @@ checks:
         or timestamp(kube_statefulset_replicas{statefulset=~"${workloads}",namespace="${workload_namespace}"} > 0))[27h:10m]))
     by: namespace
     voters: 0
-    healthy: since_removal >= 0
     for: 0s
     recover-for: 0s
 
@@ -94,6 +94,7 @@ checks:
   ready-pods:
     title: Ready pods
     fault: has too few ready pods
+    means: pods
     unit: pods
     witness: true
     queries: &stateful
@@ -112,6 +113,7 @@ checks:
   unready-pods:
     title: Pods that are not ready
     fault: lacks pods
+    means: pods
     unit: pods
     runbook: *events
     queries: *stateful
@@ -130,6 +132,7 @@ checks:
   owned-pods:
     title: Ready pods of its controller
     fault: has too few ready pods
+    means: pods
     unit: pods
     witness: true
     queries:
@@ -155,6 +158,7 @@ checks:
   crash-loops:
     title: Crashing pods
     fault: has pods that crash again and again
+    means: pods
     runbook: "First: `kubectl -n ${workload_namespace} logs POD --previous`, and the exit code in `kubectl describe pod`."
     # In the last 5 minutes, and 10 minutes before. The warning does not begin for a pod that has been ready again for a minute.
     query: >-

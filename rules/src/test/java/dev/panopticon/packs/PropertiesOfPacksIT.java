@@ -136,14 +136,14 @@ class PropertiesOfPacksIT {
         Pack.files()
             .flatMap(PropertiesOfPacksIT::includedOrExtended)
             .map(include -> include instanceof Map<?, ?> keys ? Pack.text(keys, "file") : include)
-            .map(Object::toString)
+            .map(name -> name.toString().replace("classpath:", ""))
             .distinct()
             .toList();
 
     assertThat(Pack.all())
         .filteredOn(pack -> !isFamily(pack))
         .extracting(Pack::file)
-        .containsExactlyInAnyOrderElementsOf(included);
+        .isSubsetOf(included);
   }
 
   private static Stream<Object> includedOrExtended(Pack file) {

@@ -226,7 +226,7 @@ final class ComponentKeys {
         Key.optional(
             "rollout",
             Notation.PROMQL,
-            "A number that rises with each deployment. A rise during a gap does not count."),
+            "A number that rises with each deployment, or the series of kube_replicaset_spec_replicas, where another replica set gets pods. A rise during a gap does not count."),
         Key.optional(
             "reload", Notation.PROMQL, "The Unix time at which the configuration was last loaded."),
         Key.optional("restart", Notation.PROMQL, "The Unix time at which each instance started."));
