@@ -26,9 +26,10 @@ import java.util.stream.Collectors;
  * is meant to ignore peaks. {@link Waits} handles the checks with {@code recover-for}.
  *
  * <p>A streak begins with a failure. Its <em>lead</em> is the time for which the check has failed
- * since then, minus the time for which it has not. The streak ends when the lead is used up, when
- * the check has not failed for twice its {@code for} or five minutes, or when the next failure is
- * of other instances.
+ * since then, minus the time for which it has not. It is at most twice {@code for}, so that a long
+ * outage does not make rare failures count afterwards. The streak ends when the lead is used up,
+ * when the check has not failed for twice its {@code for} or five minutes, or when the next failure
+ * is of other instances.
  *
  * <p>Once the fault has returned twice within ten times {@code for}, a lead of {@code for} puts it
  * into effect, and it stays in effect until the streak ends. So one restart or two change nothing,
@@ -56,14 +57,13 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
     }
     boolean counts =
         raw.isAnswered() && (Signs.isOfAvailability(raw.check()) || failsOnlyBySilence(raw));
-    Duration maxPause = Collections.min(List.of(hold.worse().multipliedBy(2), MAX_PAUSE));
     Map<Rating, List<Instant>> times = new EnumMap<>(Rating.class);
     Set<String> failing = new TreeSet<>();
     for (Rating rating : ratings(raw.check())) {
       boolean fails = counts && (raw.rating() == rating || raw.rating() == Rating.CRITICAL);
       List<Instant> streak = new ArrayList<>(before.streaks().getOrDefault(rating, List.of()));
       if (isPaused(streak)
-          && (isOver(streak, maxPause, at) || (fails && !isSameFault(before, raw)))) {
+          && (isOver(streak, hold.worse(), at) || (fails && !isSameFault(before, raw)))) {
         streak.clear();
       }
       if (!streak.isEmpty()) {
@@ -76,7 +76,7 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
         failing.addAll(Waits.failing(raw));
       }
       if (!streak.isEmpty()) {
-        times.put(rating, shortened(streak));
+        times.put(rating, shortened(streak, hold.worse()));
       }
     }
     if (!failing.isEmpty() && raw.isAnswered()) {
@@ -108,8 +108,9 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
     return !streak.isEmpty() && streak.size() % 2 == 0;
   }
 
-  private static boolean isOver(List<Instant> paused, Duration maxPause, Instant at) {
-    return lead(paused, at).compareTo(Duration.ZERO) <= 0
+  private static boolean isOver(List<Instant> paused, Duration holdTime, Instant at) {
+    Duration maxPause = Collections.min(List.of(holdTime.multipliedBy(2), MAX_PAUSE));
+    return lead(paused, holdTime, at).compareTo(Duration.ZERO) <= 0
         || !at.isBefore(paused.get(paused.size() - 1).plus(maxPause));
   }
 
@@ -118,23 +119,24 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
         || !Collections.disjoint(Set.copyOf(before.failing()), Waits.failing(raw));
   }
 
-  private static Duration lead(List<Instant> streak, Instant at) {
+  private static Duration lead(List<Instant> streak, Duration holdTime, Instant at) {
+    Duration max = holdTime.multipliedBy(2);
     Duration lead = Duration.ZERO;
     for (int i = 0; i < streak.size(); i++) {
       Duration length =
           Duration.between(streak.get(i), i + 1 < streak.size() ? streak.get(i + 1) : at);
-      lead = i % 2 == 0 ? lead.plus(length) : lead.minus(length);
+      lead = i % 2 == 0 ? Collections.min(List.of(lead.plus(length), max)) : lead.minus(length);
     }
     return lead;
   }
 
   /** Keeps three failures, by replacing the first two with one that gives the same lead. */
-  private static List<Instant> shortened(List<Instant> streak) {
+  private static List<Instant> shortened(List<Instant> streak, Duration holdTime) {
     if (streak.size() <= RETURNED_TWICE + 1) {
       return streak;
     }
     List<Instant> rest = new ArrayList<>(streak.subList(2, streak.size()));
-    rest.set(0, rest.get(0).minus(lead(streak.subList(0, 2), rest.get(0))));
+    rest.set(0, rest.get(0).minus(lead(streak.subList(0, 2), holdTime, rest.get(0))));
     return rest;
   }
 
@@ -148,7 +150,7 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
         // A failed query has hidden the rating, but has not ended the streak.
         boolean wasHidden = inEffect == Rating.UNKNOWN;
         boolean isDue =
-            (wasHidden || !isPaused(streak)) && lead(streak, at).compareTo(holdTime) >= 0;
+            (wasHidden || !isPaused(streak)) && lead(streak, holdTime, at).compareTo(holdTime) >= 0;
         if (isDue || (!wasHidden && !entry.getKey().isWorseThan(inEffect))) {
           worst = Rating.worst(worst, entry.getKey());
         }

@@ -80,7 +80,7 @@ final class ReferenceTracker {
     int failures = 0;
     boolean failed = false;
     for (int i = 1; i < raw.size(); i++) {
-      lead += age(i - 1, at.get(i)).toMillis() * (failed ? 1 : -1);
+      lead = Math.min(2 * hold, lead + age(i - 1, at.get(i)).toMillis() * (failed ? 1 : -1));
       if (!failed && (lead <= 0 || age(last(ends), at.get(i)).toMillis() >= 2 * hold)) {
         lead = 0;
         failures = 0;

@@ -31,6 +31,7 @@ class StreaksTest {
     "two restarts,             .cccc.cccc..,               ............",
     "three that are far apart, .ccc....ccc....ccc.,        ...................",
     "an outage ends at once,   .cccccc..,                  .....cc..",
+    "rare after an outage,     .cccccccccccccc......c....c., .....cccccccccc.............",
     "a value near its limit,   .www.www.www.www,           ................",
     "every fourth round fails, .ccc?ccc?ccc?ccc,           .....uuuucccuccc"
   })
