@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
  * labels and exit codes must be equal, unless {@link #INTENDED} says why not. Different root causes
  * are only written to {@code target/last-release.txt}, because the recorded days judge those.
  *
- * <p>{@code -Drelease=COMMIT -Dcandidate=COMMIT} compares two commits that can both load the
- * generated files, and allows no difference.
+ * <p>{@code -Drelease=COMMIT -Dcandidate=COMMIT} compares any two commits, on the files that the
+ * first can load, and allows no difference.
  */
 class LastReleaseIT {
   private static final String LAST_RELEASE = "83a17421";
@@ -99,9 +99,11 @@ class LastReleaseIT {
 
     List<Difference> differences;
     try (EditedTemplates site = new EditedTemplates(folder.resolve("server"))) {
-      differences =
-          compare(
-              release.observe(inputs, site.history()), candidate.observe(inputs, site.history()));
+      Map<String, String> released = release.observe(inputs, site.history());
+      if (commit.isEmpty()) {
+        assertThat(refusedInputs(released)).as("inputs that the release refuses").isEmpty();
+      }
+      differences = compare(released, candidate.observe(inputs, site.history()));
     }
 
     Files.write(
@@ -140,8 +142,8 @@ class LastReleaseIT {
       Map<String, String> release, Map<String, String> candidate) {
     assertThat(release.values())
         .as("the facts of the release")
-        .doesNotContain("refused")
         .anyMatch(fact -> fact.contains("severity=critical"));
+    Set<String> refused = refusedInputs(release);
     Set<String> keys = new TreeSet<>(release.keySet());
     keys.addAll(candidate.keySet());
     List<Difference> differences = new ArrayList<>();
@@ -149,11 +151,18 @@ class LastReleaseIT {
       String was = release.getOrDefault(key, "");
       String is = candidate.getOrDefault(key, "");
       String[] words = key.split(" ", 3);
-      if (!was.equals(is)) {
+      if (!was.equals(is) && !refused.contains(words[0])) {
         differences.add(new Difference(words[0], words[1], words[2], was, is));
       }
     }
     return differences;
+  }
+
+  private static Set<String> refusedInputs(Map<String, String> facts) {
+    return facts.entrySet().stream()
+        .filter(fact -> fact.getValue().equals("refused"))
+        .map(fact -> fact.getKey().split(" ", 2)[0])
+        .collect(Collectors.toSet());
   }
 
   /** Alerts and exit codes may differ where the ratings or causes behind them do. */

@@ -42,7 +42,11 @@ final class Observer {
     Observer observer = new Observer();
     Path inputs = Path.of(arguments[0]);
     for (Path folder : list(inputs, "team-")) {
-      observer.watch(folder);
+      try {
+        observer.watch(folder);
+      } catch (RuleFilesException refused) {
+        observer.facts.put(folder.getFileName() + " exit load", "refused");
+      }
     }
     for (Path folder : list(inputs, "workloads-")) {
       observer.replay(
