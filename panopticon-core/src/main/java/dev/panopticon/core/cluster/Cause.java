@@ -14,10 +14,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One reason why a cluster is not healthy: a faulty component, the source of samples, or the lost
- * nodes. All lost nodes are one cause, which includes the faults that they explain. Immutable and
+ * nodes. All lost nodes are one cause, which includes the faults that they explain. So are the
+ * components that have the same {@link Reason} on one node, such as its drain. Immutable and
  * thread-safe.
  *
  * <pre>{@code
@@ -72,7 +74,10 @@ public final class Cause {
         areNodesListed = causes.add(nodes);
       }
       if (!explained.contains(root.id())) {
-        causes.add(new Cause(status, sentences, List.of(root), List.of()));
+        List<RootCause> same =
+            withSameReason(root, status).filter(one -> !explained.contains(one.id())).toList();
+        same.forEach(one -> explained.add(one.id()));
+        causes.add(new Cause(status, sentences, same, List.of()));
       }
     }
     if (!areNodesListed) {
@@ -80,6 +85,21 @@ public final class Cause {
     }
     causes.sort(Comparator.comparing(Cause::rating).reversed());
     return List.copyOf(causes);
+  }
+
+  private static Stream<RootCause> withSameReason(RootCause root, ClusterStatus status) {
+    Optional<String> reason = reasonOnNode(root, status);
+    return reason.isEmpty()
+        ? Stream.of(root)
+        : status.rootCauses().stream().filter(other -> reasonOnNode(other, status).equals(reason));
+  }
+
+  private static Optional<String> reasonOnNode(RootCause root, ClusterStatus status) {
+    return status
+        .component(root.id())
+        .flatMap(ComponentStatus::reason)
+        .filter(FoundReason::namesNode)
+        .map(FoundReason::fault);
   }
 
   /** Returns the id of the component, {@link RootCause#SOURCE} or {@link #NODES}. */
@@ -107,7 +127,7 @@ public final class Cause {
     return isNodes() ? lost.get(0).rating() : root().rating();
   }
 
-  /** Returns the root causes that it stands for: one, or those that the lost nodes explain. */
+  /** Returns the root causes that it stands for. There is one, unless nodes explain them. */
   public List<RootCause> roots() {
     return roots;
   }
@@ -128,9 +148,11 @@ public final class Cause {
     return lost.stream().map(Loss::node).toList();
   }
 
-  /** Returns the id of the faulty component, or the ids of those that lost an instance. */
+  /** Returns the ids of the faulty components, or of those that lost an instance. */
   public List<String> components() {
-    return isNodes() ? all(lost, Loss::components) : isSource() ? List.of() : List.of(id());
+    return isNodes()
+        ? all(lost, Loss::components)
+        : isSource() ? List.of() : roots.stream().map(RootCause::id).toList();
   }
 
   /** Returns the ids of the components whose faults are all due to this cause. */
@@ -140,11 +162,12 @@ public final class Cause {
 
   /** Returns the ids of the other components that suffer from it. */
   public List<String> affected() {
-    if (!isNodes()) {
-      return root().takesDown();
-    }
     Set<String> components = new HashSet<>(components());
-    return all(lost, Loss::affected).stream().filter(id -> !components.contains(id)).toList();
+    Stream<String> reached =
+        isNodes()
+            ? all(lost, Loss::affected).stream()
+            : roots.stream().flatMap(root -> root.takesDown().stream()).distinct();
+    return reached.filter(id -> !components.contains(id)).toList();
   }
 
   /**
@@ -231,12 +254,14 @@ public final class Cause {
 
   /** Returns a sentence on its effects on other components; empty if there are none. */
   public String effects() {
-    if (!isNodes()) {
+    if (!isNodes() && roots.size() == 1) {
       return sentences.effects(root());
     }
-    return affected().isEmpty()
-        ? ""
-        : "This affects %s.".formatted(Text.list(affected(), MAX_NAMED));
+    List<String> others =
+        isNodes()
+            ? affected()
+            : Stream.concat(components().stream().skip(1), affected().stream()).toList();
+    return others.isEmpty() ? "" : "This affects %s.".formatted(Text.list(others, MAX_NAMED));
   }
 
   /**

@@ -14,6 +14,7 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,15 +47,27 @@ record CheckedWorkloads(Snapshot snapshot) {
         .map(up -> Workload.ofPod(up.labels()).orElse(UNKNOWN));
   }
 
-  /** On the series of a workload, the label {@code pod} is that of kube-state-metrics itself. */
   Stream<Workload> failing(CheckStatus check) {
+    return voting(check, VoterStatus::provesFault);
+  }
+
+  /** Returns the workloads that belong to a component, whether or not they fail. */
+  Stream<Workload> of(ComponentStatus component) {
+    return component.checks().stream()
+        .map(CheckStatus::measured)
+        .filter(CheckedWorkloads::isByName)
+        .flatMap(check -> voting(check, voter -> true));
+  }
+
+  /** On the series of a workload, the label {@code pod} is that of kube-state-metrics itself. */
+  private Stream<Workload> voting(CheckStatus check, Predicate<VoterStatus> which) {
     if (!Signs.isOfWorkloads(check.check())) {
       return Stream.empty();
     }
     List<String> by = check.check().voters().by();
     Set<List<String>> voters =
         check.voters().stream()
-            .filter(VoterStatus::provesFault)
+            .filter(which)
             .map(VoterStatus::identity)
             .collect(Collectors.toSet());
     return samples(queries(check))

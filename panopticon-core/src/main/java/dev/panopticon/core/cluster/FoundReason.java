@@ -2,6 +2,7 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.internal.machine.NodeSamples;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
@@ -100,6 +101,15 @@ record FoundReason(Reason reason, Sample sample) {
         .strip()
         .replaceAll("\\s+", " ")
         .replaceFirst("\\.$", "");
+  }
+
+  /** Returns whether it is about a node, and so may be the reason of several components. */
+  boolean namesNode() {
+    return !sample.labels().value(NodeSamples.NODE).isEmpty()
+        && PLACEHOLDER
+            .matcher(reason.fault())
+            .results()
+            .anyMatch(one -> NodeSamples.NODE.equals(one.group(1)));
   }
 
   /** Returns the runbook; empty if the reason has none. */

@@ -23,6 +23,7 @@ final class LostNodeFinder {
   private final ClusterStatus status;
   private final Nodes nodes;
   private final StrandedWorkloads workloads;
+  private final NodeOutages outages;
 
   /** One lost node. The lists mean the same as those of a {@link Cause}. */
   record Loss(
@@ -36,6 +37,7 @@ final class LostNodeFinder {
     this.status = status;
     this.nodes = status.nodes();
     this.workloads = new StrandedWorkloads(status);
+    this.outages = new NodeOutages(status, workloads);
   }
 
   static List<Loss> find(ClusterStatus status) {
@@ -51,7 +53,7 @@ final class LostNodeFinder {
     for (ComponentStatus component : status.components()) {
       for (CheckStatus check : component.troubled()) {
         Set<String> missed = new HashSet<>(nodes.missedBy(check));
-        missed.addAll(workloads.nodesBehind(check, component));
+        missed.addAll(nodesBehind(check, component));
         missed.removeIf(node -> nodes.pods().containsKey(node));
         for (String node : missed) {
           byNode
@@ -86,11 +88,17 @@ final class LostNodeFinder {
     return component.troubled().stream()
         .filter(
             isSeenByProxy
-                .or(check -> !workloads.nodesBehind(check, component).isEmpty())
+                .or(check -> !nodesBehind(check, component).isEmpty())
                 .or(
                     c ->
                         c.evidence() == CheckStatus.Evidence.UNPROVED ? isAllLost : isExplained(c)))
         .toList();
+  }
+
+  /** Returns the Kubernetes nodes that explain a check in which they have no vote. */
+  private Set<String> nodesBehind(CheckStatus check, ComponentStatus component) {
+    Set<String> withPods = workloads.nodesBehind(check, component);
+    return withPods.isEmpty() ? outages.nodesBehind(check, component) : withPods;
   }
 
   private boolean isLostMachine(String node) {

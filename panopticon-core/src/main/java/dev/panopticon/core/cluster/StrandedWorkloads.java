@@ -36,6 +36,20 @@ final class StrandedWorkloads {
     }
   }
 
+  boolean isEmpty() {
+    return lostNodes.isEmpty();
+  }
+
+  /** Returns the lost nodes that have a pod of a component. */
+  Stream<String> lostNodesOf(ComponentStatus component) {
+    return workloads.of(component).flatMap(one -> lostNodes.getOrDefault(one, Set.of()).stream());
+  }
+
+  /** Returns whether a pod of a component is not ready, on a node that is not lost. */
+  boolean failsElsewhere(ComponentStatus component) {
+    return workloads.of(component).anyMatch(failingElsewhere::contains);
+  }
+
   /** Returns the lost nodes that explain a failing check of a component; empty if they do not. */
   Set<String> nodesBehind(CheckStatus fault, ComponentStatus component) {
     if (lostNodes.isEmpty() || !Signs.isOwn(fault)) {

@@ -84,9 +84,10 @@ final class Timing {
   static boolean followsAtOnce(Trouble trouble, Trouble fault) {
     Fault cause = trouble.history();
     Fault effect = fault.history();
-    if (cause == null || effect == null) {
-      return false;
-    }
+    return cause != null && effect != null && followsAtOnce(cause, effect);
+  }
+
+  static boolean followsAtOnce(Fault cause, Fault effect) {
     Duration lead = Duration.between(cause.since(), effect.since());
     return !cause.isFirstSeen()
         && !effect.isFirstSeen()

@@ -53,7 +53,8 @@ public record LostNode(
    * <p>Even then, a node is not reported in these cases:
    *
    * <ul>
-   *   <li>Other nodes report on the node, and all of them call it healthy.
+   *   <li>Other nodes report on the node, and all of them call it healthy. Kubernetes is not
+   *       believed in the first three minutes, because it needs time to notice.
    *   <li>No other node responds either.
    *   <li>The source of samples failed to answer a query for {@code up}.
    * </ul>

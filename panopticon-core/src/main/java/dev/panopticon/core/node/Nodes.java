@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * <p>A node is <i>lost</i> if nothing on it answers, other nodes do, and there are two signs of the
  * loss. A sign is a target that is down or missing, or a bad report by other nodes. If none of its
  * targets is down, each component that misses it is a sign. A node that all reports call healthy is
- * not lost.
+ * not lost, unless Kubernetes has had no time to notice.
  */
 public final class Nodes {
   private static final int SIGNS_NEEDED = 2;
@@ -92,6 +92,7 @@ public final class Nodes {
                 voter -> isBad.merge(of(voter), voter.vote() != Vote.HEALTHY, Boolean::logicalOr));
       }
     }
+    isBad.entrySet().removeIf(one -> !one.getValue() && samples.hasStrandedPods(one.getKey()));
     return isBad;
   }
 

@@ -25,6 +25,7 @@ public final class NodeSamples {
   private final Map<String, Address> addresses = new HashMap<>();
   private final MachineNames names;
   private final Map<String, String> podByHost;
+  private final Set<String> withStrandedPods = new HashSet<>();
   private final Set<String> scraped = new HashSet<>();
   private final Set<String> answering = new HashSet<>();
   private final Map<String, Integer> downTargets = new HashMap<>();
@@ -83,6 +84,7 @@ public final class NodeSamples {
     reported.forEach(name -> all.add(Addresses.withoutPort(name)));
     names = new MachineNames(all, hosts);
 
+    pods.stranded().forEach(pod -> withStrandedPods.add(name(pod.value(NODE))));
     addresses.remove("");
     addresses.forEach((text, one) -> downTargets.merge(name(text), one.down.size(), Integer::sum));
     // A computed value, such as a rate, outlives its node by minutes.
@@ -171,6 +173,11 @@ public final class NodeSamples {
   /** Returns whether a node has a target or a scraped sample. */
   public boolean isScraped(String node) {
     return scraped.contains(node);
+  }
+
+  /** Returns whether a Kubernetes node is not ready, or has only just stopped answering. */
+  public boolean hasStrandedPods(String node) {
+    return withStrandedPods.contains(node);
   }
 
   /** Returns the nodes that give a sign of life. */

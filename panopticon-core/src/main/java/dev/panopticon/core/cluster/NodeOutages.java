@@ -1,0 +1,101 @@
+package dev.panopticon.core.cluster;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
+import dev.panopticon.core.evidence.RecentChange;
+import dev.panopticon.core.evidence.Signs;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the faults that name no pod, but began with the loss of a Kubernetes node.
+ *
+ * <p>Services go on sending requests to the pods of a dead node until Kubernetes marks it, so
+ * requests fail although enough pods are left. The node explains such a symptom, or a low count of
+ * all pods, if nothing else does, and the component or something that it may need ran on the node.
+ * It explains nothing in a component that has just been changed, or has failing pods elsewhere.
+ */
+final class NodeOutages {
+  private final Cluster cluster;
+  private final StrandedWorkloads workloads;
+  private final Map<String, Fault> history = new HashMap<>();
+
+  /** The earliest fault that shows the loss of each node. */
+  private final Map<String, Fault> losses = new HashMap<>();
+
+  private final Map<String, Set<Component>> componentsByNode = new HashMap<>();
+
+  NodeOutages(ClusterStatus status, StrandedWorkloads workloads) {
+    this.cluster = status.cluster();
+    this.workloads = workloads;
+    if (workloads.isEmpty()) {
+      return;
+    }
+    status.faults().forEach(one -> history.put(Fault.key(one.component(), one.check()), one));
+    for (ComponentStatus component : status.components()) {
+      workloads.lostNodesOf(component).forEach(node -> add(node, component));
+      for (CheckStatus check : component.checks()) {
+        Fault fault = history.get(key(component, check));
+        if (fault != null) {
+          for (String node : status.nodes().missedBy(check.measured())) {
+            losses.merge(node, fault, BinaryOperator.minBy(Comparator.comparing(Fault::since)));
+            add(node, component);
+          }
+        }
+      }
+    }
+    losses.keySet().removeAll(status.nodes().pods().keySet());
+  }
+
+  private void add(String node, ComponentStatus component) {
+    componentsByNode.computeIfAbsent(node, key -> new HashSet<>()).add(component.component());
+  }
+
+  /** Returns the lost nodes that explain a failing check of a component; empty if none does. */
+  Set<String> nodesBehind(CheckStatus check, ComponentStatus component) {
+    Fault fault = history.get(key(component, check));
+    if (fault == null
+        || !Signs.isOwn(check)
+        || !(check.check().isSymptom() || countsAllPods(check.check()))
+        || component.role() != Role.ROOT_CAUSE
+        || component
+            .change()
+            .filter(RecentChange::isDeliberate)
+            .filter(one -> !one.isHarmless())
+            .isPresent()
+        || workloads.failsElsewhere(component)) {
+      return Set.of();
+    }
+    return losses.entrySet().stream()
+        .filter(loss -> Timing.followsAtOnce(loss.getValue(), fault))
+        .map(Map.Entry::getKey)
+        .filter(node -> mayNeed(component.component(), node))
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean countsAllPods(Check check) {
+    return check.voters().by().isEmpty() && Signs.readsStateMetrics(check);
+  }
+
+  /** The agents of the platform run on every node, and serve only the pods there. */
+  private boolean mayNeed(Component user, String node) {
+    return componentsByNode.getOrDefault(node, Set.of()).stream()
+        .anyMatch(
+            there -> there.equals(user) || (hasReplicas(there) && cluster.mayNeed(user, there)));
+  }
+
+  private static boolean hasReplicas(Component component) {
+    return !component.representsMachines()
+        && component.checks().stream().anyMatch(check -> check.meaning() == Meaning.PODS);
+  }
+
+  private static String key(ComponentStatus component, CheckStatus check) {
+    return Fault.key(component.component().id(), check.check().id());
+  }
+}
