@@ -2,10 +2,16 @@ package dev.panopticon.samples.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.core.watch.StatusTracker;
+import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.prometheus.Replay;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.samples.lab.EventScore.Verdict;
@@ -19,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Scores the recorded game days as a new user would meet them: a draft at a calm moment, no edits,
- * then a watch.
+ * then a watch. {@code -Ddays=long,cluster} chooses some of the days.
  */
 class RecordedDaysIT {
   /** The events that are not yet rated rightly. Remove one when it is. */
@@ -44,7 +51,35 @@ class RecordedDaysIT {
           "forge/3.5",
           Verdict.WRONG_CAUSE,
           "forge/5.2",
-          Verdict.SECOND_ALARM);
+          Verdict.SECOND_ALARM,
+          "long/3.2", // healthy in the pauses, in which requests succeed
+          Verdict.TOO_GOOD,
+          "cluster/4.2", // requests did fail during the drain
+          Verdict.FALSE_ALARM);
+
+  /** Words that the first cause must have in the last round before the repair. */
+  private static final Map<String, String> REASONS =
+      Map.of(
+          "cluster/1.3",
+          "OOMKilled",
+          "cluster/1.5",
+          "not Ready",
+          "cluster/1.6",
+          "endpoints",
+          "cluster/2.4",
+          "CreateContainerConfigError",
+          "cluster/2.5",
+          "exit",
+          "cluster/2.6",
+          "init container",
+          "cluster/3.1",
+          "ImagePull",
+          "cluster/3.3",
+          "Unschedulable");
+
+  /** The events that hit many components, with the words of their one cause in every round. */
+  private static final Map<String, String> SINGLE_CAUSES =
+      Map.of("cluster/4.1", "node-3 is gone", "cluster/4.2", "drain of node-2");
 
   private static final Duration INTERVAL = Duration.ofSeconds(EventScore.INTERVAL_SECONDS);
   private static final Map<String, List<Verdict>> VERDICTS = new TreeMap<>();
@@ -52,7 +87,11 @@ class RecordedDaysIT {
   @TempDir Path folder;
 
   static Stream<RecordedLane> lanes() throws IOException {
-    return Stream.concat(RecordedLane.of("hotel").stream(), RecordedLane.of("forge").stream());
+    List<RecordedLane> lanes = new ArrayList<>();
+    for (String day : System.getProperty("days", "hotel,forge,long,cluster").split(",", -1)) {
+      lanes.addAll(RecordedLane.of(day));
+    }
+    return lanes.stream();
   }
 
   @AfterAll
@@ -67,15 +106,20 @@ class RecordedDaysIT {
   @ParameterizedTest(name = "{0}")
   @MethodSource("lanes")
   void events_keepTheirVerdicts(RecordedLane lane) throws Exception {
-    List<ScoredRound> rounds;
+    assertThat(lane.events()).isNotEmpty();
+    SoftAssertions softly = new SoftAssertions();
     try (ServerProcess server = serve(lane);
         PrometheusSource source =
             PrometheusSource.at(server.uri()).withDeadline(Duration.ofMinutes(5))) {
-      rounds = watch(lane, draft(lane, source), source);
+      List<ClusterStatus> statuses = watch(lane, draft(lane, source), source);
+      assertVerdicts(lane, statuses.stream().map(ScoredRound::of).toList(), softly);
+      assertSentences(lane, statuses, source, softly);
     }
+    softly.assertAll();
+  }
 
-    assertThat(lane.events()).isNotEmpty();
-    SoftAssertions softly = new SoftAssertions();
+  private static void assertVerdicts(
+      RecordedLane lane, List<ScoredRound> rounds, SoftAssertions softly) {
     for (RecordedLane.Event event : lane.events()) {
       String id = lane.day() + "/" + event.id();
       EventScore score = new EventScore(lane, rounds, event);
@@ -86,7 +130,50 @@ class RecordedDaysIT {
           .as("%s, %s:%n%s", id, event.name(), score.course())
           .isEqualTo(KNOWN_WRONG.getOrDefault(id, Verdict.RIGHT));
     }
-    softly.assertAll();
+  }
+
+  private static void assertSentences(
+      RecordedLane lane,
+      List<ClusterStatus> statuses,
+      PrometheusSource source,
+      SoftAssertions softly) {
+    for (RecordedLane.Event event : lane.events()) {
+      String id = lane.day() + "/" + event.id();
+      List<ClusterStatus> failing =
+          statuses.stream()
+              .filter(
+                  one ->
+                      one.at().getEpochSecond() >= event.start()
+                          && one.at().getEpochSecond() < event.repair())
+              .filter(one -> !one.rating().isHealthy())
+              .toList();
+      if (REASONS.containsKey(id)) {
+        softly
+            .assertThat(sentences(failing.get(failing.size() - 1), source).get(0))
+            .as(id)
+            .contains(REASONS.get(id));
+      }
+      if (SINGLE_CAUSES.containsKey(id)) {
+        softly
+            .assertThat(failing)
+            .as(id)
+            .isNotEmpty()
+            .map(one -> sentences(one, source))
+            .allSatisfy(
+                causes ->
+                    assertThat(causes).singleElement().asString().contains(SINGLE_CAUSES.get(id)));
+      }
+    }
+  }
+
+  private static List<String> sentences(ClusterStatus status, PrometheusSource source) {
+    return status.withReasons(asAt(status.at(), source)).causes().stream()
+        .map(Cause::sentence)
+        .toList();
+  }
+
+  private static SampleSource asAt(Instant at, PrometheusSource source) {
+    return queries -> source.range(at, at, INTERVAL).snapshots(queries).findFirst().orElseThrow();
   }
 
   private ServerProcess serve(RecordedLane lane) throws IOException, InterruptedException {
@@ -110,9 +197,7 @@ class RecordedDaysIT {
 
   /** Takes the steps of {@code panopticon init}, with the calm moment as the present. */
   private Cluster draft(RecordedLane lane, PrometheusSource source) throws Exception {
-    Instant calm = Instant.ofEpochSecond(lane.calm());
-    SampleSource then =
-        queries -> source.range(calm, calm, INTERVAL).snapshots(queries).findFirst().orElseThrow();
+    SampleSource then = asAt(Instant.ofEpochSecond(lane.calm()), source);
     ClusterDraft first = ClusterDraft.of(lane.day(), then, Map.of());
     Cluster loaded = load(first);
     return load(first.fittedTo(loaded, then.fetch(loaded.queries())));
@@ -122,13 +207,25 @@ class RecordedDaysIT {
     return RuleFiles.load(Files.writeString(folder.resolve("cluster.yaml"), draft.text()));
   }
 
-  private static List<ScoredRound> watch(
+  private static List<ClusterStatus> watch(
       RecordedLane lane, Cluster cluster, PrometheusSource source) {
-    StatusTracker tracker = StatusTracker.create();
-    return source
-        .range(Instant.ofEpochSecond(lane.calm()), Instant.ofEpochSecond(lane.end()), INTERVAL)
-        .snapshots(cluster.queries())
-        .map(snapshot -> ScoredRound.of(tracker.track(cluster, snapshot).orElseThrow().status()))
-        .toList();
+    Replay replay =
+        source.range(
+            Instant.ofEpochSecond(lane.calm()), Instant.ofEpochSecond(lane.end()), INTERVAL);
+    List<ClusterStatus> statuses = new ArrayList<>();
+    Timeline.discovering(
+        cluster,
+        queries ->
+            replay.snapshots(queries).map(one -> lane.isAway(one.at()) ? unanswered(one) : one),
+        INTERVAL,
+        round -> statuses.add(round.status()));
+    return statuses;
+  }
+
+  private static Snapshot unanswered(Snapshot snapshot) {
+    Map<Query, Answer> answers = new HashMap<>(snapshot.answers());
+    answers.replaceAll(
+        (query, answer) -> new Answer.Failed("the server is away", Answer.Trouble.NO_ANSWER));
+    return snapshot.with(answers);
   }
 }

@@ -17,8 +17,10 @@ import org.yaml.snakeyaml.Yaml;
  * One recording of a game day, with the truth about its events. Times are in seconds since 1970.
  *
  * @param calm the moment at which the rules are drafted and the watch begins
+ * @param gaps the periods in which Prometheus gave no answer
  */
-record RecordedLane(String day, String name, Path file, long calm, long end, List<Event> events) {
+record RecordedLane(
+    String day, String name, Path file, long calm, long end, List<Gap> gaps, List<Event> events) {
   /**
    * A fault or an everyday change.
    *
@@ -44,6 +46,12 @@ record RecordedLane(String day, String name, Path file, long calm, long end, Lis
     boolean isGuilty(String part) {
       return guilty.stream().anyMatch(one -> one.matcher(part).find());
     }
+  }
+
+  record Gap(Instant from, Instant to) {}
+
+  boolean isAway(Instant at) {
+    return gaps.stream().anyMatch(gap -> !at.isBefore(gap.from()) && at.isBefore(gap.to()));
   }
 
   /** Reads the lanes of a day. Its events are listed in the order of time. */
@@ -72,9 +80,14 @@ record RecordedLane(String day, String name, Path file, long calm, long end, Lis
               folder.resolve((String) lane.get("file")),
               time(lane, "calm"),
               time(lane, "end"),
+              list(lane, "away").map(pair -> gap((List<?>) pair)).toList(),
               events));
     }
     return lanes;
+  }
+
+  private static Gap gap(List<?> pair) {
+    return new Gap(Instant.parse((String) pair.get(0)), Instant.parse((String) pair.get(1)));
   }
 
   private static Event event(Map<?, ?> keys, long until) {
