@@ -1,5 +1,7 @@
 package dev.panopticon.samples.cli;
 
+import dev.panopticon.samples.cli.output.ResultStream;
+import dev.panopticon.samples.cli.output.Shell;
 import dev.panopticon.samples.options.ExitCode;
 import java.io.IOException;
 import java.io.OutputStream;

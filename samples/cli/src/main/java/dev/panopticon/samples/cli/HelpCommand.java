@@ -1,6 +1,7 @@
 package dev.panopticon.samples.cli;
 
 import dev.panopticon.rules.problem.Suggestion;
+import dev.panopticon.samples.cli.output.Shell;
 import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.options.ExitCode;
 import java.util.concurrent.Callable;

@@ -1,5 +1,6 @@
 package dev.panopticon.samples.cli;
 
+import dev.panopticon.samples.cli.output.Shell;
 import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.options.ErrorReporter;
 import java.io.File;

@@ -6,6 +6,8 @@ import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.samples.cli.output.Colours;
+import dev.panopticon.samples.cli.status.StatusText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

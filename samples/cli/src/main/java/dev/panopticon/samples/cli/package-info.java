@@ -1,8 +1,8 @@
 /**
  * The {@code panopticon} command, which shows the status of clusters in a shell.
  *
- * <p>Start with {@link dev.panopticon.samples.cli.Main}; each subcommand has a class, such as
- * {@code StatusCommand}.
+ * <p>Start with {@link dev.panopticon.samples.cli.Main}; the packages below group the subcommands
+ * by what they do.
  */
 @NullMarked
 package dev.panopticon.samples.cli;

@@ -2,6 +2,8 @@ package dev.panopticon.samples.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.panopticon.samples.cli.output.ResultStream;
+import dev.panopticon.samples.cli.output.Shell;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -12,11 +14,11 @@ import java.time.ZoneOffset;
 import java.util.Map;
 
 /** The exit code and output of a command. */
-record CommandRun(int exitCode, String out, String err) {
+public record CommandRun(int exitCode, String out, String err) {
   private static final Instant NOW = Instant.parse("2026-01-02T03:04:05.678Z");
 
   /** Runs the command in a pipe, at 2026-01-02T03:04:05Z. */
-  static CommandRun panopticon(String... args) {
+  public static CommandRun panopticon(String... args) {
     return in(Map.of(), false, args);
   }
 
@@ -26,7 +28,7 @@ record CommandRun(int exitCode, String out, String err) {
   }
 
   /** Runs the command in a folder, whose files it uses if its arguments name none. */
-  static CommandRun inFolder(Path folder, Map<String, String> env, String... args) {
+  public static CommandRun inFolder(Path folder, Map<String, String> env, String... args) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Shell shell =

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class MainTest {
+public class MainTest {
 
   @Test
   void run_noCommandAndNoClusterFile_saysWhatToType() {
@@ -126,7 +126,7 @@ class MainTest {
                 70, "", "internal error: java.lang.LinkageError: torn; please report it\n"));
   }
 
-  static CommandRun broken(Map<String, String> env, String... more) {
+  public static CommandRun broken(Map<String, String> env, String... more) {
     return broken(new IllegalStateException("boom\u001b[2J"), env, more);
   }
 

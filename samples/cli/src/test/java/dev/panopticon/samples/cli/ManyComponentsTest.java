@@ -7,6 +7,8 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.samples.cli.output.Colours;
+import dev.panopticon.samples.cli.status.StatusText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

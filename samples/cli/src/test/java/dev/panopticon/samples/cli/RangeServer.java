@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /**
  * Remembers two hosts, of which {@code b} was down from 12:00 to 12:10 UTC on New Year's Day 2026.
  */
-final class RangeServer implements AutoCloseable {
+public final class RangeServer implements AutoCloseable {
   private static final long DOWN = Instant.parse("2026-01-01T12:00:00Z").getEpochSecond();
   private static final long UP = DOWN + 600;
 
@@ -27,7 +27,7 @@ final class RangeServer implements AutoCloseable {
     this.server = server;
   }
 
-  static RangeServer start() throws IOException {
+  public static RangeServer start() throws IOException {
     HttpServer http =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     http.createContext("/api/v1/query_range", RangeServer::answer);
@@ -35,7 +35,7 @@ final class RangeServer implements AutoCloseable {
     return new RangeServer(http);
   }
 
-  String url() {
+  public String url() {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
@@ -49,7 +49,7 @@ final class RangeServer implements AutoCloseable {
   }
 
   /** Returns the parameters of a query, posted or not. */
-  static Map<String, String> form(HttpExchange exchange) throws IOException {
+  public static Map<String, String> form(HttpExchange exchange) throws IOException {
     String posted = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
     String asked = exchange.getRequestURI().getRawQuery();
     return Arrays.stream((asked == null ? posted : asked).split("&"))

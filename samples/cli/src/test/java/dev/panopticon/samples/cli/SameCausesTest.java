@@ -14,6 +14,8 @@ import dev.panopticon.prometheus.AlertDelivery;
 import dev.panopticon.prometheus.Alertmanager;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.json.StatusJson;
+import dev.panopticon.samples.cli.output.Colours;
+import dev.panopticon.samples.cli.status.StatusText;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
