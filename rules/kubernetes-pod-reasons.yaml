@@ -1,124 +1,115 @@
-# Says why the pods of a workload are down. workload.yaml and kubernetes-ready-pods.yaml extend this file, which has no checks.
+# Says why the pods of a workload are down. The packs that rate pods extend this file, which has no checks.
+# In a reason, `kube_pod_*` selects only the pods of the component.
 # The first reason that applies is reported, so the most specific ones come first.
 panopticon: 1
 component: kubernetes-pod-reasons
 title: Reasons of Kubernetes pods
 description: Why the pods of a workload are not available, in the words of Kubernetes.
-runbook: "First: `kubectl -n ${workload_namespace} get pods`, then `kubectl describe` for a pod that is not ready."
-parameters:
-  workloads: { type: list, description: "the names of its stateful sets, or of its deployments" }
-  workload_namespace: { type: text, description: their namespace }
+runbook: "First: `kubectl get pods -A`, then `kubectl describe` for a pod that is not ready."
 reasons:
   image:
     query: >-
       max by (namespace, pod, container, reason) (
-      kube_pod_container_status_waiting_reason{namespace="${workload_namespace}",reason=~"ImagePullBackOff|ErrImage.*|InvalidImageName"}
-      or kube_pod_init_container_status_waiting_reason{namespace="${workload_namespace}",reason=~"ImagePullBackOff|ErrImage.*|InvalidImageName"}) == 1
-    where: &pods { pod: "${workloads}-*" }
+      kube_pod_container_status_waiting_reason{reason=~"ImagePullBackOff|ErrImage.*|InvalidImageName"}
+      or kube_pod_init_container_status_waiting_reason{reason=~"ImagePullBackOff|ErrImage.*|InvalidImageName"}) == 1
     fault: the image of its container {{ $labels.container }} cannot be pulled ({{ $labels.reason }})
     runbook: &describe "First: `kubectl -n {{ $labels.namespace }} describe pod {{ $labels.pod }}`, whose events have the details."
   configuration:
     query: >-
       max by (namespace, pod, container, reason) (
-      kube_pod_container_status_waiting_reason{namespace="${workload_namespace}",reason="CreateContainerConfigError"}
-      or kube_pod_init_container_status_waiting_reason{namespace="${workload_namespace}",reason="CreateContainerConfigError"}) == 1
-    where: *pods
+      kube_pod_container_status_waiting_reason{reason="CreateContainerConfigError"}
+      or kube_pod_init_container_status_waiting_reason{reason="CreateContainerConfigError"}) == 1
     fault: its container {{ $labels.container }} lacks a Secret, a ConfigMap or other configuration ({{ $labels.reason }})
     runbook: *describe
   init-container:
     query: >-
       max by (namespace, pod, container) (
-      kube_pod_init_container_status_waiting_reason{namespace="${workload_namespace}",reason="CrashLoopBackOff"}
-      or kube_pod_init_container_status_terminated_reason{namespace="${workload_namespace}",reason!="Completed"}) == 1
-    where: *pods
+      kube_pod_init_container_status_waiting_reason{reason="CrashLoopBackOff"}
+      or kube_pod_init_container_status_terminated_reason{reason!="Completed"}) == 1
     fault: its init container {{ $labels.container }} fails (Init:CrashLoopBackOff)
     runbook: &log "First: `kubectl -n {{ $labels.namespace }} logs {{ $labels.pod }} -c {{ $labels.container }} --previous`."
   # Kubernetes keeps the last termination for ever, so it only counts while the container is down or was just restarted.
   memory:
     query: >-
-      max by (namespace, pod, container) (kube_pod_container_resource_limits{namespace="${workload_namespace}",resource="memory"}) / 2^20
-      and on (namespace, pod, container) kube_pod_container_status_last_terminated_reason{namespace="${workload_namespace}",reason="OOMKilled"} == 1
-      and on (namespace, pod, container) (kube_pod_container_status_restarts_total{namespace="${workload_namespace}"}
-      > min_over_time(kube_pod_container_status_restarts_total{namespace="${workload_namespace}"}[3m])
-      or kube_pod_container_status_waiting_reason{namespace="${workload_namespace}"} == 1 or kube_pod_container_status_terminated{namespace="${workload_namespace}"} == 1)
-    where: *pods
+      max by (namespace, pod, container) (kube_pod_container_resource_limits{resource="memory"}) / 2^20
+      and on (namespace, pod, container) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1
+      and on (namespace, pod, container) (kube_pod_container_status_restarts_total
+      > min_over_time(kube_pod_container_status_restarts_total[3m])
+      or kube_pod_container_status_waiting_reason == 1 or kube_pod_container_status_terminated == 1)
     fault: its container {{ $labels.container }} is OOMKilled at its limit of {{ $value }} MiB
     runbook: &memory "First: `kubectl -n {{ $labels.namespace }} describe pod {{ $labels.pod }}`, then roll back the last release or give it more memory."
   memory-without-limit:
     query: >-
-      kube_pod_container_status_last_terminated_reason{namespace="${workload_namespace}",reason="OOMKilled"} == 1
-      and on (namespace, pod, container) (kube_pod_container_status_restarts_total{namespace="${workload_namespace}"}
-      > min_over_time(kube_pod_container_status_restarts_total{namespace="${workload_namespace}"}[3m])
-      or kube_pod_container_status_waiting_reason{namespace="${workload_namespace}"} == 1 or kube_pod_container_status_terminated{namespace="${workload_namespace}"} == 1)
-      or kube_pod_container_status_terminated_reason{namespace="${workload_namespace}",reason="OOMKilled"} == 1
-      and on (namespace, pod) kube_pod_status_phase{namespace="${workload_namespace}",phase="Running"} == 1
-    where: *pods
+      kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1
+      and on (namespace, pod, container) (kube_pod_container_status_restarts_total
+      > min_over_time(kube_pod_container_status_restarts_total[3m])
+      or kube_pod_container_status_waiting_reason == 1 or kube_pod_container_status_terminated == 1)
+      or kube_pod_container_status_terminated_reason{reason="OOMKilled"} == 1
+      and on (namespace, pod) kube_pod_status_phase{phase="Running"} == 1
     fault: its container {{ $labels.container }} is OOMKilled
     runbook: *memory
   exit-code:
     query: >-
-      kube_pod_container_status_last_terminated_exitcode{namespace="${workload_namespace}"}
-      and on (namespace, pod, container) (kube_pod_container_status_restarts_total{namespace="${workload_namespace}"}
-      > 1 + min_over_time(kube_pod_container_status_restarts_total{namespace="${workload_namespace}"}[3m])
-      or kube_pod_container_status_waiting_reason{namespace="${workload_namespace}",reason="CrashLoopBackOff"} == 1
-      or kube_pod_container_status_terminated{namespace="${workload_namespace}"} == 1)
-      and on (namespace, pod) kube_pod_status_phase{namespace="${workload_namespace}",phase="Running"} == 1
-    where: *pods
+      kube_pod_container_status_last_terminated_exitcode
+      and on (namespace, pod, container) (kube_pod_container_status_restarts_total
+      > 1 + min_over_time(kube_pod_container_status_restarts_total[3m])
+      or kube_pod_container_status_waiting_reason{reason="CrashLoopBackOff"} == 1
+      or kube_pod_container_status_terminated == 1)
+      and on (namespace, pod) kube_pod_status_phase{phase="Running"} == 1
     fault: its container {{ $labels.container }} keeps ending with the exit code {{ $value }} (CrashLoopBackOff)
     runbook: *log
   crash:                  # kube-state-metrics has the exit code from 2.7 on
-    query: kube_pod_container_status_waiting_reason{namespace="${workload_namespace}",reason=~"CrashLoopBackOff|(Create|Run)ContainerError"} == 1
-    where: *pods
+    query: kube_pod_container_status_waiting_reason{reason=~"CrashLoopBackOff|(Create|Run)ContainerError"} == 1
     fault: its pod {{ $labels.pod }} is in {{ $labels.reason }}
     runbook: "First: `kubectl -n {{ $labels.namespace }} logs {{ $labels.pod }} --all-containers --previous`."
-  claim:                  # A claim has no label `pod`, so `where` cannot select the pods here.
+  claim:
     query: >-
-      kube_pod_spec_volumes_persistentvolumeclaims_info{pod=~"(${workloads})-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)",namespace="${workload_namespace}"}
-      and on (namespace, pod) kube_pod_status_phase{namespace="${workload_namespace}",phase="Pending"} == 1
-      and on (namespace, persistentvolumeclaim) kube_persistentvolumeclaim_status_phase{namespace="${workload_namespace}",phase=~"Pending|Lost"} == 1
+      kube_pod_spec_volumes_persistentvolumeclaims_info
+      and on (namespace, pod) kube_pod_status_phase{phase="Pending"} == 1
+      and on (namespace, persistentvolumeclaim) kube_persistentvolumeclaim_status_phase{phase=~"Pending|Lost"} == 1
     fault: its pod is Pending, and its PersistentVolumeClaim {{ $labels.persistentvolumeclaim }} is not bound
     runbook: "First: `kubectl -n {{ $labels.namespace }} describe pvc {{ $labels.persistentvolumeclaim }}`."
   no-node:
-    query: kube_pod_status_unschedulable{namespace="${workload_namespace}"} == 1
-    where: *pods
+    query: kube_pod_status_unschedulable == 1
     fault: its pod is Pending, because no node fits it or has room for it (Unschedulable)
     runbook: *describe
   evicted:                # An evicted pod stays listed for days.
     query: >-
-      kube_pod_status_reason{namespace="${workload_namespace}",reason="Evicted"} == 1
-      unless on (namespace, pod) kube_pod_status_reason{namespace="${workload_namespace}",reason="Evicted"} offset 30m == 1
-    where: *pods
+      kube_pod_status_reason{reason="Evicted"} == 1
+      unless on (namespace, pod) kube_pod_status_reason{reason="Evicted"} offset 30m == 1
     fault: its pod {{ $labels.pod }} was Evicted
     runbook: *describe
-  drain:                  # It had a pod on a node that was cordoned within the last ten minutes.
+  drain:                  # It has lost a pod on a node that was cordoned within the last ten minutes.
     query: >-
-      max_over_time(kube_pod_info{pod=~"(${workloads})-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)",namespace="${workload_namespace}"}[5m])
+      max_over_time(kube_pod_info[5m])
       and on (node) (kube_node_spec_unschedulable == 1 unless on (node) kube_node_spec_unschedulable offset 10m == 1)
-      unless on (namespace, pod) kube_pod_status_ready{namespace="${workload_namespace}",condition="true"} == 1
+      unless on (namespace, pod, node) (kube_pod_info unless on (namespace, pod) kube_pod_deletion_timestamp)
     fault: its pods are being moved by the drain of {{ $labels.node }}
     runbook: "First: `kubectl -n {{ $labels.namespace }} get poddisruptionbudgets`, which keep a drain from taking all pods at once."
+  node:
+    query: kube_pod_info and on (node) kube_node_status_condition{condition="Ready",status="true"} == 0
+    fault: its pod {{ $labels.pod }} is on a node that is NotReady
+    runbook: "First: `kubectl describe node {{ $labels.node }}`."
   not-created:
     query: >-
-      kube_pod_container_status_waiting_reason{namespace="${workload_namespace}",reason="ContainerCreating"} == 1
-      and kube_pod_container_status_waiting_reason{namespace="${workload_namespace}",reason="ContainerCreating"} offset 1m == 1
-    where: *pods
+      kube_pod_container_status_waiting_reason{reason="ContainerCreating"} == 1
+      and kube_pod_container_status_waiting_reason{reason="ContainerCreating"} offset 1m == 1
     fault: its pod is stuck in ContainerCreating
     runbook: *describe
   not-ready:
     query: >-
-      kube_pod_status_ready{namespace="${workload_namespace}",condition="true"} == 0
-      and on (namespace, pod) kube_pod_status_phase{namespace="${workload_namespace}",phase="Running"} == 1
-      unless on (namespace, pod) kube_pod_deletion_timestamp{namespace="${workload_namespace}"}
-    where: *pods
+      kube_pod_status_ready{condition="true"} == 0
+      and on (namespace, pod) kube_pod_status_phase{phase="Running"} == 1
+      unless on (namespace, pod) kube_pod_deletion_timestamp
     fault: its pod {{ $labels.pod }} is Running, but not Ready
     runbook: "First: `kubectl -n {{ $labels.namespace }} describe pod {{ $labels.pod }}`, whose events say how the readiness probe fails."
   no-endpoints:           # of the Service with the name of the workload; newer versions of kube-state-metrics only have the slices
     query: >-
-      (label_replace(kube_endpointslice_info{endpointslice=~"(${workloads})-[a-z0-9]{5}",namespace="${workload_namespace}"}, "endpoint", "$1", "endpointslice", "(.+)-[a-z0-9]{5}")
-      unless on () kube_endpointslice_endpoints{endpointslice=~"(${workloads})-[a-z0-9]{5}",namespace="${workload_namespace}"}
+      (label_replace(kube_endpointslice_info, "endpoint", "$1", "endpointslice", "(.+)-[a-z0-9]{5}")
+      unless on (namespace, endpoint) label_replace(kube_endpointslice_endpoints, "endpoint", "$1", "endpointslice", "(.+)-[a-z0-9]{5}")
       and on () kube_endpointslice_endpoints
-      or kube_endpoint_info{endpoint=~"${workloads}",namespace="${workload_namespace}"}
-      unless on () kube_endpoint_address{endpoint=~"${workloads}",namespace="${workload_namespace}"} and on () kube_endpoint_address)
-      and on () kube_pod_status_ready{pod=~"(${workloads})-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)",namespace="${workload_namespace}",condition="true"} == 1
+      or kube_endpoint_info unless on (namespace, endpoint) kube_endpoint_address and on () kube_endpoint_address)
+      and on (namespace, endpoint)
+      label_replace(kube_pod_status_ready{condition="true"} == 1, "endpoint", "$1", "pod", "(.+?)-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)")
     fault: its Service {{ $labels.endpoint }} has no endpoints, although its pods are ready
     runbook: "First: `kubectl -n {{ $labels.namespace }} describe service {{ $labels.endpoint }}`, and compare its selector with the labels of the pods."

@@ -48,11 +48,7 @@ record Pack(String file, Map<?, ?> keys) {
     if (!own.containsKey("extends")) {
       return own;
     }
-    Map<?, ?> bases = Map.of();
-    for (Object name : list(own.get("extends"))) {
-      bases = merge(bases, read(name.toString().replace("classpath:", "")));
-    }
-    Map<?, ?> all = merge(bases, own);
+    Map<?, ?> all = merge(withBase(read(text(own, "extends").replace("classpath:", ""))), own);
     map(own, "with").keySet().forEach(map(all, "parameters")::remove);
     return all;
   }

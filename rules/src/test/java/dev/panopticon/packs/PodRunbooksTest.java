@@ -43,6 +43,8 @@ class PodRunbooksTest {
           haproxy;         haproxy_servers: 1;               pods;     up;            `kubectl -n shop get pods -o wide | grep door`, and `kubectl -n shop logs POD`
           ingress-nginx;   ingress_controllers: 1;           pods;     configuration; `kubectl -n shop logs -l
           ingress-nginx;   ingress_controllers: 1;           pods;     certificates;  `kubectl get certificate -A`
+          traefik-trends;  traefik_job: door;                pods;     entry-points;  `kubectl get endpointslices -A`
+          traefik-trends;  traefik_job: door;                machine;  entry-points;  `docker ps -a`
           cloudnative-pg;  cnpg_instances: 1;                where;    up;            `kubectl cnpg status -n shop CLUSTER`
           kubernetes-pods; deployment: a, deployment_job: a; pods;     progress;      `kubectl rollout status -n shop deployment/a`
           """)

@@ -1,6 +1,7 @@
 package dev.panopticon.core.check;
 
 import dev.panopticon.core.internal.text.Conventions;
+import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.internal.traffic.FailedSeries;
 import dev.panopticon.core.rating.Combination;
@@ -84,7 +85,8 @@ final class CheckExplanation {
     if (check.voters().by().isEmpty() || faulty >= expected) {
       return "";
     }
-    return (Conventions.NODE_LABELS.contains(check.voters().by().get(0)) ? " on " : " for ")
+    String on = names.stream().anyMatch(PodNames::isOfExporter) ? " according to " : " on ";
+    return (Conventions.NODE_LABELS.contains(check.voters().by().get(0)) ? on : " for ")
         + (names.isEmpty() || faulty > MAX_IN_SENTENCE
             ? "%d of %d".formatted(faulty, expected)
             : String.join(" and ", names));

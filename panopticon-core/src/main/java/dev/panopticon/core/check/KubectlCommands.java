@@ -1,5 +1,6 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.internal.text.PodNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -8,6 +9,8 @@ import java.util.regex.Pattern;
 /** Completes the kubectl commands of a runbook with the names of what fails. */
 final class KubectlCommands {
   private static final Pattern COMMAND = Pattern.compile("`kubectl [^`]*`");
+  private static final Pattern LOGS =
+      Pattern.compile("( logs (?:-\\S+ )*)(?:deploy|statefulset|daemonset)/([a-z0-9.-]+)");
 
   /** Names come from samples, so only plain ones may be part of a command. */
   private static final Pattern PLAIN = Pattern.compile("[a-z0-9][a-z0-9.-]*");
@@ -26,8 +29,22 @@ final class KubectlCommands {
                 COMMAND
                     .matcher(runbook)
                     .replaceAll(
-                        command -> Matcher.quoteReplacement(complete(command.group(), voter))))
+                        command ->
+                            Matcher.quoteReplacement(
+                                complete(withPod(command.group(), voter, check), voter))))
         .orElse(runbook);
+  }
+
+  /** Given a workload, {@code kubectl logs} picks any of its pods, and prefers a healthy one. */
+  private static String withPod(String command, VoterStatus voter, CheckStatus check) {
+    Matcher logs = LOGS.matcher(command);
+    String pod = voter.displayName();
+    return logs.find()
+            && PLAIN.matcher(pod).matches()
+            && PodNames.stem(pod).equals(logs.group(2))
+            && !check.voters().stream().allMatch(VoterStatus::provesFault)
+        ? logs.replaceFirst("$1" + pod)
+        : command;
   }
 
   private static String complete(String command, VoterStatus voter) {

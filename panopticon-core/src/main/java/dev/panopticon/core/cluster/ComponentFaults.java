@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Describes the faults of one component, without full stops. All checks that fail only because an
@@ -253,9 +254,11 @@ final class ComponentFaults {
         return check.runbook();
       }
     }
-    return failing.stream()
+    // A check that still waits for its hold time may be the only one that knows the failing pod.
+    return Stream.concat(failing.stream(), status.checks().stream().map(CheckStatus::measured))
         .filter(check -> check.check().about().runbook().equals(general))
         .map(CheckStatus::runbook)
+        .filter(completed -> !completed.equals(general))
         .findFirst()
         .orElse(general);
   }

@@ -1,8 +1,11 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.machine.NodeSamples;
+import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
@@ -20,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -54,11 +58,13 @@ record FoundReason(Reason reason, Sample sample) {
     Snapshot answers = source.fetch(queries);
     Map<String, FoundReason> found = new HashMap<>();
     possible.forEach(
-        (id, reasons) ->
-            reasons.stream()
-                .flatMap(one -> in(answers, one).stream())
-                .findFirst()
-                .ifPresent(first -> found.put(id, first)));
+        (id, reasons) -> {
+          Predicate<Sample> isRelevant = relevantTo(status.component(id).orElseThrow());
+          reasons.stream()
+              .flatMap(one -> in(answers, one, isRelevant).stream())
+              .findFirst()
+              .ifPresent(first -> found.put(id, first));
+        });
     return found;
   }
 
@@ -84,13 +90,28 @@ record FoundReason(Reason reason, Sample sample) {
     return Signs.isOwn(check) && !Diagnosis.upcoming(check).isHealthy();
   }
 
+  /** A component that rates all workloads is only explained by the pods of those that fail it. */
+  private static Predicate<Sample> relevantTo(ComponentStatus cause) {
+    List<Meaning> meanings = cause.checks().stream().map(one -> one.check().meaning()).toList();
+    if (!meanings.contains(Meaning.WORKLOADS) || meanings.contains(Meaning.PODS)) {
+      return sample -> true;
+    }
+    List<Workload> failing =
+        cause.troubled().stream().flatMap(new CheckedWorkloads(cause.snapshot())::failing).toList();
+    return sample ->
+        sample.labels().value(Conventions.NAMESPACE_LABEL).isEmpty()
+            || Workload.ofPod(sample.labels()).filter(failing::contains).isPresent();
+  }
+
   /** Takes the same sample in each round, so that the text stays the same. */
-  private static Optional<FoundReason> in(Snapshot answers, Reason reason) {
+  private static Optional<FoundReason> in(
+      Snapshot answers, Reason reason, Predicate<Sample> isRelevant) {
     Stream<Sample> samples =
         answers.answer(reason.query()) instanceof Answer.Samples found
             ? found.samples().stream()
             : Stream.empty();
     return samples
+        .filter(isRelevant)
         .min(Comparator.comparing(one -> one.labels().toString()))
         .map(one -> new FoundReason(reason, one));
   }

@@ -3,6 +3,7 @@ package dev.panopticon.core.evidence;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
@@ -140,11 +141,13 @@ public final class CheckClauses {
   }
 
   private static String probablyDown(CheckStatus check) {
-    return " is probably down or stuck%s, where %s"
-        .formatted(
-            on(check, names(voters(check, vote -> vote != Vote.HEALTHY))),
-            Text.plural(
-                gone(check), "its exporter does not answer", "its exporters do not answer"));
+    List<String> names = names(voters(check, vote -> vote != Vote.HEALTHY));
+    String silence =
+        Text.plural(gone(check), "its exporter does not answer", "its exporters do not answer");
+    return " is probably down or stuck"
+        + (names.stream().anyMatch(PodNames::isOfExporter)
+            ? ", because " + silence + on(check, names)
+            : on(check, names) + ", where " + silence);
   }
 
   /** Says which instances do not answer, to follow another clause about the component. */

@@ -7,6 +7,7 @@ import dev.panopticon.core.check.Unit;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.Numbers;
+import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.SampleText;
@@ -102,9 +103,13 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
     if (Signs.isReadiness(check) && names.matches("[^ ]+, [^ ]+")) {
       return " of " + names.replace(", ", "/");
     }
+    String on =
+        PodNames.isOfExporter(names) && check.meaning() == Meaning.STATE && !check.isUp()
+            ? " according to "
+            : " on ";
     return check.voters().by().isEmpty() || names.isEmpty()
         ? ""
-        : (isOfNodes(check) ? " on " : " for ") + names;
+        : (isOfNodes(check) ? on : " for ") + names;
   }
 
   /** Returns whether the voters of a check are machines or instances. */

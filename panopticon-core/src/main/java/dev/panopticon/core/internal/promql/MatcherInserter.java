@@ -6,6 +6,7 @@ import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Adds matchers to every selector of a query. */
@@ -31,9 +32,11 @@ public final class MatcherInserter {
    * does.
    */
   public static String insert(String added, String query) {
-    if (added.isEmpty()) {
-      return query;
-    }
+    return added.isEmpty() ? query : insertEach(selector -> added, query);
+  }
+
+  /** Adds to each selector the matchers that a function returns for it, which may be none. */
+  public static String insertEach(Function<Selector, String> matchers, String query) {
     StringBuilder changed = new StringBuilder();
     int copied = 0;
     for (PromqlExpression part : PromqlParser.parse(query).all()) {
@@ -45,7 +48,9 @@ public final class MatcherInserter {
       }
       if (part instanceof Selector selector) {
         int place = place(selector);
-        changed.append(query, copied, place).append(text(selector.braces(), added));
+        changed
+            .append(query, copied, place)
+            .append(text(selector.braces(), matchers.apply(selector)));
         copied = place;
         if (changed.length() > MAX_LENGTH) {
           throw new PromqlException(
@@ -66,6 +71,9 @@ public final class MatcherInserter {
   }
 
   private static String text(Optional<Braces> braces, String added) {
+    if (added.isEmpty()) {
+      return "";
+    }
     return braces
         .map(own -> own.matchers().isEmpty() ? added : "," + added)
         .orElse("{" + added + "}");

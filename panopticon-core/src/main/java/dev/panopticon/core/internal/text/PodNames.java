@@ -68,11 +68,19 @@ public final class PodNames {
    */
   private static final Pattern OF_CRON_JOB = Pattern.compile(".+-[23][0-9]{7}-[a-z0-9]{5}");
 
+  private static final Pattern OF_EXPORTER =
+      Pattern.compile("exporter(?:-[a-z0-9-]+)?-" + HASH + "-" + RANDOM + "$");
+
   private PodNames() {}
 
   /** Returns whether the name of a workload is so long that those of its pods may be cut. */
   public static boolean mayBeCut(String workload) {
     return workload.length() > MAX_UNCUT;
+  }
+
+  /** Returns whether a name ends like a pod of a deployment that only runs an exporter. */
+  public static boolean isOfExporter(String name) {
+    return OF_EXPORTER.matcher(name).find();
   }
 
   /** Returns whether a pod is one run of a cron job. */

@@ -18,8 +18,9 @@ import java.util.stream.Collectors;
  * @param namespace the namespace of the component; empty if it is not known to have one
  * @param workload the name of its workload; empty if it is not known, or there are several
  * @param isDeployment whether that is known to be a deployment
+ * @param hasPods whether a pack rates its pods, whose namespace may be unknown
  */
-record PodRunbooks(String namespace, String workload, boolean isDeployment) {
+record PodRunbooks(String namespace, String workload, boolean isDeployment, boolean hasPods) {
   private static final String KEY = "runbook";
   private static final String FIRST = "First: ";
   private static final String NAME = "[a-z0-9][a-z0-9.-]*";
@@ -30,7 +31,8 @@ record PodRunbooks(String namespace, String workload, boolean isDeployment) {
     Map<String, Object> parameters = context.parameters(component.place());
     if (parameters.get("workload_namespace") instanceof String namespace
         && parameters.get("workloads") instanceof List<?> names) {
-      return new PodRunbooks(namespace, names.size() == 1 ? names.get(0).toString() : "", false);
+      return new PodRunbooks(
+          namespace, names.size() == 1 ? names.get(0).toString() : "", false, true);
     }
     Mapping where = component.section(WhereReader.KEY);
     String selected =
@@ -38,11 +40,14 @@ record PodRunbooks(String namespace, String workload, boolean isDeployment) {
     if (parameters.get("deployment") instanceof String name
         && name.matches(NAME)
         && parameters.containsKey("deployment_job")) {
-      return new PodRunbooks(selected, name, true);
+      return new PodRunbooks(selected, name, true, true);
     }
     String pods = PodNames.LABELS.stream().map(where::text).collect(Collectors.joining());
     return new PodRunbooks(
-        component.has(Stacks.KEY) ? selected : "", pods.replace(PodNames.WILDCARD, ""), false);
+        component.has(Stacks.KEY) ? selected : "",
+        pods.replace(PodNames.WILDCARD, ""),
+        false,
+        parameters.containsKey("daemon_sets"));
   }
 
   private static Optional<Scalar> ofPack(Mapping keys) {
@@ -55,7 +60,10 @@ record PodRunbooks(String namespace, String workload, boolean isDeployment) {
   /** Returns the keys of the component, or of one of its checks, with the adapted runbook. */
   Mapping adapt(Mapping keys) {
     return ofPack(keys)
-        .filter(text -> namespace.matches(NAME) && text.text().matches(FIRST + "(?s)`[^`]+`.*"))
+        .filter(
+            text ->
+                (hasPods || namespace.matches(NAME))
+                    && text.text().matches(FIRST + "(?s)`[^`]+`.*"))
         .map(
             text ->
                 keys.with(
@@ -64,7 +72,16 @@ record PodRunbooks(String namespace, String workload, boolean isDeployment) {
         .orElse(keys);
   }
 
-  private String adapt(String steps) {
+  private String adapt(String written) {
+    String steps = written.replaceFirst("^`[^`]+`; on Kubernetes,\\s+", "");
+    boolean needsMachine = steps.matches("(?s)`(journalctl|systemctl|docker) .*");
+    if (!namespace.matches(NAME)) {
+      return FIRST
+          + (needsMachine && isDeployment
+              ? "`kubectl get pods -A -o wide | grep %s`, and `kubectl logs` of the one that fails."
+                  .formatted(workload)
+              : steps);
+    }
     String flag = "-n " + namespace;
     if (steps.startsWith("`kubectl ")) {
       int end = steps.indexOf('`', 1);
@@ -73,7 +90,6 @@ record PodRunbooks(String namespace, String workload, boolean isDeployment) {
     String pods =
         "`kubectl %s get pods -o wide%s`"
             .formatted(flag, workload.matches(NAME) ? " | grep " + workload : "");
-    boolean needsMachine = steps.matches("(?s)`(journalctl|systemctl|docker) .*");
     if (needsMachine && isDeployment) {
       return FIRST
           + "`kubectl %s logs --since=10m deploy/%s`, then look at the last release."

@@ -47,7 +47,14 @@ record ReasonReader(Optional<Entry> where, Context context) {
       }
     }
     WhereReader limits = new WhereReader(context.reader(WhereReader.inherit(keys, where)), context);
-    Optional<Query> query = fields.scalar("query").flatMap(limits::query);
+    Optional<Query> query =
+        fields
+            .scalar("query")
+            .flatMap(
+                text ->
+                    text.text().contains(OwnPods.METRICS) && !keys.has(WhereReader.KEY)
+                        ? limits.queryOfPods(text)
+                        : limits.query(text));
     Set<String> checks =
         fields.someScalars("checks").stream()
             .map(id -> id.text().strip())

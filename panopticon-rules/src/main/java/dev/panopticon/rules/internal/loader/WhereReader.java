@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -158,10 +159,25 @@ record WhereReader(MappingReader fields, Context context) {
     if (matchers.isEmpty()) {
       return Optional.of(query);
     }
+    Optional<Query> limited = attempt(() -> MatcherInserter.insert(matchers, query.text()), text);
+    limited.ifPresent(
+        one -> context.written().put(one.text(), new WrittenQuery(query.text(), matchers)));
+    return limited;
+  }
+
+  /** Returns a query with its parameters inserted, limited to the component's {@link OwnPods}. */
+  Optional<Query> queryOfPods(Scalar text) {
+    OwnPods pods = new OwnPods(context.parameters(text), read());
+    return new QueryTemplate(text, context)
+        .build()
+        .flatMap(
+            query -> attempt(() -> MatcherInserter.insertEach(pods::matchers, query.text()), text));
+  }
+
+  private Optional<Query> attempt(Supplier<String> insertion, Scalar text) {
     try {
-      Query limited = Query.of(MatcherInserter.insert(matchers, query.text()));
+      Query limited = Query.of(insertion.get());
       context.budget().add(limited.text(), text.place());
-      context.written().put(limited.text(), new WrittenQuery(query.text(), matchers));
       return Optional.of(limited);
     } catch (PromqlException unreadable) {
       context.report(
