@@ -1,5 +1,5 @@
 # Says why the pods of a workload are down. The packs that rate pods extend this file, which has no checks.
-# In a reason, `kube_pod_*` selects only the pods of the component.
+# In a reason, the metrics of pods and deployments select only those of the component.
 # The first reason that applies is reported, so the most specific ones come first.
 panopticon: 1
 component: kubernetes-pod-reasons
@@ -48,6 +48,26 @@ reasons:
       and on (namespace, pod) kube_pod_status_phase{phase="Running"} == 1
     fault: its container {{ $labels.container }} is OOMKilled
     runbook: *memory
+  # The log of a container says nothing about the next two. A stopped container ends with 0, or with 128 plus the signal.
+  start:
+    query: >-
+      (kube_pod_container_status_terminated_reason{reason=~"StartError|ContainerCannotRun"} == 1
+      or kube_pod_container_status_last_terminated_reason{reason=~"StartError|ContainerCannotRun"} == 1
+      and on (namespace, pod, container) kube_pod_container_status_waiting_reason == 1)
+      or on (namespace, pod) kube_pod_container_status_waiting_reason{reason=~"(Create|Run)ContainerError"} == 1
+    fault: its container {{ $labels.container }} cannot be started ({{ $labels.reason }})
+    runbook: *describe
+  probe:
+    query: >-
+      prober_probe_total{probe_type=~"Liveness|Startup",result="failed"}
+      > min_over_time(prober_probe_total{probe_type=~"Liveness|Startup",result="failed"}[6m])
+      and on (namespace, pod, container) (kube_pod_container_status_last_terminated_exitcode == 0
+      or kube_pod_container_status_last_terminated_exitcode == 137 or kube_pod_container_status_last_terminated_exitcode == 143)
+      and on (namespace, pod, container) (kube_pod_container_status_restarts_total
+      > 1 + min_over_time(kube_pod_container_status_restarts_total[3m])
+      or kube_pod_container_status_waiting_reason{reason="CrashLoopBackOff"} == 1)
+    fault: its container {{ $labels.container }} is restarted because its {{ $labels.probe_type }} probe fails (CrashLoopBackOff)
+    runbook: *describe
   exit-code:
     query: >-
       kube_pod_container_status_last_terminated_exitcode
@@ -59,7 +79,7 @@ reasons:
     fault: its container {{ $labels.container }} keeps ending with the exit code {{ $value }} (CrashLoopBackOff)
     runbook: *log
   crash:                  # kube-state-metrics has the exit code from 2.7 on
-    query: kube_pod_container_status_waiting_reason{reason=~"CrashLoopBackOff|(Create|Run)ContainerError"} == 1
+    query: kube_pod_container_status_waiting_reason{reason="CrashLoopBackOff"} == 1
     fault: its pod {{ $labels.pod }} is in {{ $labels.reason }}
     runbook: "First: `kubectl -n {{ $labels.namespace }} logs {{ $labels.pod }} --all-containers --previous`."
   claim:
@@ -73,6 +93,10 @@ reasons:
     query: kube_pod_status_unschedulable == 1
     fault: its pod is Pending, because no node fits it or has room for it (Unschedulable)
     runbook: *describe
+  refused:
+    query: kube_deployment_status_condition{condition="ReplicaFailure",status="true"} == 1
+    fault: Kubernetes refuses to create its pods (FailedCreate)
+    runbook: "First: `kubectl -n {{ $labels.namespace }} get events --field-selector reason=FailedCreate`, which name the quota or policy."
   evicted:                # An evicted pod stays listed for days.
     query: >-
       kube_pod_status_reason{reason="Evicted"} == 1

@@ -100,7 +100,10 @@ record FoundReason(Reason reason, Sample sample) {
         cause.troubled().stream().flatMap(new CheckedWorkloads(cause.snapshot())::failing).toList();
     return sample ->
         sample.labels().value(Conventions.NAMESPACE_LABEL).isEmpty()
-            || Workload.ofPod(sample.labels()).filter(failing::contains).isPresent();
+            || Workload.describedBy(sample.labels())
+                .or(() -> Workload.ofPod(sample.labels()))
+                .filter(failing::contains)
+                .isPresent();
   }
 
   /** Takes the same sample in each round, so that the text stays the same. */

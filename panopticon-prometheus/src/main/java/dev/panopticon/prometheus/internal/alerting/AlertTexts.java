@@ -1,12 +1,14 @@
 package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.cluster.StatusSummary;
+import dev.panopticon.core.internal.incident.CauseRunbooks;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
@@ -44,11 +46,16 @@ final class AlertTexts {
   private final Round round;
   private final StatusSummary summary;
   private final Map<String, RootCause> rootCauses = new HashMap<>();
+  private final Map<String, Cause> causesByComponent = new HashMap<>();
 
   AlertTexts(Round round) {
     this.round = round;
     this.summary = StatusSummary.of(round.status());
     round.status().rootCauses().forEach(cause -> rootCauses.put(cause.id(), cause));
+    round
+        .status()
+        .causes()
+        .forEach(cause -> cause.explains().forEach(id -> causesByComponent.put(id, cause)));
   }
 
   /** Returns the annotations of the alert about the source of samples. */
@@ -94,6 +101,10 @@ final class AlertTexts {
     rootCause(component)
         .filter(cause -> !cause.takesDown().isEmpty())
         .ifPresent(cause -> reasons.add("takes down: " + String.join(", ", cause.takesDown())));
+    Optional<Cause> own = Optional.ofNullable(causesByComponent.get(component.component().id()));
+    // A long summary is cut before its reason.
+    own.map(Cause::reason).filter(text -> !text.isEmpty()).ifPresent(text -> reasons.add(0, text));
+    String runbook = runbook(component, Rating.best(rating, component.own()));
     String lost =
         gone.isEmpty()
             ? ""
@@ -101,7 +112,7 @@ final class AlertTexts {
     return notes(
         lost + summary(component, rating),
         reasons,
-        runbook(component, Rating.best(rating, component.own())),
+        own.flatMap(cause -> CauseRunbooks.insteadOf(runbook, cause)).orElse(runbook),
         links(component.component(), start));
   }
 

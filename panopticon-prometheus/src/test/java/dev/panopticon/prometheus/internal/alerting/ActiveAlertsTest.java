@@ -9,18 +9,21 @@ import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.cluster.Reason;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Maintenance;
+import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.prometheus.WatchedPair;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -94,6 +97,42 @@ class ActiveAlertsTest {
                 "disk is full: 0 of 1 healthy, 1 needed (cluster: 1, needs value == 0)\nslow is warning: 0 of 1 healthy, 1 needed (cluster: 1, needs value == 0)",
                 "",
                 ""));
+  }
+
+  @Test
+  void take_causeWithAReason_hasItsWordsAndItsFirstStep() {
+    Condition none = Condition.equalTo(0);
+    Reason memory =
+        new Reason(
+            "memory",
+            Query.of("killed"),
+            Set.of(),
+            "it is OOMKilled",
+            "First: `show {{ $labels.pod }}`.");
+    Cluster cluster =
+        Cluster.of(
+            "lab",
+            Component.builder("cart")
+                .check(
+                    Check.builder("pods", "missing", Voters.wholeCluster(), Bands.healthy(none))
+                        .build())
+                .reasons(List.of(memory))
+                .build());
+    RecordedSamples source =
+        RecordedSamples.of(
+            SampleText.parse("missing 1\nkilled{pod=\"cart-0\"} 1\n"), WatchedPair.NOON);
+    Round round = TrackerState.empty().step(cluster, source.fetch(cluster.queries())).orElseThrow();
+
+    alerts.update(
+        new Round(
+            round.status().withReasons(source), round.state(), round.transitions(), List.of()),
+        List.of(),
+        WatchedPair.NOON);
+
+    Alert.Notes notes = alerts.notice(WatchedPair.NOON, WatchedPair.NOON).firing().get(0).notes();
+    assertThat(notes.summary()).endsWith("; it is OOMKilled.");
+    assertThat(notes.explanation()).startsWith("it is OOMKilled\n");
+    assertThat(notes.runbook()).isEqualTo("First: `show cart-0`.");
   }
 
   @Test

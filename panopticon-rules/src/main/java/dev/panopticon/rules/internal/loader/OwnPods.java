@@ -2,35 +2,54 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /**
  * Limits the query of a reason to the pods of its component. The parameters of the Kubernetes packs
  * come before {@code where}, which may select the pod of an exporter.
  */
 record OwnPods(Map<String, Object> parameters, List<LabelMatcher> where) {
-  static final String METRICS = "kube_pod_";
+  private static final Pattern METRICS =
+      Pattern.compile("\\b(kube_pod|kube_deployment|prober_probe)_");
+
+  /** Returns whether a query reads metrics of pods or deployments. */
+  static boolean areReadBy(String query) {
+    return METRICS.matcher(query).find();
+  }
 
   /** Returns the matchers for one selector. Nodes, claims and Services are joined to the pods. */
   String matchers(Selector selector) {
     String metric = selector.name().orElse("");
-    Stream<String> general =
-        where.stream()
-            .filter(one -> !metric.startsWith("kube_") || isOfSite(one.label()))
-            .map(LabelMatcher::toString);
-    Stream<String> own =
-        metric.startsWith(METRICS)
-            ? Stream.concat(namespace().stream(), pods().stream())
-            : Stream.empty();
-    return Stream.concat(general, own).collect(Collectors.joining(","));
+    boolean isOfKubernetes = metric.startsWith("kube_") || areReadBy(metric);
+    List<String> all = new ArrayList<>();
+    where.stream()
+        .filter(one -> !isOfKubernetes || isOfSite(one.label()))
+        .forEach(one -> all.add(one.toString()));
+    if (areReadBy(metric)) {
+      String label =
+          metric.startsWith("kube_deployment_") ? Workload.DEPLOYMENT : Conventions.POD_LABEL;
+      List<String> written = selector.matchers().stream().map(Matcher::unquotedLabel).toList();
+      namespace().filter(any -> !written.contains(Conventions.NAMESPACE_LABEL)).ifPresent(all::add);
+      pods()
+          .filter(any -> !written.contains(label))
+          .map(names -> matcher(label, names))
+          .ifPresent(all::add);
+    }
+    return String.join(",", all);
+  }
+
+  private static String matcher(String label, List<String> pods) {
+    List<String> owners = pods.stream().map(name -> name.replace(PodNames.WILDCARD, "")).toList();
+    return new LabelMatcher(label, label.equals(Workload.DEPLOYMENT) ? owners : pods).toString();
   }
 
   private static boolean isOfSite(String label) {
@@ -48,12 +67,11 @@ record OwnPods(Map<String, Object> parameters, List<LabelMatcher> where) {
                     .map(names -> new LabelMatcher(label, names).negated()));
   }
 
-  private Optional<String> pods() {
+  private Optional<List<String>> pods() {
     return parameter("workloads", PodNames.WILDCARD)
         .or(() -> parameter("deployment", PodNames.WILDCARD))
         .or(() -> selected(PodNames.LABELS))
-        .or(() -> parameter(ParameterScope.NAME, PodNames.WILDCARD))
-        .map(names -> new LabelMatcher(Conventions.POD_LABEL, names).toString());
+        .or(() -> parameter(ParameterScope.NAME, PodNames.WILDCARD));
   }
 
   private Optional<List<String>> parameter(String name, String suffix) {

@@ -52,7 +52,7 @@ record ReasonReader(Optional<Entry> where, Context context) {
             .scalar("query")
             .flatMap(
                 text ->
-                    text.text().contains(OwnPods.METRICS) && !keys.has(WhereReader.KEY)
+                    OwnPods.areReadBy(text.text()) && !keys.has(WhereReader.KEY)
                         ? limits.queryOfPods(text)
                         : limits.query(text));
     Set<String> checks =

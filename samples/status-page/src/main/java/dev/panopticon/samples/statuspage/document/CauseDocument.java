@@ -62,6 +62,7 @@ final class CauseDocument {
     return brief(cause)
         .with("kind", cause.kind())
         .with("detail", summary.detail(cause))
+        .with("reason", cause.reason())
         .with("change", cause.change())
         .with("changedAt", cause.changedAt())
         .withAll(StatusDocument.since(since(cause)))
@@ -144,7 +145,7 @@ final class CauseDocument {
     }
     return component.worst().filter(CheckStatus::isRejected).isPresent()
         ? Optional.of(forQuery())
-        : Advice.of(component);
+        : Advice.of(component, List.of(cause));
   }
 
   private Advice forServer(String address) {

@@ -61,7 +61,7 @@ public final class ComponentDocument {
           CheckDocument.of(summary.round(), component, check, graphs)
               .with("history", past.of(document.id, check.check().id())));
     }
-    Optional<Advice> advice = Advice.of(component);
+    Optional<Advice> advice = Advice.of(component, summary.status().causes());
     String consequence =
         advice
             .filter(any -> component.own() == Rating.CRITICAL)

@@ -2,7 +2,10 @@ package dev.panopticon.samples.statuspage.summary;
 
 import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.internal.incident.CauseRunbooks;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,6 +52,17 @@ public record Advice(String command, String then, String consequence, String run
     return component.troubled().isEmpty()
         ? of(About.nothing(), general)
         : of(component.troubled().get(0), general);
+  }
+
+  /** Returns the advice for a component, which may be one of these causes. */
+  public static Optional<Advice> of(ComponentStatus component, List<Cause> causes) {
+    String runbook = component.troubled().stream().findFirst().map(CheckStatus::runbook).orElse("");
+    return causes.stream()
+        .filter(cause -> cause.explains().contains(component.component().id()))
+        .flatMap(cause -> CauseRunbooks.insteadOf(runbook, cause).stream())
+        .findFirst()
+        .flatMap(step -> of(new About("", "", step, Map.of()), component.component().about()))
+        .or(() -> of(component));
   }
 
   /** Returns the advice for a check, with the names of what fails in its commands. */
