@@ -25,10 +25,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Groups nodes that are interchangeable: swapping their names changes nothing.
+ * Groups the nodes that play the same part in all checks. The effect of losing some nodes then
+ * depends only on how many of each group are lost, which spares the search most combinations.
  *
- * <p>Whatever a set of lost nodes does then depends only on how many of each class are in it. In a
- * check that is evaluated again, a label distinguishes nodes if the text of a condition names it.
+ * <p>Every vote and sample is turned into a {@link Fact}: a statement with blanks for the names of
+ * nodes. For example, {@code up{instance="a:9100"} 1} and {@code up{instance="b:9100"} 1} are both
+ * the statement {@code up{instance="_:9100"} 1}, once about a and once about b. Two nodes are
+ * interchangeable if swapping their names turns the facts of one into those of the other. A label
+ * that a condition reads keeps its value, because the condition may treat nodes differently.
  */
 final class InterchangeableNodes {
   private static final int SELF = -1;
@@ -38,14 +42,15 @@ final class InterchangeableNodes {
   private final NodeLoss loss;
   private final List<Node> nodes;
 
-  /** For each statement the fact that makes it of one node alone. Most facts are such. */
+  /** Numbers the statements. Most mention only one node, so all nodes share that fact. */
   private final Map<Object, Fact> statements = new HashMap<>();
 
   /**
    * A fact about a check, as one node sees it.
    *
-   * @param statement the number of what is left of it without the names of nodes
-   * @param mentioned the places of these nodes, in their order; {@link #SELF} for the one
+   * @param statement the number of the statement, in which the names of nodes are blanks
+   * @param mentioned the index of the node in each blank; {@link #SELF} for the node that has the
+   *     fact
    */
   private record Fact(int statement, List<Integer> mentioned) {
     Fact replace(int node, int by) {
@@ -57,17 +62,17 @@ final class InterchangeableNodes {
 
   /** The facts that mention a node. Both hashes are sums, so that their order does not matter. */
   private static final class Node {
-    private final int place;
+    private final int index;
     private final List<Fact> facts = new ArrayList<>();
     private long statementsHash;
     private long factsHash;
     private boolean mentionsOthers;
 
-    /** The names in its class, if it is the first of one. */
+    /** The names of the nodes in its group, if it is the first of them. */
     private final List<String> members = new ArrayList<>();
 
-    Node(int place) {
-      this.place = place;
+    Node(int index) {
+      this.index = index;
     }
 
     void add(Fact fact) {
@@ -93,7 +98,7 @@ final class InterchangeableNodes {
 
     private boolean hasSameFacts(Node other) {
       Map<Fact, Integer> balance = new HashMap<>();
-      facts.forEach(fact -> balance.merge(fact.replace(other.place, place), 1, Integer::sum));
+      facts.forEach(fact -> balance.merge(fact.replace(other.index, index), 1, Integer::sum));
       other.facts.forEach(fact -> balance.merge(fact, -1, Integer::sum));
       return balance.values().stream().allMatch(count -> count == 0);
     }
@@ -107,12 +112,12 @@ final class InterchangeableNodes {
     }
   }
 
-  /** Returns the classes of nodes, each in the order of names. */
+  /** Returns the groups of nodes, each sorted by name. */
   static List<List<String>> of(NodeLossRatings model) {
-    return new InterchangeableNodes(model).classes();
+    return new InterchangeableNodes(model).groups();
   }
 
-  /** The name of a voter matters only where it holds several parts together. */
+  /** Adds the votes of a check. A voter's name matters only if its vote has several parts. */
   private void addVotes(NodeVotes votes) {
     Map<Vote, Fact> whole = new EnumMap<>(Vote.class);
     for (Vote vote : Vote.values()) {
@@ -120,16 +125,23 @@ final class InterchangeableNodes {
     }
     for (List<Part> parts : votes.voters()) {
       if (parts.size() == 1) {
-        add(Objects.requireNonNull(whole.get(parts.get(0).vote())), parts.get(0).nodes());
+        addToNodes(Objects.requireNonNull(whole.get(parts.get(0).vote())), parts.get(0).nodes());
       } else {
         parts.forEach(
-            part -> add(List.of(votes, part.vote()), part.nodes(), Voters.identity(part.voter())));
+            part ->
+                addStatement(
+                    List.of(votes, part.vote()), part.nodes(), Voters.identity(part.voter())));
       }
     }
   }
 
+  /** Adds the samples of a check that must be evaluated again for each loss. */
   private void addSamples(CheckWithoutNodes check) {
-    check.check().voters().names().forEach(name -> add(check, List.of(), Voters.identity(name)));
+    check
+        .check()
+        .voters()
+        .names()
+        .forEach(name -> addStatement(check, List.of(), Voters.identity(name)));
     for (int i = 0; i < check.counted().size(); i++) {
       Fact counted = fact(List.of(check, i));
       check.counted().get(i).stream().forEach(node -> nodes.get(node).add(counted));
@@ -147,7 +159,7 @@ final class InterchangeableNodes {
     }
   }
 
-  /** Returns the labels that conditions may read: each word of those that speak of labels. */
+  /** Returns the labels that conditions may read: every word of a condition that uses labels. */
   private Set<String> readLabels(Check check) {
     Bands bands = check.bands();
     Stream<String> conditions =
@@ -161,20 +173,20 @@ final class InterchangeableNodes {
         .collect(Collectors.toSet());
   }
 
-  private void addSeries(Object what, Labels series) {
-    List<Object> rest = new ArrayList<>(List.of(what));
+  private void addSeries(Object fixedPart, Labels series) {
+    List<Object> fixed = new ArrayList<>(List.of(fixedPart));
     List<String> values = new ArrayList<>();
     series.forEach(
         (name, value) -> {
-          rest.add(name);
+          fixed.add(name);
           values.add(value);
         });
-    add(rest, List.of(), values);
+    addStatement(fixed, List.of(), values);
   }
 
-  /** Adds a fact about some nodes, and about those that texts begin with. */
-  private void add(Object rest, List<Integer> about, List<String> texts) {
-    List<Object> statement = new ArrayList<>(List.of(rest));
+  /** Adds a fact about some nodes. Each text that starts with the name of a node adds a blank. */
+  private void addStatement(Object fixed, List<Integer> about, List<String> texts) {
+    List<Object> statement = new ArrayList<>(List.of(fixed));
     List<Integer> mentioned = new ArrayList<>(about);
     for (String text : texts) {
       String name = loss.machines().machine(Voters.host(text));
@@ -185,10 +197,10 @@ final class InterchangeableNodes {
         statement.add(text);
       }
     }
-    add(fact(statement), mentioned);
+    addToNodes(fact(statement), mentioned);
   }
 
-  private void add(Fact ofOneNode, List<Integer> mentioned) {
+  private void addToNodes(Fact ofOneNode, List<Integer> mentioned) {
     if (mentioned.size() == 1) {
       nodes.get(mentioned.get(0)).add(ofOneNode);
     } else {
@@ -201,26 +213,29 @@ final class InterchangeableNodes {
     return statements.computeIfAbsent(statement, key -> new Fact(statements.size(), List.of(SELF)));
   }
 
-  /** Two interchangeable nodes have the same facts, unless these mention both. */
-  private List<List<String>> classes() {
-    List<List<String>> classes = new ArrayList<>();
+  /**
+   * Finds the group of each node by the hash of its facts. Nodes that mention each other, such as
+   * two peers, have different hashes and are compared directly.
+   */
+  private List<List<String>> groups() {
+    List<List<String>> groups = new ArrayList<>();
     Map<Long, Node> byFacts = new HashMap<>();
     for (Node node : nodes) {
       Node first = byFacts.get(node.factsHash);
       if (first == null || !first.isInterchangeable(node)) {
-        first = node.mentionsOthers ? firstOfClass(node) : node;
+        first = node.mentionsOthers ? firstOfGroup(node) : node;
       }
       if (first.members.isEmpty()) {
         byFacts.put(node.factsHash, node);
-        classes.add(node.members);
+        groups.add(node.members);
       }
-      first.members.add(loss.places().nodes().get(node.place));
+      first.members.add(loss.places().nodes().get(node.index));
     }
-    return classes.stream().map(List::copyOf).toList();
+    return groups.stream().map(List::copyOf).toList();
   }
 
-  /** Looks among the nodes that its facts mention. */
-  private Node firstOfClass(Node node) {
+  /** Returns the first node of its group among those that it mentions, or else the node itself. */
+  private Node firstOfGroup(Node node) {
     return node.facts.stream()
         .flatMap(fact -> fact.mentioned().stream())
         .filter(other -> other != SELF)

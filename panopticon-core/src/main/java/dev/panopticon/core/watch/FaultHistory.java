@@ -2,29 +2,29 @@ package dev.panopticon.core.watch;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
-import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.watch.TrackerState.CheckMemory;
 import dev.panopticon.core.watch.TrackerState.Tracked;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Records when each fault started. */
+/**
+ * Carries the {@link Fault} of each failing check from one round to the next. The rules for causes
+ * compare the starts of faults, so a fault gets a new start whenever something new has happened.
+ */
 final class FaultHistory {
   /**
    * The maximum number of failing instances that a fault remembers by name. More are only counted.
@@ -34,6 +34,35 @@ final class FaultHistory {
   private final TrackerState before;
   private final Instant at;
   private final Duration together;
+
+  /** The ways in which a known fault can go on. All but the last give it a new start. */
+  private enum Progress {
+    /** It has reached another instance. */
+    SPREAD,
+    /** Its rating has got worse. */
+    WORSENED,
+    /** It is measured again after its causes have ended, while a hold time still kept it. */
+    RETURNED,
+    UNCHANGED
+  }
+
+  /** The instances that fail a check now. The count includes those whose names are not known. */
+  private record Failing(Set<String> names, int count) {
+    static Failing in(CheckStatus measured) {
+      return measured.rating().isHealthy()
+          ? new Failing(Set.of(), 0)
+          : new Failing(
+              Set.copyOf(Waits.failing(measured)),
+              measured.votes().map(votes -> votes.expected() - votes.healthy()).orElse(0));
+    }
+
+    /** A new name is not another instance if it may be one that was missing without a name. */
+    boolean goesBeyond(Fault old) {
+      return count > old.maxFailing()
+          || (old.instances().size() >= old.maxFailing()
+              && !Set.copyOf(old.instances()).containsAll(names));
+    }
+  }
 
   private FaultHistory(TrackerState before, Instant at, Duration together) {
     this.before = before;
@@ -76,55 +105,74 @@ final class FaultHistory {
     if (rating.isHealthy()) {
       return Optional.empty();
     }
-    Set<String> names = new TreeSet<>();
-    int failing = 0;
-    if (!measured.rating().isHealthy()) {
-      measured.voters().stream()
-          .filter(voter -> voter.vote() != Vote.HEALTHY)
-          .map(VoterStatus::voter)
-          .forEach(names::add);
-      failing = measured.votes().map(votes -> votes.expected() - votes.healthy()).orElse(0);
-    }
-    Fault old = previous.orElse(null);
-    boolean hasSpread = old != null && (failing > old.maxFailing() || hasOtherInstance(old, names));
-    boolean isNew =
-        old == null
-            || hasSpread
-            || rating.isWorseThan(old.rating())
-            || (hasReturned(subject, measured) && hasEndedCause(old));
-    List<String> recent =
-        old != null && !isNew ? old.recentInstances() : recent(old, rating, names);
-    if (old != null) {
-      names.addAll(old.instances());
-      failing = Math.max(failing, old.maxFailing());
-    }
-    List<String> instances = names.size() > MAX_NAMES ? List.of() : List.copyOf(names);
-    // A blind check becomes critical when requests fail for any reason. That does not make it
-    // harmful.
-    boolean isHarmless =
-        old != null
-            && old.isHarmless()
-            && (!isNew || (old.rating() == Rating.UNKNOWN && !hasSpread));
-    Since since =
-        old == null
-            ? start(subject, rating)
-            : isNew ? new Since(at, false) : new Since(old.since(), old.isFirstSeen());
     return Optional.of(
-        new Fault(
-            subject.component(),
-            subject.check(),
-            rating,
-            since.at(),
-            since.isFirstSeen(),
-            instances,
-            recent,
-            failing,
-            isHarmless,
-            old == null
-                ? repaired.get()
-                : isNew
-                    ? afterNewStart(old, measured.check(), hasSpread, repaired.get())
-                    : old.causes()));
+        previous
+            .map(old -> continued(old, rating, measured, repaired))
+            .orElseGet(() -> begun(subject, rating, Failing.in(measured), repaired.get())));
+  }
+
+  private Fault begun(Subject subject, Rating rating, Failing failing, List<Fault.Cause> repaired) {
+    Since since = start(subject, rating);
+    List<String> names = listed(failing.names());
+    return new Fault(
+        subject.component(),
+        subject.check(),
+        rating,
+        since.at(),
+        since.isFirstSeen(),
+        names,
+        names,
+        failing.count(),
+        /* isHarmless= */ false,
+        repaired);
+  }
+
+  private Fault continued(
+      Fault old, Rating rating, CheckStatus measured, Supplier<List<Fault.Cause>> repaired) {
+    Failing failing = Failing.in(measured);
+    Progress progress = progress(old, rating, failing, measured);
+    boolean keepsStart = progress == Progress.UNCHANGED;
+    Set<String> names = new HashSet<>(old.instances());
+    names.addAll(failing.names());
+    return new Fault(
+        old.component(),
+        old.check(),
+        rating,
+        keepsStart ? old.since() : at,
+        keepsStart && old.isFirstSeen(),
+        listed(names),
+        keepsStart ? old.recentInstances() : recent(old, rating, failing.names()),
+        Math.max(failing.count(), old.maxFailing()),
+        staysHarmless(old, progress),
+        keepsStart ? old.causes() : afterNewStart(old, measured.check(), progress, repaired.get()));
+  }
+
+  private Progress progress(Fault old, Rating rating, Failing failing, CheckStatus measured) {
+    if (failing.goesBeyond(old)) {
+      return Progress.SPREAD;
+    }
+    if (rating.isWorseThan(old.rating())) {
+      return Progress.WORSENED;
+    }
+    return hasReturned(Subject.check(old.component(), old.check()), measured) && hasEndedCause(old)
+        ? Progress.RETURNED
+        : Progress.UNCHANGED;
+  }
+
+  /**
+   * A check with a dead exporter goes from unknown to critical when requests fail for any reason.
+   * That does not show that it does harm.
+   */
+  private static boolean staysHarmless(Fault old, Progress progress) {
+    return switch (progress) {
+      case SPREAD -> false;
+      case WORSENED, RETURNED -> old.isHarmless() && old.rating() == Rating.UNKNOWN;
+      case UNCHANGED -> old.isHarmless();
+    };
+  }
+
+  private static List<String> listed(Set<String> names) {
+    return names.size() > MAX_NAMES ? List.of() : names.stream().sorted().toList();
   }
 
   /**
@@ -132,8 +180,8 @@ final class FaultHistory {
    * that still last, unless it has reached another backend or target.
    */
   private static List<Fault.Cause> afterNewStart(
-      Fault old, Check check, boolean hasSpread, List<Fault.Cause> repaired) {
-    if (!check.isSymptom() || (hasSpread && Signs.hasIndependentVoters(check))) {
+      Fault old, Check check, Progress progress, List<Fault.Cause> repaired) {
+    if (!check.isSymptom() || (progress == Progress.SPREAD && Signs.hasIndependentVoters(check))) {
       return repaired;
     }
     return Stream.concat(
@@ -146,27 +194,20 @@ final class FaultHistory {
    * Returns the instances that a new start applies to. Those that failed long ago are not among
    * them.
    */
-  private List<String> recent(@Nullable Fault old, Rating rating, Set<String> failing) {
-    Set<String> recent = new TreeSet<>(failing);
-    if (old != null && !rating.isWorseThan(old.rating())) {
+  private List<String> recent(Fault old, Rating rating, Set<String> failing) {
+    Set<String> recent = new HashSet<>(failing);
+    if (!rating.isWorseThan(old.rating())) {
       old.instances().forEach(recent::remove);
       if (Duration.between(old.since(), at).compareTo(together) <= 0) {
         recent.addAll(old.recentInstances());
       }
     }
-    return recent.size() > MAX_NAMES ? List.of() : List.copyOf(recent);
+    return listed(recent);
   }
 
   /** Returns whether a fault has reached an instance that it had not reached before. */
   static boolean hasSpread(Fault old, Fault now) {
-    return now.maxFailing() > old.maxFailing()
-        || hasOtherInstance(old, Set.copyOf(now.instances()));
-  }
-
-  /** A new name is not another instance if it may be one that was missing without a name. */
-  private static boolean hasOtherInstance(Fault old, Set<String> names) {
-    return old.instances().size() >= old.maxFailing()
-        && !Set.copyOf(old.instances()).containsAll(names);
+    return new Failing(Set.copyOf(now.instances()), now.maxFailing()).goesBeyond(old);
   }
 
   private boolean hasReturned(Subject subject, CheckStatus measured) {
