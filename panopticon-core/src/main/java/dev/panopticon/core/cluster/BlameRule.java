@@ -114,9 +114,10 @@ enum BlameRule {
   /**
    * All instances stopped answering scrapes between one minute before and two minutes after a
    * direct, guessed dependency became critical, or while it was already blamed for the component.
-   * Their threads probably wait for it. Nobody waits for a dependency that only fails requests, and
-   * a proxy answers scrapes without its backends. The rule does not apply if each of the two may
-   * need the other.
+   * Their threads probably wait for it. Instances block one after the other, so some of them are
+   * enough if they stopped after the dependency, and within those two minutes. Nobody waits for a
+   * dependency that only fails requests, and a proxy answers scrapes without its backends. The rule
+   * does not apply if each of the two may need the other.
    */
   BLOCKED_SERVICE(Certainty.GUESS, "FAULT stopped answering when it failed") {
     @Override

@@ -95,6 +95,12 @@ final class Timing {
         && lead.negated().compareTo(USUAL_SCRAPE_INTERVAL) <= 0;
   }
 
+  /** Returns whether a fault began in a later round than another, and within two minutes. */
+  static boolean followsSoon(Trouble trouble, Trouble fault) {
+    return followsAtOnce(trouble, fault)
+        && trouble.since().orElseThrow().isBefore(fault.since().orElseThrow());
+  }
+
   /**
    * Returns whether two faults began within two minutes, or the first already explains the second.
    */

@@ -400,7 +400,7 @@ final class Troubles {
   }
 
   /**
-   * Returns whether all instances of a fault's component stopped answering when a guessed
+   * Returns whether the instances of a fault's component stopped answering when a guessed
    * dependency failed.
    */
   boolean waitsFor(Trouble cause, Trouble fault) {
@@ -410,6 +410,7 @@ final class Troubles {
             .anyMatch(
                 scrapes ->
                     Timing.isKnownCause(cause, scrapes)
+                        || Timing.followsSoon(cause, scrapes)
                         || (scrapes.isAllDown()
                             && (Timing.followsAtOnce(cause, scrapes)
                                 || of(service).anyMatch(own -> Timing.isKnownCause(cause, own)))))
