@@ -49,6 +49,8 @@ class RulesArchitectureTest {
         .definedBy(ROOT + ".live")
         .layer("words")
         .definedBy(ROOT + ".internal.words")
+        .layer("counter")
+        .definedBy(ROOT + ".internal.counter")
         .layer("inventory")
         .definedBy(ROOT + ".internal.inventory")
         .layer("suppress")
@@ -108,11 +110,14 @@ class RulesArchitectureTest {
         .whereLayer("words")
         .mayNotAccessAnyLayer()
         .whereLayer("inventory")
-        .mayOnlyAccessLayers("words", "promql")
+        .mayOnlyAccessLayers("words", "promql", "counter")
+        .whereLayer("counter")
+        .mayOnlyAccessLayers("problem", "yaml", "source", "promql", "probe")
         .whereLayer("loader")
         .mayOnlyAccessLayers(
             "words",
             "inventory",
+            "counter",
             "problem",
             "yaml",
             "expression",
@@ -163,6 +168,7 @@ class RulesArchitectureTest {
         .mayOnlyAccessLayers(
             "words",
             "inventory",
+            "counter",
             "promql",
             "parameter",
             "problem",
@@ -184,7 +190,7 @@ class RulesArchitectureTest {
           matching a backend,   BackendScheme, Linker
           resolving a host,     Linker,        Resolver WorkloadPlaces WorkloadComponents SharedChecks Ownerships Candidate
           deciding a stack,     StackChoice,   StackLabel Stacks WorkloadPlaces
-          finding a counter,    CounterFinder, Survey MetricSearch
+          finding a counter,    CounterFinder, Survey MetricSearch CounterSearch
           expanding a template, MemberValues,  WorkloadMember WorkloadComponents
           """)
   void job_isDoneInOnePlace(String job, String place, String callers) {

@@ -6,6 +6,7 @@ import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.ProbeSteps;
+import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.internal.plan.PlannedQueries;
 import dev.panopticon.core.internal.plan.QuerySet;
 import dev.panopticon.core.rating.Rating;
@@ -295,14 +296,15 @@ public final class Cluster {
    * generated from them so far. The result is empty if the rules have no such template.
    */
   public Optional<Discovery> discovery() {
-    return discovery;
+    return discovery.filter(one -> !(one instanceof CatchAll));
   }
 
   /**
    * Queries the source for the components that currently exist, and returns a cluster that contains
    * them. This applies to rules with a {@linkplain Discovery family}: a template that generates one
    * component (a member) for each value of a label, such as one for each service. A cluster without
-   * families is returned unchanged, and no query is sent.
+   * families is returned unchanged, and no query is sent, unless its file has {@code
+   * warn-unrated-jobs: failing}.
    *
    * <p>Each family also has a component of its own, which is rated unknown until the first
    * discovery. It is also unknown if the source fails, or returns too few or too many members. The

@@ -9,6 +9,7 @@ import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.SwitchedOff;
 import dev.panopticon.core.evidence.UnratedProtocols;
 import dev.panopticon.core.internal.lazy.WeakCache;
+import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.internal.traffic.FailureGuard;
 import dev.panopticon.core.internal.traffic.FailureRule;
@@ -136,7 +137,9 @@ final class Unmeasured {
             cluster,
             key ->
                 Coverage.selections(
-                    key.components().stream().flatMap(one -> one.checks().stream())));
+                    key.components().stream()
+                        .filter(one -> !one.id().equals(CatchAll.ID))
+                        .flatMap(one -> one.checks().stream())));
     return cluster
         .coverage()
         .unrated(

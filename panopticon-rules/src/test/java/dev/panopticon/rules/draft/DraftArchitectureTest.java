@@ -70,7 +70,7 @@ class DraftArchitectureTest {
         .that()
         .resideOutsideOfPackage(ROOT + ".print")
         .and()
-        .haveNameNotMatching(".*\\.(PackReader|Shapes|WrittenFileReader)")
+        .haveNameNotMatching(".*\\.(PackReader|WrittenFileReader)")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("..internal.yaml")

@@ -1,6 +1,7 @@
 package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.rules.internal.counter.Protocol;
 import java.util.Map;
 import java.util.Set;
 

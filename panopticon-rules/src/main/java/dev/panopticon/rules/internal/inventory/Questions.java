@@ -5,6 +5,7 @@ import dev.panopticon.core.internal.promql.MatcherInserter;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
+import dev.panopticon.rules.internal.counter.Protocol;
 import dev.panopticon.rules.internal.words.Words;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,7 +70,7 @@ public record Questions(
   }
 
   Query serving(Protocol protocol) {
-    return protocol.sign().within(where).grouped(Scrape.LABELS);
+    return new Sign(protocol.served()).within(where).grouped(Scrape.LABELS);
   }
 
   Query calls() {

@@ -9,6 +9,7 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.rules.internal.counter.Protocol;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package dev.panopticon.rules.internal.inventory;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
+import dev.panopticon.rules.internal.counter.Protocol;
 import dev.panopticon.rules.internal.words.Words;
 import java.time.Duration;
 import java.time.Instant;

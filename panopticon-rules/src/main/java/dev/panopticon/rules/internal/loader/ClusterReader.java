@@ -77,11 +77,7 @@ final class ClusterReader {
     Map<String, String> labels = LabelsReader.read(fields, context);
     fields.scalars(UnratedJobs.IGNORED); // only reports errors
     Set<String> ignored = UnratedJobs.ignored(source.root());
-    FamilyRules rules =
-        components(
-            hostLabel,
-            Optional.of(new UnratedJobs.Scope(where, ignored))
-                .filter(any -> fields.flag(UnratedJobs.KEY, false)));
+    FamilyRules rules = components(hostLabel, UnratedJobs.scope(source.root(), fields, where));
     List<LoadedComponent> members = changedMembers(rules);
     checkDependencies(rules);
     List<LoadedComponent> components =
@@ -125,11 +121,7 @@ final class ClusterReader {
     return Optional.of(
         new LoadedCluster(
             rules.templates().isEmpty()
-                ? cluster.withComponents(
-                    rules
-                        .unratedWithin()
-                        .map(within -> UnratedJobs.withCheck(rated, Map.of(), within))
-                        .orElse(rated))
+                ? UnratedJobs.complete(cluster, rated, rules)
                 : cluster.withDiscovery(FamilyDiscovery.of(rules)),
             source.root(),
             parameters.ofClusterFile(),
@@ -192,7 +184,8 @@ final class ClusterReader {
   }
 
   /** Reads the components that are written in full, and the templates of families. */
-  private FamilyRules components(String hostLabel, Optional<UnratedJobs.Scope> unratedWithin) {
+  private FamilyRules components(String hostLabel, Optional<UnratedJobs.Scope> warned) {
+    Optional<UnratedJobs.Scope> unratedWithin = warned;
     Optional<Node> voters = voters();
     boolean hasUnknownVoters = fields.has(VOTERS) && voters.isEmpty();
     Mapping defaults = defaults(voters);
@@ -215,6 +208,8 @@ final class ClusterReader {
         reader.family(loaded).ifPresent(family -> families.put(component.id(), family));
       } else {
         disabled.add(component.id());
+        ParameterScope values = scope;
+        unratedWithin = unratedWithin.map(jobs -> jobs.without(component, values));
       }
     }
     new BackendChecks(components, defaults, dependencies, context.withHostLabel(hostLabel))

@@ -7,7 +7,7 @@ import dev.panopticon.core.internal.plan.StagedDiscovery;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.rules.internal.inventory.Protocol;
+import dev.panopticon.rules.internal.counter.Protocol;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -34,6 +34,10 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery, UnratedProtoc
   /** Empty until a source was asked, because the same rules may be used with several sources. */
   private final Optional<Lookups> lookups;
 
+  private final List<Component> expanded;
+  private final GapSurvey survey;
+  private final List<BasicChecks> basicChecks;
+
   private FamilyDiscovery(
       FamilyRules rules,
       Map<String, FamilyFindings> findings,
@@ -50,7 +54,22 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery, UnratedProtoc
             workloads.map(WorkloadDiscovery::components),
             previous.map(last -> last.expansion));
     this.members = expansion.memberIds();
+    this.expanded = expansion.components();
     this.lookups = lookups;
+    this.survey = new GapSurvey();
+    this.basicChecks = List.of();
+  }
+
+  private FamilyDiscovery(FamilyDiscovery base, GapSurvey survey, List<BasicChecks> basicChecks) {
+    this.rules = base.rules;
+    this.findings = base.findings;
+    this.workloads = base.workloads;
+    this.expansion = base.expansion;
+    this.members = base.members;
+    this.expanded = base.expanded;
+    this.lookups = base.lookups;
+    this.survey = survey;
+    this.basicChecks = basicChecks;
   }
 
   /** Returns the discovery of rules that have just been loaded. */
@@ -91,11 +110,25 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery, UnratedProtoc
     }
     Optional<WorkloadDiscovery> followed =
         workloads.map(own -> own.refresh(source, last.workloads.orElse(own)));
-    return ofSameRules.isPresent()
-            && found.equals(last.findings)
-            && followed.orElse(null) == last.workloads.orElse(null)
-        ? last
-        : new FamilyDiscovery(rules, found, ofSameRules, Optional.of(asker), followed);
+    FamilyDiscovery next =
+        ofSameRules.isPresent()
+                && found.equals(last.findings)
+                && followed.orElse(null) == last.workloads.orElse(null)
+            ? last
+            : new FamilyDiscovery(rules, found, ofSameRules, Optional.of(asker), followed);
+    return next.withBasicChecks(last.lookups.isPresent() ? last.survey : new GapSurvey(), source);
+  }
+
+  private FamilyDiscovery withBasicChecks(GapSurvey running, SampleSource source) {
+    UnratedJobs.Scope scope = rules.basicallyRated().orElse(null);
+    if (scope == null) {
+      return this;
+    }
+    Set<String> ids = members.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+    List<BasicChecks> found = running.refresh(new RuleGaps(rules, scope, expanded, ids), source);
+    return running.equals(survey) && found.equals(basicChecks)
+        ? this
+        : new FamilyDiscovery(this, running, found);
   }
 
   /**
@@ -140,9 +173,11 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery, UnratedProtoc
 
   @Override
   public Set<Query> firstQueries() {
-    return Stream.concat(
+    return Stream.of(
             rules.lookups().stream().map(Lookup::current),
+            rules.basicallyRated().stream().flatMap(scope -> scope.queries().stream()),
             workloads.stream().flatMap(one -> one.questions().frequent().stream()))
+        .flatMap(queries -> queries)
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
@@ -184,8 +219,9 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery, UnratedProtoc
   public List<Component> components() {
     return rules
         .unratedWithin()
-        .map(where -> UnratedJobs.withCheck(expansion.components(), members, where))
-        .orElseGet(expansion::components);
+        .filter(scope -> !scope.isOnlyFailing())
+        .map(where -> UnratedJobs.withCheck(expanded, members, where))
+        .orElseGet(() -> BasicChecks.addTo(expanded, basicChecks));
   }
 
   Expansion expansion() {

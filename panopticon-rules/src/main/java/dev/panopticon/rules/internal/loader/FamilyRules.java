@@ -46,6 +46,11 @@ record FamilyRules(
         families, found.components(), disabled, reader.lenient(), unratedWithin, workloads);
   }
 
+  /** Returns the jobs that get basic checks if they have no rules. */
+  Optional<UnratedJobs.Scope> basicallyRated() {
+    return unratedWithin.filter(UnratedJobs.Scope::isOnlyFailing);
+  }
+
   List<Lookup> lookups() {
     return families.values().stream()
         .flatMap(family -> family.lookups().stream())

@@ -61,7 +61,7 @@ public record LoadedCluster(
    * families. A cluster without families is returned as it is.
    */
   public LoadedCluster discover(SampleSource source) {
-    return withMembersOf(cluster.discover(source));
+    return cluster.discovery().isEmpty() ? this : withMembersOf(cluster.discover(source));
   }
 
   /**

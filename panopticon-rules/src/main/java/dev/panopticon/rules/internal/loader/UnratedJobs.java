@@ -14,6 +14,7 @@ import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
+import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.MatcherInserter;
 import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
@@ -25,11 +26,15 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.expression.CompiledTest.Chain;
 import dev.panopticon.rules.internal.expression.Expression.Numeric;
 import dev.panopticon.rules.internal.expression.Expression.Numeric.Constant;
+import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
+import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
+import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,13 +48,20 @@ import java.util.stream.Collectors;
  * the label {@code job}, if a check reads its {@code up}, or if a member of a family has its name.
  */
 public final class UnratedJobs {
-  static final String KEY = "warn-unrated-jobs";
+  private static final String KEY = "warn-unrated-jobs";
 
   /** The key for the jobs that need no rules. With it, a status names all other unrated jobs. */
   public static final String IGNORED = "ignored-jobs";
 
-  /** The id of the component that reports them. */
-  private static final String ID = "unrated-jobs";
+  /** Each job that has a sample votes. */
+  static final Voters VOTERS = new Voters(List.of("job"), 0, List.of(), Optional.empty(), true);
+
+  private static final About ABOUT =
+      new About(
+          "Unrated jobs",
+          "Jobs on the server that no component rates.",
+          "First: `panopticon init --update` adds a component for each new job.",
+          Map.of());
 
   /** Each job has one of these: {@code up} if it is scraped, and the other if it pushes. */
   private static final List<String> PRESENCE = List.of("up", "target_info");
@@ -70,8 +82,38 @@ public final class UnratedJobs {
   /** The selectors of {@code up} that name no job. */
   private final Set<String> targets = new TreeSet<>();
 
-  /** The matchers of a cluster, and the jobs that it ignores. */
-  record Scope(List<LabelMatcher> where, Set<String> ignored) {}
+  /**
+   * The matchers of a cluster, and the jobs that it ignores.
+   *
+   * @param isOnlyFailing whether the other jobs get {@link BasicChecks}, instead of being a warning
+   *     at once
+   */
+  record Scope(List<LabelMatcher> where, Set<String> ignored, boolean isOnlyFailing) {
+    /** Returns the queries for all targets. */
+    List<Query> queries() {
+      return targets(where).stream().flatMap(one -> one.queries().stream()).toList();
+    }
+
+    /**
+     * Returns a copy that takes the jobs of a disabled component for ignored, unless any unrated
+     * job warns.
+     */
+    Scope without(ComponentSource disabled, ParameterScope parameters) {
+      Set<String> all = new HashSet<>(ignored);
+      disabled.map().get("jobs").stream()
+          .flatMap(Node::scalars)
+          .forEach(job -> all.add(job.text()));
+      parameters
+          .values()
+          .forEach(
+              (name, value) -> {
+                if (name.endsWith("_job")) {
+                  all.add(String.valueOf(value));
+                }
+              });
+      return isOnlyFailing ? new Scope(where, all, true) : this;
+    }
+  }
 
   private UnratedJobs() {}
 
@@ -87,6 +129,26 @@ public final class UnratedJobs {
       rated.add(cluster.components(), cluster.discovery().map(Discovery::members).orElse(Map.of()));
     }
     return rated.others(where);
+  }
+
+  /** Returns the jobs that a cluster file warns of, if it does. */
+  static Optional<Scope> scope(Mapping root, MappingReader fields, List<LabelMatcher> where) {
+    boolean isOnlyFailing = root.text(KEY).strip().equals("failing");
+    return Optional.of(new Scope(where, ignored(root), isOnlyFailing))
+        .filter(any -> isOnlyFailing || fields.flag(KEY, false));
+  }
+
+  /** Returns a cluster without families that has these components, and warns as its file says. */
+  static Cluster complete(Cluster cluster, List<Component> components, FamilyRules rules) {
+    Scope scope = rules.unratedWithin().orElse(null);
+    if (scope == null) {
+      return cluster.withComponents(components);
+    }
+    return scope.isOnlyFailing()
+        ? cluster.withDiscovery(
+            new GapDiscovery(
+                new RuleGaps(rules, scope, components, Set.of()), Optional.empty(), List.of()))
+        : cluster.withComponents(withCheck(components, Map.of(), scope));
   }
 
   /** Returns the jobs that a cluster file leaves out on purpose. */
@@ -110,6 +172,7 @@ public final class UnratedJobs {
   private void add(List<Component> components, Map<String, List<String>> members) {
     components.stream()
         .filter(component -> !members.containsKey(component.id()))
+        .filter(component -> !component.about().equals(ABOUT))
         .flatMap(component -> component.checks().stream())
         .flatMap(check -> check.queries().stream())
         .distinct()
@@ -194,7 +257,6 @@ public final class UnratedJobs {
 
   /** Returns a check whose voters are healthy if any of the queries lacks them. */
   private static Check.Builder check(List<Query> queries) {
-    Voters voters = new Voters(List.of("job"), 0, List.of(), Optional.empty(), true);
     Question question = Question.of(queries.get(0));
     Condition isRated = Condition.equalTo(0);
     if (queries.size() > 1) {
@@ -214,34 +276,35 @@ public final class UnratedJobs {
       isRated = new Condition("a component", "", new Chain(lacking, Truth.FAILS), List.of());
     }
     return Check.builder(
-        "jobs", question, voters, Bands.healthy(isRated).withOtherwise(Rating.WARNING));
+        "jobs", question, VOTERS, Bands.healthy(isRated).withOtherwise(Rating.WARNING));
   }
 
   /** Returns the components and a further one, which is a warning while a job is unrated. */
   static List<Component> withCheck(
       List<Component> components, Map<String, List<String>> members, Scope scope) {
-    About about =
-        new About(
-            "Unrated jobs",
-            "Jobs on the server that no component rates.",
-            "First: `panopticon init --update` adds a component for each new job.",
-            Map.of());
     UnratedJobs rated = new UnratedJobs();
     rated.add(components, members);
     rated.names.addAll(scope.ignored());
     Check jobs =
         check(rated.others(scope.where()))
-            .about(about)
+            .about(ABOUT)
             .fault("need rules")
             .combine(Combination.worst())
             .build();
+    return withComponent(components, List.of(jobs));
+  }
+
+  /** Returns the components, and the one for unrated jobs with some checks. */
+  static List<Component> withComponent(List<Component> components, List<Check> checks) {
     List<Component> all = new ArrayList<>(components);
     List<String> taken = all.stream().map(Component::id).toList();
-    String id = ID;
+    String id = CatchAll.ID;
     while (taken.contains(id)) {
       id += "-check";
     }
-    all.add(Component.builder(id).about(about).check(jobs).build());
+    Component.Builder added = Component.builder(id).about(ABOUT);
+    checks.forEach(added::check);
+    all.add(added.build());
     return all;
   }
 }

@@ -1,9 +1,9 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.rules.internal.counter.Protocol;
 import dev.panopticon.rules.internal.inventory.Census;
 import dev.panopticon.rules.internal.inventory.FoundWorkload;
 import dev.panopticon.rules.internal.inventory.Owners;
-import dev.panopticon.rules.internal.inventory.Protocol;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;

@@ -104,10 +104,12 @@ final class ClusterKeys {
                 + "It needs a component that extends `workload.yaml`."),
         Key.optional(
             "warn-unrated-jobs",
-            Notation.BOOLEAN,
+            Notation.UNRATED,
             "`false`",
             "Whether to add the component `unrated-jobs`, which is a warning while the server has a "
-                + "job within `where` that no check selects and no member of a family is named after."));
+                + "job within `where` that no check selects and no member of a family is named after. "
+                + "With `failing`, it only warns while such a job is down or fails over 80% of its requests. "
+                + "The latter then also applies to a service whose counter has no series."));
   }
 
   /** Values of parameters and declarations, by name. */

@@ -48,6 +48,12 @@ final class Notation {
           line("true|false|unmeasured"),
           List.of("boolean", "string"),
           Range.ANY);
+  static final Single UNRATED =
+      new Single(
+          "`true`, `false` or `failing`",
+          line("true|false|failing"),
+          List.of("boolean", "string"),
+          Range.ANY);
   static final Single DURATION =
       number("duration like `1h30m`, or parameter", line(TIME + "|" + WORD), Range.only(0));
   static final Single OFFSET = number("duration like `1h30m`", line(TIME), Range.only(0));

@@ -5,14 +5,15 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Selector;
+import dev.panopticon.rules.internal.counter.Metric;
+import dev.panopticon.rules.internal.counter.Protocol;
+import dev.panopticon.rules.internal.counter.ServiceCounter;
+import dev.panopticon.rules.internal.counter.ServiceCounter.Fit;
+import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.pack.Pack;
-import dev.panopticon.rules.internal.draft.pack.Shapes;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Value;
 import dev.panopticon.rules.internal.draft.site.Job;
-import dev.panopticon.rules.internal.draft.site.Metric;
-import dev.panopticon.rules.internal.draft.site.ServiceCounter;
-import dev.panopticon.rules.internal.draft.site.ServiceCounter.Fit;
 import dev.panopticon.rules.internal.draft.site.Site;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.util.ArrayList;
@@ -49,7 +50,9 @@ record Counters(Site site) {
     ServiceCounter best =
         site.applications()
             .counter(job)
-            .filter(one -> one.fit() == Fit.REQUESTS && one.protocol().equals(ServiceCounter.HTTP))
+            .filter(
+                one ->
+                    one.fit() == Fit.REQUESTS && one.protocol().equals(Optional.of(Protocol.HTTP)))
             .orElse(null);
     List<ServiceCounter> ofPack =
         site.applications().counters(job).stream()
@@ -136,12 +139,12 @@ record Counters(Site site) {
   /** Adds a pack for the protocol that the packs of a service do not rate, if it serves two. */
   Part withSecondProtocol(Part part) {
     Job job = part.job();
-    String rated =
+    Optional<Protocol> rated =
         site.applications()
             .counter(job)
             .filter(one -> part.has(Shapes.PACK))
             .map(ServiceCounter::protocol)
-            .orElse(ServiceCounter.HTTP);
+            .orElse(Optional.of(Protocol.HTTP));
     ServiceCounter other =
         site.applications().counters(job).stream()
             .filter(one -> one.fit() == Fit.REQUESTS && !one.protocol().equals(rated))

@@ -1,9 +1,8 @@
 package dev.panopticon.rules.internal.draft.choose;
 
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.rules.internal.draft.pack.Ids;
+import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.pack.Pack;
-import dev.panopticon.rules.internal.draft.pack.Shapes;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Family;
 import dev.panopticon.rules.internal.draft.part.Part;
@@ -12,6 +11,7 @@ import dev.panopticon.rules.internal.draft.part.Value;
 import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Members;
 import dev.panopticon.rules.internal.draft.site.Site;
+import dev.panopticon.rules.internal.words.Ids;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.PodNames;
-import dev.panopticon.rules.internal.draft.pack.Shapes;
+import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Size;
 import dev.panopticon.rules.internal.draft.part.Value;

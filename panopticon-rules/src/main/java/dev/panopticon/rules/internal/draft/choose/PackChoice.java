@@ -1,12 +1,12 @@
 package dev.panopticon.rules.internal.draft.choose;
 
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.rules.internal.draft.pack.Ids;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.pack.Pack.Parameter;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Site;
+import dev.panopticon.rules.internal.words.Ids;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,13 +1,13 @@
 package dev.panopticon.rules.internal.draft.choose;
 
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.rules.internal.draft.pack.Shapes;
+import dev.panopticon.rules.internal.counter.Metric;
+import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Resolver;
 import dev.panopticon.rules.internal.draft.part.Value;
 import dev.panopticon.rules.internal.draft.site.Job;
-import dev.panopticon.rules.internal.draft.site.Metric;
 import dev.panopticon.rules.internal.draft.site.Site;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.panopticon.rules.internal.draft.choose;
 
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.rules.internal.draft.pack.Ids;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Selection;
 import dev.panopticon.rules.internal.draft.site.Inventory;
 import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Site;
+import dev.panopticon.rules.internal.words.Ids;
 import java.util.ArrayList;
 import java.util.List;
 

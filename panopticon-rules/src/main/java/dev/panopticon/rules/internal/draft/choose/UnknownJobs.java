@@ -1,8 +1,7 @@
 package dev.panopticon.rules.internal.draft.choose;
 
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.rules.internal.draft.pack.Ids;
-import dev.panopticon.rules.internal.draft.pack.Shapes;
+import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Selection;
@@ -12,6 +11,7 @@ import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Site;
 import dev.panopticon.rules.internal.draft.site.Target;
 import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.rules.internal.words.Ids;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

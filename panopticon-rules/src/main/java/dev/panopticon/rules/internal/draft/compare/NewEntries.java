@@ -1,7 +1,6 @@
 package dev.panopticon.rules.internal.draft.compare;
 
 import dev.panopticon.core.evidence.Position;
-import dev.panopticon.rules.internal.draft.pack.Ids;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Edge;
 import dev.panopticon.rules.internal.draft.part.Following;
@@ -13,6 +12,7 @@ import dev.panopticon.rules.internal.draft.print.DraftText;
 import dev.panopticon.rules.internal.draft.print.PartKeys;
 import dev.panopticon.rules.internal.draft.print.ValueText;
 import dev.panopticon.rules.internal.draft.site.Job;
+import dev.panopticon.rules.internal.words.Ids;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.panopticon.rules.internal.draft.pack;
 
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.internal.loader.InitHints;
+import dev.panopticon.rules.internal.words.Ids;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.rules.internal.draft.site.ServiceCounter;
+import dev.panopticon.rules.internal.counter.ServiceCounter;
 import dev.panopticon.rules.internal.draft.site.Site;
 import dev.panopticon.rules.internal.draft.site.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;

@@ -2,12 +2,12 @@ package dev.panopticon.rules.internal.draft.part;
 
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.rules.internal.counter.ServiceCounter;
+import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.pack.Pack.Parameter;
-import dev.panopticon.rules.internal.draft.pack.Shapes;
 import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.JobFacts;
-import dev.panopticon.rules.internal.draft.site.ServiceCounter;
 import dev.panopticon.rules.internal.draft.site.Site;
 import java.util.Collections;
 import java.util.LinkedHashMap;

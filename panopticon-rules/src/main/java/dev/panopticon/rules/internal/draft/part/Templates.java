@@ -1,12 +1,12 @@
 package dev.panopticon.rules.internal.draft.part;
 
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.rules.internal.draft.pack.Ids;
+import dev.panopticon.rules.internal.counter.ServiceCounter;
+import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.pack.Pack;
-import dev.panopticon.rules.internal.draft.pack.Shapes;
 import dev.panopticon.rules.internal.draft.site.Job;
-import dev.panopticon.rules.internal.draft.site.ServiceCounter;
 import dev.panopticon.rules.internal.draft.site.Site;
+import dev.panopticon.rules.internal.words.Ids;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,13 +2,13 @@ package dev.panopticon.rules.internal.draft.print;
 
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.rules.internal.counter.ServiceCounter;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Family;
 import dev.panopticon.rules.internal.draft.part.MissingTargets;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.site.Job;
-import dev.panopticon.rules.internal.draft.site.ServiceCounter;
 import dev.panopticon.rules.internal.draft.site.Site;
 import dev.panopticon.rules.internal.draft.site.Target;
 import java.util.ArrayList;

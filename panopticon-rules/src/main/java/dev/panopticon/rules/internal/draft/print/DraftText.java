@@ -2,8 +2,8 @@ package dev.panopticon.rules.internal.draft.print;
 
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.sample.VisibleText;
+import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.pack.Pack;
-import dev.panopticon.rules.internal.draft.pack.Shapes;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Edge;
 import dev.panopticon.rules.internal.draft.part.Family;
@@ -36,6 +36,9 @@ public final class DraftText {
 
   private static final String IGNORED =
       "# Each status names the jobs that have no rules. Add them with `panopticon init --update`, or list them here.\n";
+
+  private static final String UNRATED =
+      "warn-unrated-jobs: failing   # a warning if another job is down, or fails requests that no rule counts";
 
   private static final String HEAD =
       """
@@ -158,6 +161,7 @@ public final class DraftText {
     }
     text.append('\n').append(IGNORED);
     line(0, UnratedJobs.IGNORED, Value.list(site.inventory().leftOut()));
+    line(0, UNRATED);
     draft.following().ifPresent(any -> text.append('\n').append(TESTS));
     mayBeDown(draft);
     Map<String, Value> shared = sharedParameters(draft.parts());

@@ -1,6 +1,8 @@
 package dev.panopticon.rules.internal.draft.print;
 
 import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.rules.internal.counter.ServiceCounter;
+import dev.panopticon.rules.internal.counter.ServiceCounter.Fit;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.pack.Pack.Parameter;
 import dev.panopticon.rules.internal.draft.part.Edge;
@@ -9,8 +11,6 @@ import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Selection;
 import dev.panopticon.rules.internal.draft.part.Size;
 import dev.panopticon.rules.internal.draft.part.Value;
-import dev.panopticon.rules.internal.draft.site.ServiceCounter;
-import dev.panopticon.rules.internal.draft.site.ServiceCounter.Fit;
 import dev.panopticon.rules.internal.draft.site.Site;
 import java.util.Comparator;
 import java.util.HashMap;

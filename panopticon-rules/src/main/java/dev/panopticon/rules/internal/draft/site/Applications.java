@@ -1,8 +1,10 @@
 package dev.panopticon.rules.internal.draft.site;
 
+import dev.panopticon.rules.internal.counter.Metric;
+import dev.panopticon.rules.internal.counter.ServiceCounter;
+import dev.panopticon.rules.internal.counter.ServiceCounter.Fit;
+import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.pack.Pack;
-import dev.panopticon.rules.internal.draft.pack.Shapes;
-import dev.panopticon.rules.internal.draft.site.ServiceCounter.Fit;
 import dev.panopticon.rules.internal.inventory.Address;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.draft.site;
 
+import dev.panopticon.rules.internal.counter.ServiceCounter;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
 import java.util.Collection;
 import java.util.Collections;

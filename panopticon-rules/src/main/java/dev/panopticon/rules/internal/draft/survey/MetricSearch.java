@@ -4,10 +4,12 @@ import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
-import dev.panopticon.rules.internal.draft.pack.Shapes;
+import dev.panopticon.rules.internal.counter.CounterFinder;
+import dev.panopticon.rules.internal.counter.Metric;
+import dev.panopticon.rules.internal.counter.ServiceCounter;
+import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.site.Inventory;
 import dev.panopticon.rules.internal.draft.site.Job;
-import dev.panopticon.rules.internal.draft.site.Metric;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
 import dev.panopticon.rules.internal.draft.site.Target;
 import java.util.ArrayList;
@@ -24,9 +26,6 @@ import java.util.stream.Collectors;
 public final class MetricSearch {
   /** A label that keeps the name of a metric in functions that drop it. */
   public static final String METRIC = "panopticon_metric";
-
-  /** The number of series that is read of each metric of a job. */
-  private static final int MAX_SERIES = 30;
 
   /** A counter only falls with a restart. What falls this often in half an hour is a gauge. */
   private static final int FALLS_OF_GAUGE = 4;
@@ -69,30 +68,23 @@ public final class MetricSearch {
     if (jobs.isEmpty()) {
       return metrics;
     }
-    Map<Job, Map<String, List<Sample>>> found = new TreeMap<>();
+    Map<Job, List<Sample>> found = new TreeMap<>();
     server.askAll(queries()).values().stream()
         .flatMap(List::stream)
-        .filter(one -> Names.isMetric(one.labels().metric()))
         .distinct()
         .forEach(
             one ->
                 inventory
                     .jobOf(one.labels())
                     .filter(jobs::contains)
-                    .map(job -> found.computeIfAbsent(job, key -> new TreeMap<>()))
-                    .map(
-                        own -> own.computeIfAbsent(one.labels().metric(), key -> new ArrayList<>()))
+                    .map(job -> found.computeIfAbsent(job, key -> new ArrayList<>()))
                     .ifPresent(series -> series.add(one)));
     found.forEach((job, series) -> metrics.put(job, metrics(job, series)));
     return withTypes(metrics);
   }
 
   private List<String> queries() {
-    String searched =
-        "__name__=~%s,__name__!~%s,le=\"\",quantile=\"\""
-            .formatted(
-                Names.quoted("(?i)" + shapes.text("searched")),
-                Names.quoted(shapes.text("skipped")));
+    String searched = shapes.searched();
     List<String> series = new ArrayList<>(List.of("{%s,%s}".formatted(searched, ofJobs)));
     List<Job> down =
         jobs.stream()
@@ -108,11 +100,11 @@ public final class MetricSearch {
     Set<String> by = new TreeSet<>(List.of("job", Labels.NAME));
     jobs.forEach(job -> by.addAll(job.where().keySet()));
     return series.stream()
-        .map(one -> "topk by (%s) (%d, %s)".formatted(Names.labels(by), MAX_SERIES, one))
+        .map(one -> "topk by (%s) (%d, %s)".formatted(Names.labels(by), Metric.MAX_SERIES, one))
         .toList();
   }
 
-  private List<Metric> metrics(Job job, Map<String, List<Sample>> found) {
+  private List<Metric> metrics(Job job, List<Sample> found) {
     Set<String> ofTargets = new HashSet<>(List.of("job", "instance"));
     if (!job.hasOnlyOwnMetrics()) {
       inventory
@@ -123,21 +115,10 @@ public final class MetricSearch {
     // With honor_labels, a program may use this label for something else than its own place.
     List<String> namespaces =
         Target.values(inventory.targets(List.of(job)), one -> one.labels().value("namespace"));
-    if (!found.values().stream()
-        .flatMap(List::stream)
-        .allMatch(one -> namespaces.contains(one.labels().value("namespace")))) {
+    if (!found.stream().allMatch(one -> namespaces.contains(one.labels().value("namespace")))) {
       ofTargets.remove("namespace");
     }
-    List<Metric> metrics = new ArrayList<>();
-    found.forEach(
-        (name, series) -> {
-          List<Sample> own =
-              series.stream()
-                  .map(one -> Sample.of(one.labels().without(ofTargets), one.value()))
-                  .toList();
-          metrics.add(new Metric(name, own, /* isCounter= */ true));
-        });
-    return metrics;
+    return Metric.of(found, ofTargets);
   }
 
   /** Not every server knows the types of its metrics, so their history must show them. */
@@ -147,8 +128,9 @@ public final class MetricSearch {
         (job, own) ->
             new CounterFinder(shapes, job.name(), own)
                 .find().stream()
-                    .map(counter -> counter.metric().name())
-                    .filter(name -> !isOfHistogram(name, own))
+                    .map(ServiceCounter::metric)
+                    .filter(metric -> !metric.isOfHistogram(own))
+                    .map(Metric::name)
                     .forEach(doubtful::add));
     List<String> labels =
         metrics.entrySet().stream()
@@ -166,8 +148,7 @@ public final class MetricSearch {
           List<Metric> all = new ArrayList<>();
           for (Metric metric : own) {
             Double count = falls.get(List.of(job.label(), metric.name()));
-            boolean isNamedSo =
-                metric.name().endsWith("_total") || isOfHistogram(metric.name(), own);
+            boolean isNamedSo = metric.isNamedLikeCounter(own);
             int maxFalls = isNamedSo ? FALLS_OF_GAUGE - 1 : 1;
             boolean isCounter = count == null ? isNamedSo : count <= maxFalls;
             all.add(new Metric(metric.name(), metric.series(), isCounter));
@@ -175,11 +156,6 @@ public final class MetricSearch {
           typed.put(job, all);
         });
     return typed;
-  }
-
-  private static boolean isOfHistogram(String name, List<Metric> all) {
-    String sum = name.replaceFirst("_count$", "_sum");
-    return !sum.equals(name) && all.stream().anyMatch(one -> one.name().equals(sum));
   }
 
   /** Returns how often the steadiest series fell, by job and name of each metric that changes. */

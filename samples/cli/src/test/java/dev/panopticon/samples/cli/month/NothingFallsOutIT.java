@@ -2,8 +2,8 @@ package dev.panopticon.samples.cli.month;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.RootCause;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -38,9 +39,32 @@ class NothingFallsOutIT {
           file -> file.replaceFirst(TEMPLATE, "$0    where: { namespace: staging }\n"),
           file -> file.replaceAll(TEMPLATE, "$0    init: { kind: platform }\n"),
           file -> file.replaceFirst("(?m)^  workloads:\\n(    .*\\n)+", ""),
+          file -> file.replace("service_requests: grpc_server_", "service_requests: grcp_server_"),
           entry("NAME: { where: { namespace: staging }, enabled: false }"),
           entry("NAME: { where: { namespace: staging }, with: { service_latency: 3 } }"),
           entry("NAME-staging: { enabled: false }"));
+
+  private static final List<UnaryOperator<String>> MISTAKES_ON_MACHINES =
+      List.of(
+          file -> file.replaceAll("(service_requests: \\W*\\w)\\w", "$1"),
+          file -> file.replaceAll("(service_failed: \\W*\\w)\\w", "$1"),
+          file -> file.replaceAll(" +service_requests: .*\\n", ""),
+          file -> file.replace("_job: NAME", "_job: NAMEs"),
+          file -> file.replace("  NAME:\n", "  NAME:\n    where: { env: prod }\n"),
+          file -> file.replaceFirst("(?m)^  NAME:\\n(    .*\\n)+", ""));
+
+  /** For each kind of counter, the series that grows with a success, and those of a failure. */
+  private static final List<List<String>> COUNTERS =
+      List.of(
+          List.of("till_responses_total,code=200", "till_responses_total,code=500"),
+          List.of(
+              "grpc_server_handled_total,grpc_code=OK",
+              "grpc_server_handled_total,grpc_code=Internal"),
+          List.of("tasks_total,result=success", "tasks_total,result=failed"),
+          List.of(
+              "mail_jobs_total,queue=a",
+              "mail_jobs_total,queue=a",
+              "mail_jobs_failed_total,queue=a"));
 
   @TempDir private Path folder;
   private final Random random = new Random(SEED);
@@ -74,6 +98,8 @@ class NothingFallsOutIT {
         one -> one.service(one.name + "-svc"),
         one -> site.deploy("staging", one.name, one.program),
         one -> deploy("new", one.program),
+        one ->
+            deploy(one.namespace, Program.counting("till_responses_total", "code=", "200", "500")),
         one -> {
           Workload added = deploy(one.namespace, any(PROGRAMS));
           added.isRollout = true;
@@ -119,6 +145,78 @@ class NothingFallsOutIT {
     }
   }
 
+  private static boolean names(RootCause cause, String service) {
+    return cause.id().startsWith(service)
+        || (cause.id().equals("unrated-jobs") && cause.reasons().toString().contains(service));
+  }
+
+  /** Scrapes some jobs on machines for four minutes, and returns the time of the last scrape. */
+  private Instant scrape(List<String> jobs, String dead, String failing) {
+    Scrapes out = site.scrapes;
+    for (int i = 0; i < 8; i++, out.next()) {
+      for (String job : jobs) {
+        String target = "job=%s,instance=%1$s:80".formatted(job);
+        out.gauge("up", target, job.equals(dead) ? 0 : 1);
+        List<String> series = COUNTERS.get(jobs.indexOf(job) % COUNTERS.size());
+        List<String> growing =
+            job.equals(failing) ? series.subList(1, series.size()) : series.subList(0, 1);
+        for (String one : job.equals(dead) ? Set.<String>of() : Set.copyOf(series)) {
+          String[] parts = one.split(",", 2);
+          out.counter(parts[0], target + "," + parts[1], growing.contains(one) ? 5 : 0.001);
+        }
+      }
+    }
+    return out.now().minus(Scrapes.INTERVAL);
+  }
+
+  @Test
+  void outageOfAnyServiceOnMachines_isACause() throws Exception {
+    List<String> jobs =
+        new ArrayList<>(
+            List.of("cart", "gifts", "mailer", "pay", "quotes", "search", "stock", "web"));
+    Collections.shuffle(jobs, random);
+    List<String> first = jobs.subList(0, COUNTERS.size());
+    Instant start = scrape(first, "", "");
+    Instant grown = scrape(jobs, "", "");
+    Map<Instant, String> outages = new LinkedHashMap<>();
+    jobs.forEach(job -> outages.put(scrape(jobs, "", job), job));
+
+    for (String job : List.of(any(first), jobs.get(first.size()))) {
+      outages.put(scrape(jobs, job, ""), job);
+    }
+
+    try (SiteServer server = new SiteServer(site, folder)) {
+      String written = server.init(start);
+      assertThat(server.status(written, start).component("unrated-jobs")).isEmpty();
+      assertThat(server.status(written, grown).rootCauses()).isEmpty();
+      assertThat(server.unmeasured(written, grown)).contains("no rule rates the jobs");
+      for (Map.Entry<Instant, String> outage : outages.entrySet()) {
+        String job = outage.getValue();
+        for (UnaryOperator<String> mistake :
+            first.contains(job)
+                ? List.of(MISTAKES_ON_MACHINES.get(random.nextInt(2)), any(MISTAKES_ON_MACHINES))
+                : List.of(UnaryOperator.<String>identity())) {
+          String file = mistake.apply(written.replace(job, "NAME")).replace("NAME", job);
+          assertThat(server.status(file, outage.getKey()).rootCauses())
+              .as("with the seed %d, the causes of the outage of %s for%n%s", SEED, job, file)
+              .anyMatch(cause -> names(cause, job));
+        }
+      }
+
+      Instant end = site.scrapes.now().minus(Scrapes.INTERVAL);
+      String dead = outages.get(end);
+      for (String quiet :
+          List.of(
+              written.replaceFirst("warn-unrated-jobs: .*", ""),
+              written.replace("ignored-jobs: []", "ignored-jobs: [" + dead + "]"),
+              entry("toy: { jobs: " + dead + ", enabled: false }").apply(written))) {
+        assertThat(server.status(quiet, end).rootCauses())
+            .as(quiet)
+            .noneMatch(cause -> names(cause, dead));
+      }
+    }
+  }
+
   @Test
   void outageOfAnyService_isACause() throws Exception {
     NAMESPACES.forEach(name -> site.monitors.put(name, any(List.of(Site.Monitor.values()))));
@@ -152,7 +250,7 @@ class NothingFallsOutIT {
     try (SiteServer server = new SiteServer(site, folder)) {
       String written = server.init(start);
       ClusterStatus before = server.status(written, changed);
-      assertThat(before.causes()).as(before.summary()).isEmpty();
+      assertThat(before.rootCauses()).as(before.summary()).isEmpty();
       assertThat(MISTAKES.stream().map(mistake -> mistake.apply(written))).doesNotHaveDuplicates();
       int next = random.nextInt(MISTAKES.size());
       for (Workload service : services) {
@@ -163,12 +261,11 @@ class NothingFallsOutIT {
                   .apply(written)
                   .replace("NAME", service.name)
                   .replace("SPACE", service.namespace);
-          assertThat(server.status(file, outages.get(service)).causes())
+          assertThat(server.status(file, outages.get(service)).rootCauses())
               .as(
                   "with the seed %d, the causes of the outage of %s for%n%s",
                   SEED, service.name, file)
-              .map(Cause::id)
-              .anyMatch(id -> id.startsWith(service.name));
+              .anyMatch(cause -> names(cause, service.name));
         }
       }
     }

@@ -1,14 +1,10 @@
-package dev.panopticon.rules.internal.draft.survey;
+package dev.panopticon.rules.internal.counter;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.MatcherInserter;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Sample;
-import dev.panopticon.rules.internal.draft.pack.Ids;
-import dev.panopticon.rules.internal.draft.pack.Shapes;
-import dev.panopticon.rules.internal.draft.site.Metric;
-import dev.panopticon.rules.internal.draft.site.ServiceCounter;
-import dev.panopticon.rules.internal.draft.site.ServiceCounter.Fit;
+import dev.panopticon.rules.internal.counter.ServiceCounter.Fit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -25,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Compares the metrics of one job with the {@link Shapes} of request counters. */
-final class CounterFinder {
+public final class CounterFinder {
   private static final Pattern GROUP = Pattern.compile("\\$(\\d)");
   private static final String SUM = "_sum";
 
@@ -33,9 +29,12 @@ final class CounterFinder {
   private final Pattern ownName;
   private final List<Metric> metrics;
 
-  CounterFinder(Shapes shapes, String job, List<Metric> metrics) {
+  /** Takes the metrics of a job, without the labels of its targets. */
+  public CounterFinder(Shapes shapes, String job, List<Metric> metrics) {
     this.shapes = shapes;
-    this.ownName = Pattern.compile("^(?:(?:%s)_)+".formatted(String.join("|", Ids.words(job))));
+    this.ownName =
+        Pattern.compile(
+            "^(?:(?:%s)_)+".formatted(job.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "|")));
     this.metrics = metrics.stream().filter(this::isRelated).toList();
   }
 
@@ -49,7 +48,7 @@ final class CounterFinder {
   }
 
   /** Returns the counters that fit, the best one first. */
-  List<ServiceCounter> find() {
+  public List<ServiceCounter> find() {
     Map<String, ServiceCounter> found = new HashMap<>();
     Map<String, Integer> ranks = new HashMap<>();
     int rank = 0;
@@ -155,16 +154,20 @@ final class CounterFinder {
     }
     // Nobody waits for a task, so there is no time that it should take.
     String durations = kind == Fit.REQUESTS ? durations(metric) : "";
-    String protocol = shape.has("protocol") ? shape.text("protocol") : ServiceCounter.HTTP;
+    Protocol protocol =
+        shape.has("protocol")
+            ? Protocol.valueOf(shape.text("protocol").toUpperCase(Locale.ROOT))
+            : Protocol.HTTP;
     return new ServiceCounter(
         metric,
         fit,
         selector,
         requests,
         failed,
+        !shape.has("sibling"),
         route(metric),
         durations,
-        section == Fit.WORK ? "" : protocol);
+        section == Fit.WORK ? Optional.empty() : Optional.of(protocol));
   }
 
   /** A label with paths names the route, whatever it is called. */

@@ -1,5 +1,6 @@
-package dev.panopticon.rules.internal.draft.pack;
+package dev.panopticon.rules.internal.counter;
 
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -50,6 +51,12 @@ public final class Shapes {
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
+  }
+
+  /** Returns the matchers for the series among which counters are looked for. */
+  public String searched() {
+    return "__name__=~%s,__name__!~%s,le=\"\",quantile=\"\""
+        .formatted(Names.quoted("(?i)" + text("searched")), Names.quoted(text("skipped")));
   }
 
   /** Returns whether a key is set. */

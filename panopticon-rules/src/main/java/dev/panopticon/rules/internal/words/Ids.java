@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.draft.pack;
+package dev.panopticon.rules.internal.words;
 
 import java.util.Collection;
 import java.util.List;

@@ -1,13 +1,14 @@
-package dev.panopticon.rules.internal.inventory;
+package dev.panopticon.rules.internal.counter;
 
 import dev.panopticon.core.sample.Query;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A protocol that a workload can be seen to serve, even if no template names its counter. Only the
- * counters of common libraries show that, because some servers refuse a pattern of names.
+ * The protocol of a counter with status codes. Its well-known counters are cheap to ask for on a
+ * whole site. They only show that a protocol is not rated, and never choose a counter.
  */
 public enum Protocol {
   HTTP(
@@ -34,12 +35,12 @@ public enum Protocol {
   private final Pattern failures;
 
   @SuppressWarnings("ImmutableEnumChecker") // its list is immutable
-  private final Sign sign;
+  private final List<String> served;
 
   Protocol(String title, String failures, String... counters) {
     this.title = title;
     this.failures = Pattern.compile(failures, Pattern.CASE_INSENSITIVE);
-    this.sign = new Sign(Stream.of(counters).map(one -> one + " > 0").toList());
+    this.served = Stream.of(counters).map(one -> one + " > 0").toList();
   }
 
   private static String http(String counter, String... routes) {
@@ -59,8 +60,8 @@ public enum Protocol {
   }
 
   /** Returns the series that have counted a request other than a probe. */
-  Sign sign() {
-    return sign;
+  public List<String> served() {
+    return served;
   }
 
   /**

@@ -1,6 +1,7 @@
-package dev.panopticon.rules.internal.draft.site;
+package dev.panopticon.rules.internal.counter;
 
 import dev.panopticon.core.sample.Sample;
+import java.util.Optional;
 
 /**
  * A counter that may have the requests of a service, with the parameters that describe it.
@@ -8,10 +9,10 @@ import dev.panopticon.core.sample.Sample;
  * @param selector selects those of its series that count requests of users
  * @param requests the PromQL for all requests, which may add a counter of failures
  * @param failed matchers, or a counter
+ * @param isFailedByLabel whether {@code failed} has matchers
  * @param route the label of the route; empty if there is none
  * @param durations a histogram; empty if there is none
- * @param protocol {@code http} or {@code grpc}; empty if it has no status codes, and only its name
- *     fits
+ * @param protocol empty if it has no status codes, and only its name fits
  */
 public record ServiceCounter(
     Metric metric,
@@ -19,10 +20,10 @@ public record ServiceCounter(
     String selector,
     String requests,
     String failed,
+    boolean isFailedByLabel,
     String route,
     String durations,
-    String protocol) {
-  public static final String HTTP = "http";
+    Optional<Protocol> protocol) {
 
   /** How likely it is that a counter shows what users get, the most likely first. */
   public enum Fit {

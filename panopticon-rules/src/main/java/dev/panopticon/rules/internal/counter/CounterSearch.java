@@ -1,0 +1,127 @@
+package dev.panopticon.rules.internal.counter;
+
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.rules.internal.counter.ServiceCounter.Fit;
+import dev.panopticon.rules.internal.probe.NoData;
+import dev.panopticon.rules.internal.promql.Answers;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Looks for the counters of running services whose rules read none. A missing answer changes
+ * nothing. Not thread-safe.
+ */
+public final class CounterSearch {
+  private static final Duration INTERVAL = Duration.ofMinutes(5);
+
+  /** Each search reads most series of a service, so further services wait for their turn. */
+  private static final int MAX_SEARCHES = 25;
+
+  /**
+   * A service whose requests may be unrated.
+   *
+   * @param matchers select its series
+   * @param named the counters of each check on its failures. It is rated if one check has all its
+   *     series
+   */
+  public record Service(String name, String matchers, List<List<String>> named) {}
+
+  private final Map<Service, ServiceCounter> found = new HashMap<>();
+  private final Map<Service, Instant> searched = new HashMap<>();
+  private Instant last = Instant.MIN;
+
+  /** Returns the best counter of a service, if it has one and its rules read none. */
+  public Optional<ServiceCounter> counter(Service service) {
+    return Optional.ofNullable(found.get(service));
+  }
+
+  /**
+   * Searches again, unless the last search is recent.
+   *
+   * @param targets the labels of all targets
+   */
+  public void refresh(
+      List<Service> services, Set<Labels> targets, SampleSource source, Instant now) {
+    if (last.isAfter(now.minus(INTERVAL)) && last.isBefore(now.plus(INTERVAL))) {
+      return;
+    }
+    last = now;
+    searched.keySet().retainAll(Set.copyOf(services));
+    found.keySet().retainAll(searched.keySet());
+    List<Service> due =
+        unrated(services, source).stream()
+            .sorted(Comparator.comparing(one -> searched.getOrDefault(one, Instant.MIN)))
+            .limit(MAX_SEARCHES)
+            .toList();
+    due.forEach(one -> searched.put(one, now));
+    if (!due.isEmpty()) {
+      Shapes.read().ifPresent(shapes -> search(due, shapes, targets, source));
+    }
+  }
+
+  /** Returns the services that lack their named counters, and forgets those that have them. */
+  private List<Service> unrated(List<Service> services, SampleSource source) {
+    Map<String, Answer> answers =
+        NoData.fetch(
+            source,
+            services.stream().flatMap(one -> one.named().stream()).flatMap(List::stream),
+            "group(%s)"::formatted);
+    Set<String> present = new HashSet<>();
+    Set<String> absent = new HashSet<>();
+    answers.forEach(
+        (counter, answer) -> {
+          if (!Answers.samples(answer).isEmpty()) {
+            present.add(counter);
+          } else if (answer instanceof Answer.Samples none && !none.isPartial()) {
+            absent.add(counter);
+          }
+        });
+    found.keySet().removeIf(one -> one.named().stream().anyMatch(present::containsAll));
+    return services.stream()
+        .filter(one -> one.named().stream().noneMatch(check -> Collections.disjoint(absent, check)))
+        .toList();
+  }
+
+  private void search(
+      List<Service> services, Shapes shapes, Set<Labels> targets, SampleSource source) {
+    String searchedSeries = shapes.searched();
+    NoData.fetch(
+            source,
+            services.stream(),
+            one ->
+                "topk by (__name__) (%d, {%s,%s})"
+                    .formatted(Metric.MAX_SERIES, searchedSeries, one.matchers()))
+        .forEach(
+            (service, answer) ->
+                new CounterFinder(shapes, service.name(), metrics(Answers.samples(answer), targets))
+                    .find().stream()
+                        .filter(one -> one.fit() == Fit.REQUESTS || one.fit() == Fit.WORK)
+                        .findFirst()
+                        .ifPresent(best -> found.put(service, best)));
+  }
+
+  private static List<Metric> metrics(List<Sample> series, Set<Labels> targets) {
+    Set<String> jobs =
+        series.stream().map(one -> one.labels().value("job")).collect(Collectors.toSet());
+    Set<String> targetLabels =
+        targets.stream()
+            .filter(one -> jobs.contains(one.value("job")))
+            .flatMap(one -> one.asMap().keySet().stream())
+            .filter(label -> !label.equals(Labels.NAME))
+            .collect(Collectors.toSet());
+    List<Metric> all = Metric.of(series, targetLabels);
+    return all.stream().filter(one -> one.isNamedLikeCounter(all)).toList();
+  }
+}

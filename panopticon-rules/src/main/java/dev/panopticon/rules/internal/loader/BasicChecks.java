@@ -1,0 +1,126 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.check.About;
+import dev.panopticon.core.check.Bands;
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Condition;
+import dev.panopticon.core.check.HoldTimes;
+import dev.panopticon.core.check.Question;
+import dev.panopticon.core.check.RequestCheck;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.rating.Combination;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.rules.internal.counter.ServiceCounter;
+import dev.panopticon.rules.internal.words.Ids;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+
+/**
+ * The checks for something that the rules leave out. Nobody has said how much it matters, so they
+ * only warn, and only of an outage.
+ *
+ * @param name a job, a part of one, or a component
+ * @param matchers select its series
+ * @param ratesScrapes whether it has scraped targets that no other check reads
+ * @param requests its counter, if no other check reads one
+ */
+record BasicChecks(
+    String name, String matchers, boolean ratesScrapes, Optional<Requests> requests) {
+  /** As in {@code service.yaml}, a new target has this long to start. */
+  private static final Duration START = Duration.ofMinutes(5);
+
+  /** The scrape interval is not known, and this suits one of up to a minute. */
+  private static final Duration WINDOW = Duration.ofMinutes(3);
+
+  /** Some work fails because of its input, so only a higher share is an outage. */
+  private static final double MAX_FAILED = 0.8;
+
+  private static final String RUNBOOK =
+      "First: read its log. Then run `panopticon init --update`, or add its job to `ignored-jobs`.";
+
+  /** The PromQL for all requests, and the matchers or the counter of the failed ones. */
+  record Requests(String metric, String all, String failed, boolean isFailedByLabel) {
+    static Requests of(ServiceCounter counter) {
+      return new Requests(
+          counter.metric().name(), counter.requests(), counter.failed(), counter.isFailedByLabel());
+    }
+  }
+
+  /** Returns the components, and a further one with these checks if there are any. */
+  static List<Component> addTo(List<Component> components, List<BasicChecks> all) {
+    if (all.isEmpty()) {
+      return components;
+    }
+    List<Check> checks = new ArrayList<>();
+    Set<String> ids = new HashSet<>();
+    for (BasicChecks one : all) {
+      String id = Ids.free(Ids.of("job-" + one.name), ids);
+      ids.add(id);
+      if (one.ratesScrapes) {
+        checks.add(one.ofScrapes(id + "-up"));
+      }
+      one.requests.ifPresent(counter -> checks.add(one.ofRequests(id + "-requests", counter)));
+    }
+    return UnratedJobs.withComponent(components, checks);
+  }
+
+  private Check ofScrapes(String id) {
+    Question anyTarget =
+        new Question(
+            Question.of(Query.of("up{%s}".formatted(matchers))).inputs(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(Question.Fold.MAX),
+            OptionalDouble.empty());
+    return Check.builder(
+            id,
+            anyTarget,
+            UnratedJobs.VOTERS,
+            Bands.healthy(Condition.equalTo(1)).withOtherwise(Rating.WARNING))
+        .about(about("Scrapes"))
+        .fault("include %s, which does not answer scrapes".formatted(Text.visible(name)))
+        .combine(Combination.worst())
+        .holdTimes(holding(START))
+        .build();
+  }
+
+  private Check ofRequests(String id, Requests counter) {
+    RequestCheck check =
+        RequestCheck.builder(id, UnratedJobs.VOTERS)
+            .counter(MatcherInserter.insert(matchers, counter.all()));
+    if (counter.isFailedByLabel()) {
+      check.failedIf(counter.failed());
+    } else {
+      check.failedCounter(MatcherInserter.insert(matchers, counter.failed()));
+    }
+    return check
+        .window(WINDOW)
+        .symptom(false)
+        .otherwise(Rating.WARNING)
+        .failures(MAX_FAILED)
+        .about(about("Failed requests"))
+        .fault(
+            "include %s, which fails the requests in %s"
+                .formatted(Text.visible(name), counter.metric()))
+        .combine(Combination.worst())
+        .holdTimes(holding(Duration.ofMinutes(1)))
+        .build();
+  }
+
+  private About about(String subject) {
+    return new About(subject + " of " + Text.visible(name), "", RUNBOOK, Map.of());
+  }
+
+  private static HoldTimes holding(Duration time) {
+    return new HoldTimes(time, Duration.ZERO, time, Duration.ZERO);
+  }
+}
