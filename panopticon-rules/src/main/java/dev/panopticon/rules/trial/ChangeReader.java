@@ -71,6 +71,11 @@ final class ChangeReader {
 
     /** Returns the queries with this text, with or without the matchers of {@code where}. */
     List<Query> named(String text) {
+      List<Query> exact = withText(text);
+      return exact.isEmpty() ? withText(ReleasedCheck.rewritten(text)) : exact;
+    }
+
+    private List<Query> withText(String text) {
       return cluster.queries().stream()
           .filter(query -> name(query).equals(text) || query.text().equals(text))
           .toList();

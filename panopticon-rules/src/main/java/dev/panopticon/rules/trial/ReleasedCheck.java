@@ -47,6 +47,15 @@ record ReleasedCheck(boolean isOriginal, List<String> queries, List<String> orig
     return queries.stream().anyMatch(query -> matches(query, parameters, wanted));
   }
 
+  /**
+   * Returns today's form of a released query whose results have kept their meaning, so that a
+   * test's answer still holds.
+   */
+  static String rewritten(String query) {
+    return query.replace(
+        "resets((-process_start_time_seconds{", "resets((time() / 3 - process_start_time_seconds{");
+  }
+
   static String oneLine(String query) {
     return query.strip().replaceAll("\\s+", " ");
   }
