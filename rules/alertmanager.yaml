@@ -19,7 +19,12 @@ roles:
   host: { description: the machines of the instances, optional: true }
 depends-on:
   host: warn
-init: { kind: platform }
+init:
+  kind: platform
+  membership: >-          # one that tries to reach peers is no single server
+    max_over_time(alertmanager_cluster_members[1d]) > 1
+    or on (job, instance) 0 * (max_over_time(alertmanager_cluster_failed_peers[1d]) > 0)
+    or on (job, instance) last_over_time(alertmanager_build_info[1d])
 needs:
   exporter: Alertmanager itself
   versions: 0.16 to 0.34

@@ -50,7 +50,7 @@ checks:
     suppress: { PAN-090: it only matters whether each has any series }
     silent: unknown
     absent: -1
-    value: answers
+    value: min(answers, source_workers + 1)    # 0 without a source controller
     healthy: >-           # without resources of a kind, its controller may be absent too
       answers == 1 && source_workers >= 0
       && kustomize_workers >= min(0, kustomizations) && helm_workers >= min(0, releases)

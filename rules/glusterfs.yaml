@@ -77,7 +77,9 @@ checks:
 for: 1m                   # ours: a brick restarts within that, and files that are being written count as unhealed
 # Space, inodes and quotas are in glusterfs-space.yaml: quotas need exporter 0.2.7 and a flag, and missing
 # metrics would make this component unknown.
-init: { kind: platform }
+init:
+  kind: platform
+  membership: 1 + max_over_time(gluster_peers_connected[1d])
 needs:
   exporter: samples/gluster-exporter, or gluster_exporter (ofesseler)
   versions: gluster_exporter 0.2.6 or newer

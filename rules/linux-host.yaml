@@ -346,6 +346,7 @@ checks:
     join-on: [instance]
     fold: sum
     absent: 0
+    value: active
     healthy: active >= required
     combine: worst
     for: 15m              # as in the exporter's mixin, critical

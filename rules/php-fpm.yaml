@@ -60,14 +60,13 @@ checks:
       workers: phpfpm_total_processes{job="${phpfpm_job}"}
       idle: phpfpm_idle_processes{job="${phpfpm_job}"}
       peak: phpfpm_max_active_processes{job="${phpfpm_job}"}
-      limited: phpfpm_max_children_reached{job="${phpfpm_job}"}    # always 0 with pm = static
     join-on: [instance, scrape_uri]
     absent: -1
     value: waiting
     valid: workers >= 0 && idle >= 0
-    # A single worker may be busy with the status page. With pm = ondemand, none is idle, but more can be started: the pool
-    # has been larger, or has never reached its limit and is below the usual pm.max_children of 5.
-    healthy: waiting == 0 && (idle > 0 || workers <= 1 || workers < peak || limited == 0 && workers < 5)
+    # A single worker may be busy with the status page. With pm = ondemand, none is idle, but a pool that has been larger
+    # can start more. The exporter reports neither pm nor pm.max_children, so a pool at its peak counts as full.
+    healthy: waiting == 0 && (idle > 0 || workers <= 1 || workers < peak)
     warning: waiting <= workers    # ours: beyond that, a request waits longer than it runs
     combine: *one
     for: 2m               # ours: a short peak is normal

@@ -44,7 +44,9 @@ checks:
     expect: established <= nodes - 1
     combine: worst
 for: 1m                   # ours: a router restarts and reconnects within that
-init: { kind: platform }
+init:
+  kind: platform
+  membership: 1 + max_over_time(weave_connections{state="established"}[1d]) > 1
 needs:
   exporter: the Weave Net router
   versions: 1.8.0 or newer

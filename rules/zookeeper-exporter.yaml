@@ -40,8 +40,9 @@ depends-on:
 init:
   kind: platform
   id: zookeeper
-  membership: >-
+  membership: >-          # a standalone server reports no quorum
     1 + max_over_time(zk_synced_followers[1d])
+    or 1 + 0 * last_over_time(zk_uptime[1d]) unless last_over_time(zk_quorum_size[1d])
     or 0 * last_over_time(zk_up[1d])
 needs:
   exporter: zookeeper-exporter (dabealu), with mntr in 4lw.commands.whitelist

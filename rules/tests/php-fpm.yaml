@@ -96,33 +96,17 @@ tests:
     parameters: *p
     set: { phpfpm_idle_processes: 1 }
     expect: { cluster: healthy }
-  everyday event, a pool starts its workers on demand:
-    parameters: *p
-    set: { 'phpfpm_total_processes{instance="w1:9253"}': 4, 'phpfpm_idle_processes{instance="w1:9253"}': 0 }
-    add:
-      'phpfpm_max_active_processes{job="php-fpm",instance="w1:9253",pool="www",scrape_uri="tcp://127.0.0.1:9000/status"}': 4
-      'phpfpm_max_children_reached{job="php-fpm",instance="w1:9253",pool="www",scrape_uri="tcp://127.0.0.1:9000/status"}': 0
-    expect: { php-fpm/queue: healthy }
-  a pool on demand has been larger:
+  everyday event, a pool on demand has been larger:
     parameters: *p
     set: { 'phpfpm_total_processes{instance="w1:9253"}': 8, 'phpfpm_idle_processes{instance="w1:9253"}': 0 }
     add:
       'phpfpm_max_active_processes{job="php-fpm",instance="w1:9253",pool="www",scrape_uri="tcp://127.0.0.1:9000/status"}': 9
-      'phpfpm_max_children_reached{job="php-fpm",instance="w1:9253",pool="www",scrape_uri="tcp://127.0.0.1:9000/status"}': 3
     expect: { php-fpm/queue: healthy }
-  a pool on demand is at its limit:
+  a small pool is at its peak:
     parameters: *p
     set: { 'phpfpm_total_processes{instance="w1:9253"}': 4, 'phpfpm_idle_processes{instance="w1:9253"}': 0 }
     add:
       'phpfpm_max_active_processes{job="php-fpm",instance="w1:9253",pool="www",scrape_uri="tcp://127.0.0.1:9000/status"}': 4
-      'phpfpm_max_children_reached{job="php-fpm",instance="w1:9253",pool="www",scrape_uri="tcp://127.0.0.1:9000/status"}': 1
-    expect: { php-fpm/queue: warning }
-  a static pool is full:
-    parameters: *p
-    set: { 'phpfpm_total_processes{instance="w1:9253"}': 5, 'phpfpm_idle_processes{instance="w1:9253"}': 0 }
-    add:
-      'phpfpm_max_active_processes{job="php-fpm",instance="w1:9253",pool="www",scrape_uri="tcp://127.0.0.1:9000/status"}': 5
-      'phpfpm_max_children_reached{job="php-fpm",instance="w1:9253",pool="www",scrape_uri="tcp://127.0.0.1:9000/status"}': 0
     expect: { php-fpm/queue: warning }
   a pool does not report its idle workers:
     parameters: *p

@@ -18,6 +18,7 @@ import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
+import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.RemoteWrite;
@@ -40,6 +41,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -76,6 +78,7 @@ class InitPacksIT {
           "host.yaml",
           "mongodb-oplog.yaml",
           "kubernetes-deployments.yaml",
+          "kubernetes-pod-reasons.yaml",
           "kubernetes-pods.yaml",
           "kubernetes-ready-pods.yaml",
           "kubernetes-stateful-sets.yaml",
@@ -101,7 +104,7 @@ class InitPacksIT {
   /** The metrics by which jobs, packs and members are found. */
   private static final Set<String> FINDING_METRICS =
       Stream.concat(
-              Stream.of("up", "kube_deployment_spec_replicas"),
+              Stream.of("up", "kube_deployment_spec_replicas", "kube_statefulset_replicas"),
               Catalogue.read().packs().stream()
                   .flatMap(
                       pack ->
@@ -111,22 +114,6 @@ class InitPacksIT {
           .flatMap(selectors -> Stream.of(selectors.split(" or ", -1)))
           .map(selector -> selector.replaceFirst("\\{.*", ""))
           .collect(Collectors.toSet());
-
-  /**
-   * These series also vanish with a leader, a connection, a controller, a pod, a disk or the
-   * settings of a replica. Their lack stays a fault, because a real one looks the same.
-   */
-  private static final Set<String> MISSED =
-      Set.of(
-          "leader_uptime",
-          "zk_synced_followers",
-          "kafka_topic_partition_leader",
-          "pg_stat_replication_pg_wal_lsn_diff",
-          "erlang_vm_dist_node_state",
-          "controller_runtime_active_workers",
-          "kube_deployment_status_replicas_available",
-          "node_md_disks",
-          "mysql_global_variables_read_only");
 
   @TempDir private Path folder;
   private ServerProcess prometheus;
@@ -152,12 +139,18 @@ class InitPacksIT {
     }
   }
 
+  /** With {@code -Dpacks=REGEX}, the tables run for exactly those packs. */
+  private static boolean isIncluded(String file, int oneIn) {
+    String packs = System.getProperty("packs");
+    return packs == null ? TestSize.includes(file, oneIn) : file.matches(packs);
+  }
+
   static Stream<String> basePacks() {
     return Catalogue.read().packs().stream()
         .filter(pack -> !pack.about().component().isEmpty() && !pack.suitsAnyJob())
         .map(pack -> pack.about().file())
         .filter(file -> !file.endsWith("-trends.yaml") && !NOT_FOUND.contains(file))
-        .filter(file -> TestSize.includes(file, 10));
+        .filter(file -> isIncluded(file, 10));
   }
 
   @ParameterizedTest
@@ -195,7 +188,7 @@ class InitPacksIT {
     return Catalogue.read().packs().stream()
         .filter(pack -> !pack.hints().membership().isEmpty())
         .map(pack -> pack.about().file())
-        .filter(file -> TestSize.includes(file, 8));
+        .filter(file -> isIncluded(file, 8));
   }
 
   @ParameterizedTest
@@ -221,6 +214,40 @@ class InitPacksIT {
 
     assertThat(status.rating()).as(status + file()).isEqualTo(Rating.HEALTHY);
     assertThat(file().split(Pattern.quote("classpath:" + pack), -1)).as(file()).hasSize(3);
+    assertThatDeathsStayInTheirCluster(status);
+  }
+
+  /** Lets each instance of one cluster die in turn, its master among them. */
+  private static void assertThatDeathsStayInTheirCluster(ClusterStatus sound) {
+    Snapshot before = sound.scenario().snapshot();
+    Set<String> instances =
+        Answers.samples(before)
+            .map(one -> one.labels().value("instance"))
+            .filter(one -> one.startsWith("orders-"))
+            .collect(Collectors.toSet());
+    for (String dead : instances) {
+      assertThat(causes(sound, Set.of(dead))).as(dead).allMatch(id -> id.contains("orders"));
+    }
+    assertThat(causes(sound, instances)).isNotEmpty().allMatch(id -> id.contains("orders"));
+  }
+
+  private static List<String> causes(ClusterStatus sound, Set<String> dead) {
+    Snapshot before = sound.scenario().snapshot();
+    Map<Query, Answer> answers = new HashMap<>(before.answers());
+    answers.replaceAll(
+        (query, answer) ->
+            Answers.edited(answer, all -> all.flatMap(one -> afterDeathOf(dead, one))));
+    return sound.cluster().evaluate(new Snapshot(before.at(), answers)).rootCauses().stream()
+        .map(RootCause::id)
+        .toList();
+  }
+
+  private static Stream<Sample> afterDeathOf(Set<String> instances, Sample sample) {
+    if (!instances.contains(sample.labels().value("instance"))) {
+      return Stream.of(sample);
+    }
+    return Stream.of(Sample.of(sample.labels(), 0))
+        .filter(one -> one.labels().metric().equals("up"));
   }
 
   /** Adds the series that only name a cluster, which no check reads. */
@@ -266,8 +293,7 @@ class InitPacksIT {
           }
         }
       }
-      metrics.retainAll(MISSED);
-      assertThat(faults.keySet()).as(faults.toString()).isEqualTo(metrics);
+      assertThat(faults).isEmpty();
     }
   }
 
@@ -423,10 +449,19 @@ class InitPacksIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"dead-dns", "failing", "split-brain", "fell-silent", "dead-master"})
+  @CsvSource({"dead-dns", "failing", "split-brain", "fell-silent", "dead-master", "full-memory"})
   void init_fault_isCriticalAndNotOfferedToBeDisabled(String scene)
       throws IOException, InterruptedException {
     assertThat(init(scene)).contains("shop: CRITICAL").doesNotContain("If this is intended");
+  }
+
+  @Test
+  void init_twoSingleServersInEachJob_getAComponentEach() throws IOException, InterruptedException {
+    String output = init("more-singles");
+
+    assertThat(output).contains("shop: HEALTHY");
+    assertThat(IntStream.rangeClosed(9001, 9016))
+        .allSatisfy(port -> assertThat(output).contains("where: { instance: \"b:" + port));
   }
 
   @Test

@@ -90,7 +90,7 @@ record FollowedParts(Site site, Owners owners) {
             renamed,
             site.catalogue().named(Following.PACK).orElseThrow(),
             "rated for each workload")
-        .withFollowing(new Following(workloads, Map.of()));
+        .withFollowing(new Following(workloads, Map.of(), Map.of()));
   }
 
   private Optional<WorkloadName> workload(Part part) {

@@ -1,11 +1,13 @@
 package dev.panopticon.rules.internal.draft.measure;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.part.Draft;
+import dev.panopticon.rules.internal.draft.part.Following;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Templates;
 import dev.panopticon.rules.internal.draft.part.Value;
@@ -18,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Adjusts a draft to what the queries of its own checks return. */
@@ -45,9 +48,11 @@ public final class Fitting {
             .flatMap(one -> draft.componentOf(one, loaded).stream())
             .map(Component::id)
             .collect(Collectors.toSet());
+    Map<String, Value> ofAllWorkloads = ofAllWorkloads(draft, loaded, unseen);
     unseen.keySet().retainAll(ofParts);
     List<String> disabled = new ArrayList<>();
     unseen.forEach((id, own) -> own.keySet().forEach(check -> disabled.add(id + "/" + check)));
+    ofAllWorkloads.keySet().forEach(check -> disabled.add(check + " of each workload"));
     List<String> blind = blindChecks(server, draft, loaded, snapshot);
     blind.removeAll(disabled);
     LatencyLimits limits = LatencyLimits.measure(server, draft, loaded);
@@ -66,6 +71,10 @@ public final class Fitting {
                       : without(limits.apply(one), reasons);
                 })
             .withRemarks(draft.remarks().withDisabled(disabled).withBlind(blind));
+    if (!ofAllWorkloads.isEmpty()) {
+      Following all = draft.following().orElseThrow();
+      fitted = fitted.withFollowing(new Following(all.workloads(), all.unfound(), ofAllWorkloads));
+    }
     for (String what : unfinished(limits, loaded, snapshot)) {
       fitted = fitted.omitting(what, ServerQueries.UNANSWERED);
     }
@@ -80,13 +89,43 @@ public final class Fitting {
     Part changed = part;
     for (String check : Part.checkIds(Templates.packs(part)).values()) {
       if (reasons.get(check) instanceof Value.Remarked why) {
-        changed =
-            changed.withCheck(
-                check,
-                Map.of("enabled", why.value().because(why.remark().replaceFirst("\\{.*", ""))));
+        changed = changed.withCheck(check, Map.of("enabled", forTemplate(why)));
       }
     }
     return changed;
+  }
+
+  private static Value forTemplate(Value.Remarked why) {
+    return why.value().because(why.remark().replaceFirst("\\{.*", ""));
+  }
+
+  /** Returns the checks on pods whose metric each workload lacks. */
+  private static Map<String, Value> ofAllWorkloads(
+      Draft draft, Cluster loaded, Map<String, Map<String, Value>> unseen) {
+    Map<String, Value> all = new TreeMap<>();
+    List<Component> members =
+        loaded.discovery().stream()
+            .flatMap(one -> one.members().values().stream())
+            .flatMap(List::stream)
+            .flatMap(id -> loaded.component(id).stream())
+            .toList();
+    List<String> checks =
+        draft.following().flatMap(any -> draft.site().catalogue().named(Following.PACK)).stream()
+            .flatMap(pack -> pack.checks().stream())
+            .toList();
+    for (String check : checks) {
+      List<Map<String, Value>> reasons =
+          members.stream()
+              .filter(one -> one.checks().stream().map(Check::id).anyMatch(check::equals))
+              .map(one -> unseen.getOrDefault(one.id(), Map.of()))
+              .toList();
+      if (!reasons.isEmpty()
+          && reasons.stream().allMatch(one -> one.containsKey(check))
+          && reasons.get(0).get(check) instanceof Value.Remarked why) {
+        all.put(check, forTemplate(why));
+      }
+    }
+    return all;
   }
 
   /** Returns the labels that select the series of the site, or of a part of a job. */

@@ -48,7 +48,7 @@ public final class FoundParts {
                 }
               });
     }
-    return draft.withFollowing(new Following(kept, unfound));
+    return draft.withFollowing(new Following(kept, unfound, following.disabled()));
   }
 
   private static Links missing(Part part, Component member, Draft draft) {

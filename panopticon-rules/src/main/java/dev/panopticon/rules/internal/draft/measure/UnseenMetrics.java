@@ -76,16 +76,17 @@ final class UnseenMetrics {
       String id = component.component().id();
       Map<String, Value> own = new LinkedHashMap<>();
       reasons.put(id, own);
-      boolean runs = answers(component) && component.troubled().stream().noneMatch(this::isOutage);
+      Map<String, String> lacking =
+          answers(component) ? lacking(component, cluster.hostLabel()) : Map.of();
       for (CheckStatus status : component.troubled()) {
         Check check = status.check();
-        Optional<String> unseen = runs ? unseenSelector(status) : Optional.empty();
+        String unseen = lacking.get(check.id());
         if (isOfLeftOutJob(check)) {
           own.put(check.id(), Value.of(false).because("its job never answered"));
         } else if (neverUp.contains(id) && check.isSymptom() && isSilent(status)) {
           own.put(check.id(), off(check, "it was never up; delete this line once it works"));
-        } else if (unseen.isPresent()) {
-          own.put(check.id(), off(check, "no series for a day: " + brief(unseen.get())));
+        } else if (unseen != null) {
+          own.put(check.id(), off(check, "no series for a day: " + brief(unseen)));
         }
       }
     }
@@ -102,18 +103,50 @@ final class UnseenMetrics {
 
   private static Value off(Check check, String why) {
     boolean isDecisive = check.bands().otherwise() == Rating.CRITICAL && check.atMost().isEmpty();
-    return (isDecisive ? Value.text("unmeasured") : Value.of(false)).because(why);
+    return (isDecisive || countsSeries(check) ? Value.text("unmeasured") : Value.of(false))
+        .because(why);
   }
 
-  /** Returns a selector without series that leaves a check without the number that it rates. */
-  private Optional<String> unseenSelector(CheckStatus status) {
-    Check check = status.check();
-    Question question = check.question();
-    if (!isSilent(status)) {
-      return ratesGaps(status)
-          ? selector(metrics.in(check), input -> RatedInputs.isInValue(input, check))
-          : Optional.empty();
+  /**
+   * Returns the selector that each check lacks, by its id. A component with a measured outage lacks
+   * none.
+   */
+  private Map<String, String> lacking(ComponentStatus component, String hostLabel) {
+    Map<String, String> lacking = new HashMap<>();
+    for (CheckStatus status : component.troubled()) {
+      (isSilent(status) ? ofSilent(status.check()) : ofValue(status, hostLabel))
+          .ifPresent(selector -> lacking.put(status.check().id(), selector));
     }
+    // The number that one check lacks may be a condition of others.
+    Set<String> needed = Set.copyOf(lacking.values());
+    for (Check check : checks(component.troubled(), UnseenMetrics::ratesGaps)) {
+      metrics.in(check).stream()
+          .map(NoData.Dead::selector)
+          .filter(needed::contains)
+          .findFirst()
+          .ifPresent(selector -> lacking.putIfAbsent(check.id(), selector));
+    }
+    List<CheckStatus> measured =
+        component.troubled().stream()
+            .filter(one -> !isSilent(one) && !lacking.containsKey(one.check().id()))
+            .toList();
+    if (!measured.isEmpty()) {
+      checks(component.troubled(), one -> !isSilent(one) && countsSeries(one.check()))
+          .forEach(check -> lacking.remove(check.id()));
+    }
+    return measured.stream().anyMatch(one -> one.rating() == Rating.CRITICAL) ? Map.of() : lacking;
+  }
+
+  /** Returns a selector without series whose stand-in makes the value of a check fail. */
+  private Optional<String> ofValue(CheckStatus status, String hostLabel) {
+    Check check = status.check();
+    return selector(metrics.in(check), input -> RatedInputs.isInValue(input, check))
+        .filter(any -> ratesGaps(status) && !MeasuredFaults.has(check, snapshot, hostLabel));
+  }
+
+  /** Returns a selector without series that leaves a check without usable samples. */
+  private Optional<String> ofSilent(Check check) {
+    Question question = check.question();
     // With `absent`, another query than the first is only missed if its stand-in cannot be rated.
     Input first = question.inputs().get(0);
     return selector(
@@ -141,16 +174,17 @@ final class UnseenMetrics {
     return check.evidence() == CheckStatus.Evidence.UNPROVED;
   }
 
-  /** A check that counts series, such as one for each connected replica, has measured zero. */
   private static boolean ratesGaps(CheckStatus check) {
-    Question question = check.check().question();
     return check.evidence() == CheckStatus.Evidence.PROVED
-        && question.absent().isPresent()
-        && !question.fold().equals(Optional.of(Question.Fold.COUNT));
+        && check.check().question().absent().isPresent();
   }
 
-  private boolean isOutage(CheckStatus check) {
-    return check.rating() == Rating.CRITICAL && !isSilent(check) && unseenSelector(check).isEmpty();
+  /**
+   * Series such as one for each connected replica also vanish with a fault. Any measured fault
+   * therefore keeps such a check on, and a status names one that is off.
+   */
+  private static boolean countsSeries(Check check) {
+    return check.question().fold().equals(Optional.of(Question.Fold.COUNT));
   }
 
   /** Returns whether each of its exporters and services answers somewhere, or else any check. */

@@ -19,8 +19,10 @@ import java.util.stream.Stream;
  *
  * @param workloads the workload of each such part, by the id of the part
  * @param unfound the links of such parts that discovery does not find by itself, by the same ids
+ * @param disabled the value of {@code enabled} for the checks on pods that no workload can answer
  */
-public record Following(Map<String, WorkloadName> workloads, Map<String, Links> unfound) {
+public record Following(
+    Map<String, WorkloadName> workloads, Map<String, Links> unfound, Map<String, Value> disabled) {
 
   /** The pack that turns other packs into a template. */
   public static final String PACK = "workload";

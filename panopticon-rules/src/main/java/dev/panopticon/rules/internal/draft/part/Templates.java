@@ -75,6 +75,11 @@ public record Templates(List<Part> templates, List<Part> entries) {
     entries.replaceAll(
         one -> one.withLinks(following.unfound().getOrDefault(one.id(), Links.NONE)));
     entries.removeIf(one -> one.settings().equals(Settings.NONE) && one.links().equals(Links.NONE));
+    following
+        .disabled()
+        .forEach(
+            (check, why) ->
+                templates.replaceAll(one -> one.withCheck(check, Map.of("enabled", why))));
     return new Templates(templates, entries);
   }
 

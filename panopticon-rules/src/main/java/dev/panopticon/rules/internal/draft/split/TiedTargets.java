@@ -42,7 +42,8 @@ record TiedTargets(List<Target> targets, int size, Standing standing) {
   }
 
   /** Divides the targets of one job. */
-  static List<TiedTargets> of(List<Target> all, Function<Target, List<Membership>> statements) {
+  static List<TiedTargets> of(List<Target> all, Function<Target, List<Membership>> reported) {
+    Function<Target, List<Membership>> statements = one -> qualified(reported.apply(one), one);
     Map<Target, Target> parents = new HashMap<>();
     Map<String, Target> byName = new HashMap<>();
     Map<String, Target> byWorkload = new HashMap<>();
@@ -79,6 +80,20 @@ record TiedTargets(List<Target> targets, int size, Standing standing) {
     return tied;
   }
 
+  /** Without a size to go by, a name such as rabbit@localhost ties the targets of one host. */
+  private static List<Membership> qualified(List<Membership> said, Target target) {
+    return size(said) > 0
+        ? said
+        : said.stream()
+            .map(
+                one ->
+                    one.name().isEmpty() || isName(one.name())
+                        ? one
+                        : new Membership(
+                            one.name() + " on " + host(target), one.peer(), one.size()))
+            .toList();
+  }
+
   private static Standing standing(int size, List<Membership> said) {
     if (size == 0) {
       return said.isEmpty() ? Standing.SILENT : Standing.FOLLOWING;
@@ -95,7 +110,7 @@ record TiedTargets(List<Target> targets, int size, Standing standing) {
 
   /** Unrelated servers call themselves localhost. */
   private static boolean isName(String name) {
-    return !Words.LOOPBACK.matcher(name).matches();
+    return !Words.LOOPBACK.matcher(name.replaceFirst(".*@", "")).matches();
   }
 
   private static void tie(Map<Target, Target> parents, Target one, Target other) {
