@@ -124,13 +124,13 @@ public final class ClusterDraft {
 
   /**
    * The checks of workloads only exist after a discovery. A part that it does not rate is written
-   * out instead.
+   * out instead. Only then is the file loaded again, to rate the checks of that part.
    */
   private ClusterDraft fittedToWorkloads(Cluster loaded) throws RefusalException {
     Cluster found = loaded.discover(server.source());
     Draft complete = FoundParts.complete(draft, found);
-    String text = DraftText.file(cluster, complete);
-    if (!text.equals(text())) {
+    if (draft.parts().stream().anyMatch(one -> draft.follows(one) && !complete.follows(one))) {
+      String text = DraftText.file(cluster, complete);
       found =
           new ClusterLoader(new Problems())
               .loadText("cluster.yaml", text, Map.of())

@@ -8,7 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a client, a probe or a proxy calls: a host with or without a port, or a gRPC service.
+ * The destination of a client, a probe or a proxy: a host with or without a port, or a gRPC
+ * service.
  *
  * @param text without the scheme and the path of a URL
  */
@@ -30,7 +31,9 @@ public record Address(String text) {
       Pattern.compile(
           "(?<name>[^.]+)\\.(internal|local|localdomain|localhost|lan|home\\.arpa|(service|node)(\\.[^.]+)?\\.consul)\\.?");
 
-  /** How Istio names a host to Envoy, and the scheme of a URL or of a gRPC target. */
+  /**
+   * The prefix of a host in Istio's names for Envoy, and the scheme of a URL or of a gRPC target.
+   */
   private static final Pattern AROUND =
       Pattern.compile("(?s)(?:outbound\\|[0-9]+\\|[^|]*\\|(.*))|[a-z]+:/+(?:[^/@]*@)?([^/?#]*).*");
 

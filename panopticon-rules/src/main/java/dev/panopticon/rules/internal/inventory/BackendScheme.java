@@ -53,7 +53,7 @@ enum BackendScheme {
       Path.SERVICE,
       "(?<path>[a-z0-9-]+(?<separator>[-_/])[a-z0-9-]+)\\k<separator>([0-9]{2,5}|https?)(@\\w+|/\\w+)?");
 
-  /** What follows the namespace. */
+  /** The part of a backend's name after the namespace. */
   private enum Path {
     SERVICE,
     /** A route is usually named after its Service. */

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.inventory;
 
-/** What can decide who owns something. Facts come before guesses. */
+/** A fact or guess that can decide an owner. Facts come before guesses. */
 public enum Basis {
   FILE("fact: the file says so"),
   OWNER("fact: Kubernetes names it as the owner of the pods"),

@@ -43,7 +43,7 @@ record Controllers(Map<WorkloadName, Workload> owners, Map<Workload, Integer> wa
               series.value(Conventions.NAMESPACE_LABEL),
               series.value("owner_kind").toLowerCase(Locale.ROOT),
               series.value("owner_name"));
-      if (WorkloadCensus.isValid(owner)) {
+      if (WorkloadList.isValid(owner)) {
         owners.put(owned(series), owner);
       }
     }

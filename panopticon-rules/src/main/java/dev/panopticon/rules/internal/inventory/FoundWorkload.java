@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What is known about a workload, together with its canary.
+ * A discovered workload, together with its canary.
  *
  * @param wanted the pods that each of its deployments, stateful sets and other controllers wants
  * @param created when the oldest of them was created, in seconds since 1970; infinite if that is
@@ -42,7 +42,7 @@ public record FoundWorkload(
     return wanted.getOrDefault(primary, 0) > 0 ? Set.of(name.name()) : Set.of();
   }
 
-  /** Whether a workload should run. */
+  /** The state of a workload, which says whether it should run. */
   public enum State {
     /** Kubernetes wants pods of it, or has not said otherwise. */
     WANTED,

@@ -30,7 +30,7 @@ public final class Linker<T> {
 
   private static final Pattern BETWEEN_WORDS = Pattern.compile("[^a-z0-9]+");
 
-  /** What names a Service. Only whole names match. */
+  /** The kinds of names that a Service has. Only whole names match. */
   private static final Set<Basis> OF_SERVICE =
       Set.of(Basis.OWN_ENDPOINTS, Basis.ENDPOINTS, Basis.NAME, Basis.SCRAPED_SERVICE);
 

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What one set of rules needs to know about workloads.
+ * The queries about workloads that one set of rules needs.
  *
  * @param where the labels that select the site
  * @param signs the series that decide between templates

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 
 /**
- * What the rounds so far have shown of one workload. Each map has the time at which its key was
+ * The observations of one workload in all rounds so far. Each map has the time at which its key was
  * last seen.
  */
 final class WorkloadMemory {
@@ -25,7 +25,7 @@ final class WorkloadMemory {
   /** Checks on traffic compare with yesterday. */
   static final Duration REMEMBERED = Duration.ofHours(26);
 
-  /** How long a removed workload stays, even if nothing is known to use it. */
+  /** The time for which a removed workload stays, even if nothing is known to use it. */
   static final Duration REMOVAL = Duration.ofHours(1);
 
   private static final Duration RETURN = Duration.ofMinutes(15);
@@ -138,7 +138,7 @@ final class WorkloadMemory {
     if (lastScraped.isBefore(limit)) {
       scrapes.clear();
     }
-    // What no longer answers has not become something else.
+    // A workload that no longer answers keeps its signs.
     for (Map<Sign, Instant> signs : scrapes.values()) {
       Instant latest = latest(signs);
       signs.values().removeIf(seen -> seen.plus(REMEMBERED).isBefore(latest));

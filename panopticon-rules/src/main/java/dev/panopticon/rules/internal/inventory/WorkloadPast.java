@@ -43,7 +43,7 @@ record WorkloadPast(
     addWanted(earlier, now.minus(WorkloadMemory.REMOVAL));
     addWanted(recent, now);
     replies.samples(atZero).stream()
-        .flatMap(sample -> WorkloadCensus.described(sample).stream())
+        .flatMap(sample -> WorkloadList.described(sample).stream())
         .forEach(
             one ->
                 Optional.ofNullable(known.get(WorkloadName.of(one)))
@@ -136,7 +136,7 @@ record WorkloadPast(
 
   private void addWanted(Query query, Instant at) {
     replies.samples(query).stream()
-        .flatMap(sample -> WorkloadCensus.described(sample).stream())
+        .flatMap(sample -> WorkloadList.described(sample).stream())
         .forEach(
             one ->
                 known

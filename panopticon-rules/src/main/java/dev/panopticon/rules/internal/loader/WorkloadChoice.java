@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How one workload is rated.
+ * The template and the targets by which one workload is rated.
  *
  * @param template the id of its template
  * @param isBasic whether no template fits, so that this one only lends its checks on scrapes and

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a census means for the components of a cluster. Equal findings give equal components.
+ * The members and links that follow from a census. Equal findings give equal components.
  *
  * @param retired the written components whose workloads are gone
  * @param absent the workloads that Kubernetes no longer wants, or that have just returned

@@ -50,7 +50,7 @@ import java.util.stream.Stream;
  */
 record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement placement) {
 
-  /** What a template says of the workloads for which it is meant, and of no others. */
+  /** The keys of a template that only apply to the workloads which it fits. */
   private static final List<String> OWN_KEYS =
       List.of(
           "at-most",

@@ -53,7 +53,10 @@ record WorkloadTemplate(
   private static final Pattern JOB_MATCHER =
       Pattern.compile("\\bjob=~?\"" + WorkloadStandIns.JOB + "\"");
 
-  /** What a check of a template reads. A workload gets only the checks for what it has. */
+  /**
+   * The kind of series that a check of a template reads. A workload gets only the checks for what
+   * it has.
+   */
   enum Subject {
     REMOVAL,
     DEPLOYMENT,

@@ -9,6 +9,7 @@ import dev.panopticon.rules.internal.draft.site.KnownWorkloads;
 import dev.panopticon.rules.internal.draft.site.Members;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
 import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Owners;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,14 +47,16 @@ final class WorkloadSurvey {
     for (Sample sample : answers.getOrDefault(WORKLOADS, List.of())) {
       Workload.describedBy(sample.labels()).ifPresent(one -> descriptions.put(one, one.name()));
     }
+    Owners owners = new Owners(descriptions.keySet());
     for (Sample sample : answers.getOrDefault(IMAGES, List.of())) {
       String image =
           sample.labels().value("image").replaceFirst(".*/", "").replaceFirst("[:@].*", "");
-      Workload.ofPod(sample.labels())
+      owners
+          .of(sample.labels())
           .ifPresent(one -> descriptions.computeIfPresent(one, (same, text) -> text + "-" + image));
     }
     Set<Workload> scraped = new HashSet<>();
-    inventory.targets().forEach(one -> Workload.ofPod(one.labels()).ifPresent(scraped::add));
+    inventory.targets().forEach(one -> owners.of(one.labels()).ifPresent(scraped::add));
     boolean hasNodes = !server.inAllNamespaces().ask(NODES).isEmpty();
     return new KnownWorkloads(hasNodes, descriptions, scraped, servers);
   }

@@ -1,0 +1,108 @@
+package dev.panopticon.rules.internal.inventory;
+
+import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.rules.internal.counter.Protocol;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads the metrics, calls, Services and ages of workloads. That costs more than their list, so it
+ * is done in the minutes after a change, and otherwise every five minutes.
+ */
+final class WorkloadDetails {
+  static final Duration INTERVAL = Duration.ofMinutes(5);
+
+  /**
+   * With more workloads, it also finds out which of a template's counters each has. Queries for all
+   * of them would take most of the memory.
+   */
+  private static final int LARGE = 500;
+
+  /** A new pod has no counter until its first request. */
+  private static final Duration AFTER_CHANGE = Duration.ofMinutes(3);
+
+  private final Map<WorkloadName, WorkloadMemory> known;
+
+  /** The workloads, answering scrapes and signs of the last round; empty before the first. */
+  private Optional<Set<Object>> lastSeen = Optional.empty();
+
+  private Instant lastChange = Instant.MIN;
+  private Instant lastDetails = Instant.MIN;
+  private boolean wasLarge;
+  private boolean canCompute = true;
+
+  WorkloadDetails(Map<WorkloadName, WorkloadMemory> known) {
+    this.known = known;
+  }
+
+  boolean areDue(Instant now) {
+    return lastChange.isAfter(now.minus(AFTER_CHANGE)) || !lastDetails.isAfter(now.minus(INTERVAL));
+  }
+
+  /** Returns false if the source has turned out to read only plain selectors. */
+  boolean canCompute() {
+    return canCompute;
+  }
+
+  /** Makes the details due if a workload, an answering scrape or a sign is new. */
+  void noteChanges(Collection<Set<Scrape>> answering, Questions questions, Instant now) {
+    Set<Object> seen = new HashSet<>(known.keySet());
+    answering.forEach(seen::addAll);
+    seen.addAll(questions.signs());
+    if (!lastSeen.orElse(seen).containsAll(seen)) {
+      lastChange = now;
+    }
+    lastSeen = Optional.of(seen);
+  }
+
+  void read(Questions questions, Replies replies, Owners owners, Instant now) {
+    replies.ask(questions.occasional());
+    wasLarge |= known.size() > LARGE;
+    List<Sign> signs = new ArrayList<>(questions.signs());
+    if (wasLarge) {
+      signs.addAll(questions.alternatives());
+      replies.ask(signs.stream().map(sign -> sign.grouped(Scrape.LABELS)).toList());
+    }
+    for (Sign sign : signs) {
+      for (Sample sample : replies.needed(sign.grouped(Scrape.LABELS))) {
+        memory(owners.of(sample.labels()))
+            .ifPresent(one -> one.addSign(sign, sample.labels(), now));
+      }
+    }
+    for (Sample sample : replies.samples(questions.calls())) {
+      memory(owners.of(sample.labels())).ifPresent(one -> one.addCalls(sample.labels(), now));
+    }
+    for (Protocol protocol : Protocol.values()) {
+      for (Sample sample : replies.samples(questions.serving(protocol))) {
+        memory(owners.of(sample.labels())).ifPresent(one -> one.addProtocol(protocol, sample, now));
+      }
+    }
+    canCompute = replies.canCompute();
+    for (Sample sample : canCompute ? replies.samples(questions.endpoints()) : List.<Sample>of()) {
+      memory(owners.of(sample.labels()))
+          .ifPresent(one -> one.addService(sample.labels().value("endpoint"), now));
+    }
+    for (Query query : questions.created()) {
+      replies
+          .samples(query)
+          .forEach(
+              sample ->
+                  memory(WorkloadList.described(sample))
+                      .ifPresent(one -> one.wasCreated(sample.value())));
+    }
+    lastDetails = replies.failure().isEmpty() ? now : Instant.MIN;
+  }
+
+  private Optional<WorkloadMemory> memory(Optional<Workload> workload) {
+    return workload.map(WorkloadName::of).map(known::get);
+  }
+}
