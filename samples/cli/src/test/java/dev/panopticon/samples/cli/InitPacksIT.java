@@ -285,7 +285,9 @@ class InitPacksIT {
         if (!found.evaluate(snapshot).rating().isHealthy()) {
           ClusterDraft fitted = draft.fittedTo(first, snapshot);
           ClusterStatus status = load(fitted).evaluate(source);
-          if (status.rating().isHealthy()) {
+          // A site without any check left is unknown.
+          if (status.rating().isHealthy()
+              || status.components().stream().allMatch(one -> one.checks().isEmpty())) {
             assertThat(fitted.summary()).anyMatch(line -> line.startsWith("switched off"));
           } else {
             faults.put(
