@@ -1,6 +1,5 @@
 package dev.panopticon.core.watch;
 
-import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.internal.incident.TrackedIncident;
 import dev.panopticon.core.rating.Rating;
@@ -31,11 +30,9 @@ final class ClusterIncidents {
   }
 
   private final Map<Integer, Begun> byNumber = new TreeMap<>();
-  private Incidents incidents = Incidents.none();
 
-  /** Adds a round, given the unseen time of the timeline so far. */
-  void add(ClusterStatus status, Instant at, Duration unseen) {
-    incidents = incidents.next(status, status.causes(), at);
+  /** Adds those of a round, given the unseen time of the timeline so far. */
+  void add(Incidents incidents, Instant at, Duration unseen) {
     for (TrackedIncident incident : incidents.all()) {
       List<Begun> parts =
           incident.numbers().stream().flatMap(one -> Stream.ofNullable(byNumber.get(one))).toList();

@@ -3,6 +3,8 @@ package dev.panopticon.core.watch;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.internal.incident.Incidents;
+import dev.panopticon.core.internal.incident.TrackedFaults;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import java.util.Collection;
@@ -92,7 +94,15 @@ public final class StatusTracker {
   public Round lookUpChanges(Round round, SampleSource source, BooleanSupplier isLate) {
     synchronized (changes) {
       ClusterStatus status = changes.addTo(round.status(), source::history, isLate);
-      return new Round(status, round.state(), round.transitions(), round.remarks());
+      if (status.equals(round.status())) {
+        return round;
+      }
+      // A change can move the blame, and with it the incidents that the next round continues.
+      Incidents outdated = Incidents.of(round.state().faults());
+      TrackedFaults revised = TrackedFaults.copyOf(round.state().faults()).revised(status);
+      change(now -> Incidents.of(now.faults()).equals(outdated) ? now.withFaults(revised) : now);
+      return new Round(
+          status, round.state().withFaults(revised), round.transitions(), round.remarks());
     }
   }
 

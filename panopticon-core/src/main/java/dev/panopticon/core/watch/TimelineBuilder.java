@@ -1,6 +1,7 @@
 package dev.panopticon.core.watch;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
@@ -52,9 +53,9 @@ final class TimelineBuilder {
     Instant at = snapshot.at();
     state.at().ifPresent(last -> pass(Duration.between(last, at)));
     first = first.or(() -> Optional.of(at));
-    state = round.get().state();
+    state = reviser.apply(round.get()).state();
     snapshots++;
-    ofCluster.add(reviser.apply(round.get()).status(), at, unseen);
+    ofCluster.add(Incidents.of(state.faults()), at, unseen);
     round
         .get()
         .transitions()

@@ -5,6 +5,8 @@ import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Fault;
+import dev.panopticon.core.internal.incident.Incidents;
+import dev.panopticon.core.internal.incident.TrackedFaults;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
 import java.time.Instant;
@@ -55,7 +57,7 @@ public record TrackerState(
     subjects = Collections.unmodifiableMap(new LinkedHashMap<>(subjects));
     checks = Collections.unmodifiableMap(new LinkedHashMap<>(checks));
     maintenance = List.copyOf(maintenance);
-    faults = List.copyOf(faults);
+    faults = TrackedFaults.copyOf(faults);
   }
 
   /**
@@ -279,7 +281,8 @@ public record TrackerState(
 
   Optional<Round> step(Cluster rules, Snapshot snapshot, Collection<NodeMaintenance> nodes) {
     return isNewer(snapshot.at())
-        ? Optional.of(new TrackerStep(this, rules, snapshot.at()).evaluate(snapshot, nodes))
+        ? Optional.of(
+            withIncidents(new TrackerStep(this, rules, snapshot.at()).evaluate(snapshot, nodes)))
         : Optional.empty();
   }
 
@@ -291,8 +294,19 @@ public record TrackerState(
    */
   public Optional<Round> step(ClusterStatus status) {
     return isNewer(status.at())
-        ? Optional.of(new TrackerStep(this, status.cluster(), status.at()).evaluate(status))
+        ? Optional.of(
+            withIncidents(new TrackerStep(this, status.cluster(), status.at()).evaluate(status)))
         : Optional.empty();
+  }
+
+  private Round withIncidents(Round next) {
+    TrackedFaults tracked = TrackedFaults.copyOf(faults).next(next.state().faults(), next.status());
+    return new Round(
+        next.status(), next.state().withFaults(tracked), next.transitions(), next.remarks());
+  }
+
+  TrackerState withFaults(TrackedFaults tracked) {
+    return new TrackerState(cluster, at, subjects, checks, maintenance, tracked);
   }
 
   private boolean isNewer(Instant next) {
@@ -324,8 +338,11 @@ public record TrackerState(
         .subjects()
         .forEach(
             (subject, past) -> joined.computeIfPresent(subject, (same, now) -> joined(past, now)));
-    return new TrackerState(
-        cluster, at, joined, checks, maintenance, FaultHistory.precededBy(faults, earlier));
+    TrackedFaults longer =
+        TrackedFaults.of(
+            FaultHistory.precededBy(faults, earlier),
+            Incidents.of(faults).precededBy(Incidents.of(earlier.faults())));
+    return new TrackerState(cluster, at, joined, checks, maintenance, longer);
   }
 
   private static Tracked joined(Tracked past, Tracked now) {
@@ -367,8 +384,9 @@ public record TrackerState(
                     check.votes(),
                     List.of(),
                     Map.of())));
-    return new TrackerState(
-        cluster, Optional.of(to), clamped, fresh, maintenance, FaultHistory.rewound(faults, to));
+    TrackedFaults earlier =
+        TrackedFaults.of(FaultHistory.rewound(faults, to), Incidents.of(faults).rewound(to));
+    return new TrackerState(cluster, Optional.of(to), clamped, fresh, maintenance, earlier);
   }
 
   private static Tracked rewound(Tracked tracked, Instant to) {

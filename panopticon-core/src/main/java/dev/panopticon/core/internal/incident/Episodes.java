@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * How a fault has come and gone, and how long its return must therefore be expected.
+ * The episodes of a fault that comes and goes. They determine how long its return is expected.
  *
  * @param latest the start of its latest episode
  * @param returns how often it has returned

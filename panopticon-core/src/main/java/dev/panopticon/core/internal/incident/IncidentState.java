@@ -27,7 +27,7 @@ enum IncidentState {
   /** It is over, and is only remembered to tell whether its fault keeps returning. */
   CLOSED(SUCCEED, KEEP, KEEP, KEEP);
 
-  /** What a round says about an incident. */
+  /** The findings of a round about an incident. */
   enum Event {
     /** Its fault is a cause. */
     BLAMED,

@@ -4,6 +4,7 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.incident.IncidentState.Action;
 import dev.panopticon.core.internal.incident.IncidentState.Event;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -38,31 +40,57 @@ public final class Incidents {
   /** An incident that an earlier run left open, with its start and the ids of its faults. */
   public record Stored(Instant from, Set<String> faults) {}
 
+  /** Returns the incidents that a tracker has derived, given the faults of its state. */
+  public static Incidents of(List<Fault> faults) {
+    return TrackedFaults.copyOf(faults).incidents();
+  }
+
   /** Returns the incidents before the first round. */
-  public static Incidents none() {
+  static Incidents none() {
     return new Incidents();
   }
 
-  /** Continues stored incidents. The number of each is its index. */
+  /** Continues stored incidents. */
   public static Incidents resumed(List<Stored> open) {
     Incidents resumed = new Incidents();
     for (Stored one : open) {
-      resumed.all.add(new TrackedIncident(resumed.count++, one.from(), one.faults()));
+      resumed.all.add(new TrackedIncident(List.of(resumed.count++), one.from(), one.faults()));
     }
     return resumed;
   }
 
-  /** Returns the incidents after the next round. */
-  public Incidents next(ClusterStatus status) {
-    return next(status, status.causes(), status.at());
+  /** Returns a copy for a clock that was set back. It forgets the incidents that have ended. */
+  public Incidents rewound(Instant to) {
+    Incidents rewound = startedBy(incident -> to);
+    rewound.all.removeIf(incident -> incident.to().isPresent());
+    return rewound;
   }
 
-  /**
-   * Returns the incidents after the next round.
-   *
-   * @param causes the causes of the status, the worst first
-   */
-  public Incidents next(ClusterStatus status, List<Cause> causes, Instant at) {
+  /** Returns a copy with the starts of the incidents that were open before tracking began. */
+  public Incidents precededBy(Incidents earlier) {
+    return startedBy(
+        incident ->
+            earlier
+                .find(past -> !Collections.disjoint(past.faults(), incident.faults()))
+                .orElse(incident)
+                .from());
+  }
+
+  private Incidents startedBy(Function<TrackedIncident, Instant> latestStart) {
+    Incidents copy = new Incidents();
+    copy.count = count;
+    for (TrackedIncident one : all) {
+      Instant start = latestStart.apply(one);
+      boolean moves = one.to().isEmpty() && start.isBefore(one.from());
+      copy.all.add(moves ? new TrackedIncident(one.numbers(), start, one.faults()) : one);
+    }
+    return copy;
+  }
+
+  /** Returns the incidents after the next round. */
+  Incidents next(ClusterStatus status) {
+    List<Cause> causes = status.isHealthy() ? List.of() : status.causes();
+    Instant at = status.at();
     Incidents next = new Incidents();
     next.count = count;
     all.forEach(one -> next.all.add(one.carriedOver(status, causes, at)));
@@ -70,9 +98,7 @@ public final class Incidents {
         one ->
             one.state() == IncidentState.CLOSED
                 && Duration.between(one.to().orElseThrow(), at).compareTo(Episodes.MAX_PAUSE) > 0);
-    if (!status.rating().isHealthy()) {
-      next.follow(causes, status, at);
-    }
+    next.follow(causes, status, at);
     for (TrackedIncident incident : List.copyOf(next.all)) {
       incident
           .cause()
@@ -93,7 +119,7 @@ public final class Incidents {
     List<Cause> ordered = new ArrayList<>(causes);
     ordered.sort(Comparator.comparing(cause -> any(one -> one.hasTakenIn(cause.id()))));
     for (Cause cause : ordered) {
-      TrackedIncident incident = of(cause.id(), at);
+      TrackedIncident incident = incidentOf(cause.id(), at);
       incident.follow(cause, status, at);
       if (cause.id().equals(causes.get(0).id())) {
         incident.lead(status);
@@ -102,7 +128,7 @@ public final class Incidents {
   }
 
   /** Returns the incident that a cause continues or begins. */
-  private TrackedIncident of(String cause, Instant at) {
+  private TrackedIncident incidentOf(String cause, Instant at) {
     owner(cause)
         .filter(one -> one.hasTakenIn(cause) && !one.hasBlamed(cause) && one.cause().isPresent())
         .ifPresent(one -> one.release(cause));
@@ -111,7 +137,7 @@ public final class Incidents {
     if (known.filter(one -> one.state().on(Event.BLAMED) == Action.FOLLOW).isPresent()) {
       return known.orElseThrow();
     }
-    TrackedIncident begun = new TrackedIncident(count++, at, List.of(cause));
+    TrackedIncident begun = new TrackedIncident(List.of(count++), at, List.of(cause));
     begun.begin(known);
     known.ifPresent(all::remove);
     all.add(begun);

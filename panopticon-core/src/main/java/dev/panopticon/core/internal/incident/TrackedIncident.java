@@ -27,7 +27,7 @@ public final class TrackedIncident {
   /** An incident is new for this long. */
   private static final Duration SETTLING = Duration.ofMinutes(5);
 
-  /** How long a symptom may be without a verdict after the repair, in addition to its ranges. */
+  /** The time for which a symptom may lack a verdict after the repair, besides its ranges. */
   private static final Duration MAX_UNSEEN = Duration.ofSeconds(90);
 
   /** After a gap, ranges take this long to fill. */
@@ -39,7 +39,7 @@ public final class TrackedIncident {
     }
   }
 
-  /** Its own number, followed by those of the incidents that it has taken in during this round. */
+  /** Its own number, followed by those of the incidents that it has taken in. */
   private final List<Integer> numbers = new ArrayList<>();
 
   private final Set<String> faults = new TreeSet<>();
@@ -78,10 +78,10 @@ public final class TrackedIncident {
   private Rating rating = Rating.HEALTHY;
   private boolean hasNewCause;
 
-  TrackedIncident(int number, Instant from, Collection<String> faults) {
+  TrackedIncident(List<Integer> numbers, Instant from, Collection<String> faults) {
     this.from = from;
     this.faults.addAll(faults);
-    numbers.add(number);
+    this.numbers.addAll(numbers);
     blamed.addAll(faults);
     episodes = Episodes.first(from);
     unrepairedAt = from;
@@ -89,7 +89,7 @@ public final class TrackedIncident {
 
   /** Returns a copy for the next round, without a cause and without the faults that are over. */
   TrackedIncident carriedOver(ClusterStatus status, List<Cause> causes, Instant at) {
-    TrackedIncident next = new TrackedIncident(number(), from, List.of());
+    TrackedIncident next = new TrackedIncident(numbers, from, List.of());
     faults.stream().filter(id -> lasts(id, status, causes)).forEach(next.faults::add);
     next.blamed.addAll(blamed);
     takenIn.stream().filter(next.faults::contains).forEach(next.takenIn::add);
@@ -260,9 +260,7 @@ public final class TrackedIncident {
     return numbers.get(0);
   }
 
-  /**
-   * Returns its number, followed by those of the incidents that became part of it in this round.
-   */
+  /** Returns its number, followed by those of the incidents that have become part of it. */
   public List<Integer> numbers() {
     return List.copyOf(numbers);
   }

@@ -36,8 +36,9 @@ final class Acknowledgements {
   private final Map<String, Instant> exceeded = new HashMap<>();
 
   /** Compares the acknowledgements that were in effect before a round with its status. */
-  void update(Collection<AcknowledgedFaults> acknowledged, Round round, Incidents incidents) {
+  void update(Collection<AcknowledgedFaults> acknowledged, Round round) {
     ClusterStatus status = round.status();
+    Incidents incidents = Incidents.of(round.state().faults());
     ended.retainAll(new HashSet<>(acknowledged));
     holding.clear();
     seenAt.clear();

@@ -2,7 +2,6 @@ package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
-import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
 import java.time.Duration;
@@ -43,7 +42,6 @@ public final class ActiveAlerts {
   /** The checks that each firing alert has had. It can outlast them all, as under a silence. */
   private final Map<Alert.Name, Set<String>> reported = new HashMap<>();
 
-  private Incidents incidents = Incidents.none();
   private long changes;
   private boolean isSent;
   private @Nullable Round last;
@@ -113,8 +111,7 @@ public final class ActiveAlerts {
     if (isSent) {
       acknowledgements.clearExceeded();
     }
-    incidents = incidents.next(round.status());
-    acknowledgements.update(acknowledged, round, incidents);
+    acknowledgements.update(acknowledged, round);
     evaluate(round, now);
     return changes != before;
   }
@@ -122,7 +119,7 @@ public final class ActiveAlerts {
   private void evaluate(Round round, Instant now) {
     Map<Alert.Name, Alert> wanted = new LinkedHashMap<>();
     SourceState source = new SourceState(round.status());
-    for (Alert next : rules.next(round, incidents, firing.values(), betweenRounds, now)) {
+    for (Alert next : rules.next(round, firing.values(), betweenRounds, now)) {
       Alert open = firing.get(next.name());
       Alert alert = open == null ? reopenedIfUnnoticed(next, round, now) : next;
       Instant seenAt =

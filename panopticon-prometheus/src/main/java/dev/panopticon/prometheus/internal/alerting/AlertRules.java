@@ -42,13 +42,10 @@ final class AlertRules {
    *
    * @param firing those that were firing before it
    */
-  List<Alert> next(
-      Round round,
-      Incidents incidents,
-      Collection<Alert> firing,
-      Duration betweenRounds,
-      Instant now) {
+  List<Alert> next(Round round, Collection<Alert> firing, Duration betweenRounds, Instant now) {
+
     ClusterStatus status = round.status();
+    Incidents incidents = Incidents.of(round.state().faults());
     SourceState source = new SourceState(status);
     removed.update(round, source, now);
     NodeFaults nodes =

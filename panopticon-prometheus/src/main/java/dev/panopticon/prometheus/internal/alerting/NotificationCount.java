@@ -1,7 +1,6 @@
 package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.cluster.Fault;
-import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
 import java.time.Duration;
@@ -21,7 +20,6 @@ import java.util.function.Consumer;
 public final class NotificationCount implements Consumer<Round> {
   private final AlertRules rules = new AlertRules(AlertSettings.DEFAULT, new Acknowledgements());
   private final Map<String, Row> rows = new TreeMap<>();
-  private Incidents incidents = Incidents.none();
   private List<Alert> firing = List.of();
   private Optional<Instant> last = Optional.empty();
 
@@ -41,9 +39,7 @@ public final class NotificationCount implements Consumer<Round> {
   @Override
   public void accept(Round round) {
     Instant at = round.status().at();
-    incidents = incidents.next(round.status());
-    List<Alert> next =
-        rules.next(round, incidents, firing, Duration.between(last.orElse(at), at), at);
+    List<Alert> next = rules.next(round, firing, Duration.between(last.orElse(at), at), at);
     Map<String, Alert> byGroup = new HashMap<>();
     for (Alert alert : next) {
       if (firing.stream().noneMatch(old -> covers(old.name(), alert.name()))) {

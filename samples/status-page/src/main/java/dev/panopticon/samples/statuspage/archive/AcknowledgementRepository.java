@@ -48,7 +48,6 @@ public final class AcknowledgementRepository {
   /** The ids of those that an earlier run left, and that this run has not passed on yet. */
   private final Set<Long> inherited = new HashSet<>();
 
-  private Incidents incidents = Incidents.none();
   private volatile boolean isLoaded;
 
   AcknowledgementRepository(Database database, ActionRepository actions) {
@@ -156,7 +155,7 @@ public final class AcknowledgementRepository {
    */
   public synchronized List<AcknowledgedFaults> review(Round round, Instant now) {
     ClusterStatus status = round.status();
-    incidents = incidents.next(status);
+    Incidents incidents = Incidents.of(round.state().faults());
     List<AcknowledgedFaults> before = new ArrayList<>();
     exceeded
         .values()

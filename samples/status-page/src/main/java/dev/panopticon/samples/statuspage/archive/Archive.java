@@ -107,6 +107,7 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
       remembered = TrackerStateRepository.read(database);
       maintenance.load();
       acknowledgements.load();
+      remembered = incidents.resume(remembered);
       database.write(this::migrate);
       isMigrated = true;
       problem = "";

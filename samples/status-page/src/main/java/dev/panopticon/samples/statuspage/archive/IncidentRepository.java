@@ -6,11 +6,13 @@ import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.internal.incident.Incidents;
+import dev.panopticon.core.internal.incident.TrackedFaults;
 import dev.panopticon.core.internal.incident.TrackedIncident;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.VisibleText;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Subject;
+import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.samples.statuspage.summary.CheckText;
 import dev.panopticon.samples.statuspage.summary.Headline;
 import dev.panopticon.samples.statuspage.summary.Nodes;
@@ -30,14 +32,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The incidents, as {@link Incidents} defines them: one for each cause. Thread-safe. */
+/** Stores the {@link Incidents} that the tracker derives: one for each cause. Thread-safe. */
 public final class IncidentRepository {
   private static final int MAX_INCIDENTS = 200;
   private static final int MAX_VOTERS = 12;
@@ -47,11 +47,8 @@ public final class IncidentRepository {
 
   private final Database database;
 
-  /** The incidents after the last round. Like their rows, they only change in a transaction. */
-  private Incidents tracked = Incidents.none();
-
-  /** The key in the database for the number of each tracked incident. */
-  private final Map<Integer, Long> rows = new HashMap<>();
+  /** The stored id for each number of a tracked incident. It only changes in a transaction. */
+  private final Map<Integer, String> storedIds = new HashMap<>();
 
   IncidentRepository(Database database) {
     this.database = database;
@@ -131,60 +128,76 @@ public final class IncidentRepository {
     }
   }
 
-  /** Saves a round; part of a transaction. */
+  /** Returns a state whose tracker continues the incidents that are stored as open. */
+  TrackerState resume(TrackerState saved) {
+    Incidents open =
+        Incidents.resumed(
+            open().stream().map(one -> new Incidents.Stored(one.from(), one.faults())).toList());
+    return new TrackerState(
+        saved.cluster(),
+        saved.at(),
+        saved.subjects(),
+        saved.checks(),
+        saved.maintenance(),
+        TrackedFaults.of(saved.faults(), open));
+  }
+
+  /** Saves a round; part of a transaction. Earlier rounds may have been skipped, or have failed. */
   void save(Summary summary, Alerting alerting, Instant at) throws SQLException {
-    List<Incident> open = open();
-    resumeUnlessTracked(open);
-    tracked = tracked.next(summary.status(), summary.causes(), at);
-    for (TrackedIncident now : tracked.all()) {
+    List<TrackedIncident> tracked = Incidents.of(summary.round().state().faults()).all();
+    List<Incident> unclaimed = new ArrayList<>(open());
+    storedIds.values().removeIf(id -> find(id).isEmpty());
+    for (TrackedIncident now : tracked) {
       if (now.to().isEmpty()) {
-        saveOpen(now, summary, alerting);
-      }
-      for (Incident one : open) {
-        if (now.to().isPresent() && Objects.equals(rows.get(now.number()), one.number())) {
-          end(one, alerting, at);
+        List<Incident> parts = storedParts(now, unclaimed);
+        unclaimed.removeAll(parts);
+        if (!parts.isEmpty() || isShown(now, summary)) {
+          saveOpen(now, parts, summary, alerting, at);
         }
       }
     }
-    rows.keySet().retainAll(tracked.all().stream().map(TrackedIncident::number).toList());
+    for (Incident over : unclaimed) {
+      end(over, alerting, at);
+    }
+    storedIds.keySet().retainAll(tracked.stream().flatMap(one -> one.numbers().stream()).toList());
   }
 
-  /** Continues from the database after a start, a replay, or a transaction that has failed. */
-  private void resumeUnlessTracked(List<Incident> open) {
-    Map<Long, Long> known = new HashMap<>();
-    tracked.all().stream()
-        .filter(one -> one.to().isEmpty())
-        .forEach(one -> known.put(rows.getOrDefault(one.number(), -1L), one.from().toEpochMilli()));
-    if (!known.equals(
+  /** Returns the rows of an incident. Those of an earlier run are recognized by their faults. */
+  private List<Incident> storedParts(TrackedIncident now, List<Incident> open) {
+    Stream<Incident> inherited =
         open.stream()
-            .collect(Collectors.toMap(Incident::number, one -> one.from().toEpochMilli())))) {
-      tracked =
-          Incidents.resumed(
-              open.stream().map(one -> new Incidents.Stored(one.from(), one.faults())).toList());
-      rows.clear();
-      open.forEach(one -> rows.put(rows.size(), one.number()));
-    }
+            .filter(one -> !storedIds.containsValue(one.id()))
+            .filter(one -> !Collections.disjoint(one.faults(), now.faults()));
+    Stream<Incident> own =
+        now.numbers().stream()
+            .flatMap(number -> Stream.ofNullable(storedIds.get(number)))
+            .flatMap(id -> find(id).stream());
+    return Stream.concat(inherited, own).distinct().toList();
   }
 
-  private void saveOpen(TrackedIncident now, Summary summary, Alerting alerting)
+  /** Without samples, the page can describe no cause but the source. */
+  private static boolean isShown(TrackedIncident now, Summary summary) {
+    return now.cause()
+        .filter(cause -> cause.isSource() || summary.state() == Summary.State.RATED)
+        .isPresent();
+  }
+
+  private void saveOpen(
+      TrackedIncident now, List<Incident> parts, Summary summary, Alerting alerting, Instant at)
       throws SQLException {
-    List<Incident> parts =
-        now.numbers().stream()
-            .flatMap(number -> Stream.ofNullable(rows.get(number)))
-            .flatMap(row -> where("id = ?", row).stream())
-            .toList();
-    long number;
-    if (parts.isEmpty()) {
-      number = add(now.from(), Optional.empty(), peak(summary, now));
-      track(number, now.faults(), involved(now));
-    } else {
-      number = parts.get(0).number();
-      update(parts, summary, now);
-    }
-    rows.put(now.number(), number);
+    Incident row = parts.isEmpty() ? begin(now, summary, at) : update(parts, summary, now);
+    now.numbers().forEach(number -> storedIds.putIfAbsent(number, row.id()));
     Set<String> alerted = new HashSet<>(now.faults());
     now.cause().map(Cause::components).ifPresent(alerted::addAll);
-    tell(number, Story.of(summary, involved(now), now.cause()).with(alerting, alerted, now.from()));
+    tell(
+        row.number(),
+        Story.of(summary, involved(now), now.cause()).with(alerting, alerted, row.from()));
+  }
+
+  private Incident begin(TrackedIncident now, Summary summary, Instant at) throws SQLException {
+    long number = add(at, Optional.empty(), peak(summary, now));
+    track(number, now.faults(), involved(now));
+    return where("id = ?", number).get(0);
   }
 
   private void end(Incident one, Alerting alerting, Instant at) throws SQLException {
@@ -235,7 +248,7 @@ public final class IncidentRepository {
   }
 
   /** Continues the first of these incidents. The addresses of the others lead to it from now on. */
-  private void update(List<Incident> parts, Summary summary, TrackedIncident now)
+  private Incident update(List<Incident> parts, Summary summary, TrackedIncident now)
       throws SQLException {
     Incident kept = parts.get(0);
     if (kept.to().isPresent()) {
@@ -254,10 +267,15 @@ public final class IncidentRepository {
           other.number());
       database.update("delete from incident where id = ?", other.number());
     }
+    boolean hasTakenIn =
+        parts.size() > 1
+            || (now.numbers().size() > 1 && !storedIds.keySet().containsAll(now.numbers()));
     // More nodes and more of their targets are often lost in the rounds after the first.
     boolean isClearer =
-        now.hasNewCause() || (now.isNew() && now.cause().filter(Cause::isNodes).isPresent());
-    if (now.rating().isWorseThan(peak.rating()) || (isClearer && now.rating() == peak.rating())) {
+        hasTakenIn || (now.isNew() && now.cause().filter(Cause::isNodes).isPresent());
+    boolean isPeak =
+        now.rating().isWorseThan(peak.rating()) || (isClearer && now.rating() == peak.rating());
+    if (isPeak && isShown(now, summary)) {
       peak = peak(summary, now);
     }
     if (!peak.equals(kept.peak())) {
@@ -271,6 +289,7 @@ public final class IncidentRepository {
     if (!faults.equals(kept.faults()) || !involved.equals(kept.involved())) {
       track(kept.number(), faults, involved);
     }
+    return kept;
   }
 
   private static Set<String> involved(TrackedIncident now) {

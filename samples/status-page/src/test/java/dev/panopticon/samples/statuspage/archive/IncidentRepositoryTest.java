@@ -80,6 +80,44 @@ class IncidentRepositoryTest {
     }
   }
 
+  @Test
+  void history_thatMissesRounds_hasTheIncidentOfTheTracker() {
+    try (RecordingArchive page = new RecordingArchive(folder)) {
+      String down = "load: critical";
+      page.skip(down, "", down, "");
+      page.take(down, "", down);
+
+      assertThat(page.tracked().keepsReturning("load")).isTrue();
+      assertThat(describe(page.incidents())).containsExactly("20260101-120050 [load] critical 50-");
+    }
+  }
+
+  @Test
+  void cause_thatIsFoundInAMissedRound_describesTheIncident() {
+    try (RecordingArchive page = new RecordingArchive(folder)) {
+      page.rules =
+          Given.cluster(Given.rated("db"), Given.rated("a").dependsOn("db", Impact.hard()));
+      page.take("a: critical");
+      page.skip("a: critical, db: critical");
+      page.take("a: critical, db: critical");
+
+      assertThat(describe(page.incidents())).containsExactly("20260101-120010 [db] critical 10-");
+    }
+  }
+
+  @Test
+  void tracker_afterARestart_continuesTheStoredIncidents() {
+    try (RecordingArchive page = new RecordingArchive(folder)) {
+      page.take(WARNING, OUTAGE);
+      page.restart();
+      page.take(OUTAGE);
+
+      assertThat(page.tracked().all())
+          .map(one -> one.faults() + " " + second(one.from()))
+          .containsExactly("[disk] 10", "[load] 20");
+    }
+  }
+
   /** It stored one incident that ended, and one with both faults that is open and acknowledged. */
   @Test
   void database_ofC7ba3f29_keepsItsIncidents_andContinuesTheOpenOne() throws IOException {

@@ -2,6 +2,7 @@ package dev.panopticon.samples.statuspage.archive;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Given;
+import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
@@ -50,6 +51,15 @@ final class RecordingArchive extends Clock implements AutoCloseable {
   /** Rates, reviews and saves one round for each text, such as {@code disk: critical}. */
   void take(String... rounds) {
     for (String ratings : rounds) {
+      skip(ratings);
+      archive.acknowledgements().review(last, now);
+      archive.accept(new Summary(last, "the source"));
+    }
+  }
+
+  /** Rates rounds that never reach the archive, as when it is too slow for them. */
+  void skip(String... rounds) {
+    for (String ratings : rounds) {
       now = now.plusSeconds(10);
       Instant at = now.plus(ahead);
       if (tracker.state().at().filter(at::isBefore).isPresent()) {
@@ -57,8 +67,6 @@ final class RecordingArchive extends Clock implements AutoCloseable {
       }
       Snapshot samples = Given.evaluate(rules, ratings).scenario().snapshot();
       last = tracker.track(rules, new Snapshot(at, samples.answers())).orElseThrow();
-      archive.acknowledgements().review(last, now);
-      archive.accept(new Summary(last, "the source"));
     }
   }
 
@@ -70,6 +78,11 @@ final class RecordingArchive extends Clock implements AutoCloseable {
             new Acknowledgement(0, ids, "ann", "", now, Optional.of(now.plusSeconds(3600)), false),
             AcknowledgedFaults.of(last, ids, last.status().at()),
             "ann");
+  }
+
+  /** Returns the incidents that alerts and acknowledgements read in the last round. */
+  Incidents tracked() {
+    return Incidents.of(last.state().faults());
   }
 
   Window maintain(String component) {
