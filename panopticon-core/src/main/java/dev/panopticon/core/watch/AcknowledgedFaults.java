@@ -3,17 +3,11 @@ package dev.panopticon.core.watch;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.panopticon.core.check.CheckStatus;
-import dev.panopticon.core.check.NodeMaintenance;
-import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
-import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.RootCause;
-import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.rating.Vote;
-import dev.panopticon.core.watch.TrackerState.Tracked;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.time.DateTimeException;
@@ -24,12 +18,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * A record of the faults that a person saw when they acknowledged a problem, that is, said that
@@ -45,56 +37,12 @@ import java.util.stream.Stream;
  * {@link #parse}.
  */
 public final class AcknowledgedFaults {
-  private static final Seen NOTHING = new Seen(Rating.HEALTHY, 0, Set.of());
-
   private final Instant at;
+  private final Map<String, SeenComponent> byId;
 
-  /** The components, each followed by its failing checks. */
-  private final Map<Subject, Seen> subjects;
-
-  /**
-   * The state of a component or check.
-   *
-   * @param failing the number of failing instances, including those whose names are not known
-   * @param instances their names. For a component, the acknowledged ones that cause its faults
-   */
-  private record Seen(Rating rating, int failing, Set<String> instances) {
-    /** Instances of nodes that are in maintenance do not count. */
-    static Seen of(CheckStatus check, ClusterStatus status) {
-      Set<String> names = new TreeSet<>();
-      int failing = check.votes().map(votes -> votes.expected() - votes.healthy()).orElse(0);
-      List<String> nodes =
-          status.scenario().maintenance().stream()
-              .filter(window -> window.isActive(status.at()))
-              .map(NodeMaintenance::node)
-              .toList();
-      Predicate<String> isExcused =
-          nodes.isEmpty() || check.check().voters().by().isEmpty()
-              ? name -> false
-              : status.nodes().among(nodes);
-      for (VoterStatus voter : check.voters()) {
-        if (voter.vote() == Vote.HEALTHY) {
-          continue;
-        }
-        if (voter.identity().stream().anyMatch(isExcused)) {
-          failing--;
-        } else {
-          names.add(voter.voter());
-        }
-      }
-      return new Seen(check.rating(), failing, names);
-    }
-
-    /** A new name may belong to an instance that was missing without a name. */
-    boolean coversInstancesOf(Seen now) {
-      long newNames = now.instances.stream().filter(name -> !instances.contains(name)).count();
-      return now.failing <= failing && newNames <= Math.max(0, failing - instances.size());
-    }
-  }
-
-  private AcknowledgedFaults(Instant at, Map<Subject, Seen> subjects) {
+  private AcknowledgedFaults(Instant at, Map<String, SeenComponent> byId) {
     this.at = at;
-    this.subjects = subjects;
+    this.byId = byId;
   }
 
   /**
@@ -110,43 +58,18 @@ public final class AcknowledgedFaults {
    * @throws IllegalArgumentException if {@code components} is empty or contains an invalid id
    */
   public static AcknowledgedFaults of(Round round, Collection<String> components, Instant seenAt) {
-    Map<Subject, Fault> faults = FaultHistory.bySubject(round.state().faults());
-    Map<Subject, Seen> subjects = new LinkedHashMap<>();
+    SeenStatus seen = new SeenStatus(round, seenAt);
+    Map<String, SeenComponent> byId = new LinkedHashMap<>();
     for (String id : components) {
       if (!Subject.parse(id).isComponent()) {
         throw new IllegalArgumentException("must be the id of a component, was " + id);
       }
-      Subject component = Subject.component(id);
-      Rating rating =
-          id.equals(RootCause.SOURCE) ? Rating.UNKNOWN : rating(round, component, seenAt);
-      Set<String> causes = SameOutage.causes(round, id, components);
-      subjects.put(component, new Seen(rating, 0, causes));
-      for (CheckStatus check :
-          round.status().component(id).map(ComponentStatus::troubled).orElse(List.of())) {
-        Subject subject = Subject.check(id, check.check().id());
-        Optional<Fault> fault = Optional.ofNullable(faults.get(subject));
-        if (check.rating() == Rating.UNKNOWN && !wasInEffect(round, subject, check, fault)) {
-          continue;
-        }
-        Seen seen = seen(check, round.status(), rating(round, subject, seenAt), fault, seenAt);
-        if (!seen.rating().isHealthy()) {
-          subjects.put(subject, seen);
-        }
-      }
-      Rating shown =
-          causes.stream()
-              .map(cause -> rating(round, Subject.component(cause), seenAt))
-              .reduce(rating, Rating::worst);
-      round
-          .status()
-          .component(id)
-          .filter(one -> !causes.isEmpty() || !one.troubled().isEmpty())
-          .ifPresent(one -> subjects.putAll(waiting(round, one, shown, seenAt)));
+      byId.put(id, seen.component(id, components));
     }
-    if (subjects.isEmpty()) {
+    if (byId.isEmpty()) {
       throw new IllegalArgumentException("at least 1 component must be acknowledged, was none");
     }
-    return new AcknowledgedFaults(seenAt, subjects);
+    return new AcknowledgedFaults(seenAt, byId);
   }
 
   /**
@@ -160,87 +83,6 @@ public final class AcknowledgedFaults {
     return of(round, SameOutage.withEffects(round, components, seenAt), seenAt);
   }
 
-  /** Returns the checks that already failed at a time, but whose rating was not yet in effect. */
-  private static Map<Subject, Seen> waiting(
-      Round round, ComponentStatus component, Rating shown, Instant seenAt) {
-    Map<Subject, Fault> faults = FaultHistory.bySubject(round.state().faults());
-    Map<Subject, Seen> waiting = new LinkedHashMap<>();
-    for (CheckStatus check : component.checks()) {
-      Subject subject = Subject.check(component.component().id(), check.check().id());
-      Fault fault = faults.get(subject);
-      Rating rating = Rating.best(check.measured().rating(), shown);
-      if (fault != null
-          && !isLater(fault.since(), seenAt)
-          && Signs.isOwn(check.measured())
-          && rating.isWorseThan(rating(round, subject, seenAt))) {
-        waiting.put(subject, seen(check, round.status(), rating, Optional.of(fault), seenAt));
-      }
-    }
-    return waiting;
-  }
-
-  /**
-   * Returns false if a gap began while a fault waited for its hold time, so that it was not shown.
-   */
-  private static boolean wasInEffect(
-      Round round, Subject subject, CheckStatus check, Optional<Fault> fault) {
-    Rating shown =
-        Optional.ofNullable(round.state().subjects().get(subject))
-            .flatMap(Tracked::before)
-            .map(Standing::rating)
-            .orElse(Rating.HEALTHY);
-    return (Signs.isOwn(check.measured()) && check.measured().rating() == Rating.UNKNOWN)
-        || fault.filter(last -> last.rating().isWorseThan(shown)).isEmpty();
-  }
-
-  /** Returns the current rating, or the previous one if that was better and still in effect. */
-  private static Rating rating(Round round, Subject subject, Instant seenAt) {
-    Tracked tracked = round.state().subjects().get(subject);
-    if (tracked == null) {
-      return Rating.HEALTHY;
-    }
-    Standing now = tracked.standing();
-    return tracked
-        .before()
-        .filter(before -> isLater(now.since(), seenAt))
-        .map(
-            before ->
-                isLater(before.since(), seenAt)
-                    ? Rating.HEALTHY
-                    : Rating.best(before.rating(), now.rating()))
-        .orElse(now.rating());
-  }
-
-  /** Compares milliseconds, because times lose the rest in databases and browsers. */
-  private static boolean isLater(Instant time, Instant other) {
-    return time.toEpochMilli() > other.toEpochMilli();
-  }
-
-  private static Seen seen(
-      CheckStatus check, ClusterStatus status, Rating rating, Optional<Fault> fault, Instant at) {
-    if (!Signs.isOwn(check.measured()) || check.measured().rating().isHealthy()) {
-      // The latest samples name no instances, but the tracker remembers all that have failed. If
-      // there are several, some may have recovered before the gap, so none of them is covered.
-      boolean isGap = !Signs.isOwn(check.measured());
-      return fault
-          .filter(last -> !isLater(last.since(), at))
-          .map(
-              last ->
-                  isGap && Math.max(last.maxFailing(), last.instances().size()) > 1
-                      ? new Seen(last.rating(), 0, Set.of())
-                      : new Seen(last.rating(), last.maxFailing(), new TreeSet<>(last.instances())))
-          .orElse(NOTHING);
-    }
-    Seen now = Seen.of(check, status);
-    Set<String> names = new TreeSet<>(now.instances());
-    int failing = now.failing();
-    if (fault.isPresent() && !fault.get().isFirstSeen() && isLater(fault.get().since(), at)) {
-      fault.get().recentInstances().forEach(names::remove);
-      failing -= Math.max(1, now.instances().size() - names.size());
-    }
-    return new Seen(rating, Math.max(0, failing), names);
-  }
-
   /**
    * Parses the string that {@link #toString} returns.
    *
@@ -248,18 +90,26 @@ public final class AcknowledgedFaults {
    */
   public static AcknowledgedFaults parse(String text) {
     String[] words = text.split(" ", -1);
-    Map<Subject, Seen> subjects = new LinkedHashMap<>();
+    Map<String, SeenComponent> byId = new LinkedHashMap<>();
     try {
       for (int i = 1; i < words.length; i++) {
         List<String> parts = List.of(words[i].split(",", -1));
         Set<String> names = new TreeSet<>();
         parts.stream().skip(3).forEach(name -> names.add(URLDecoder.decode(name, UTF_8)));
         Rating rating = Rating.valueOf(parts.get(1).toUpperCase(Locale.ROOT));
-        subjects.put(
-            Subject.parse(parts.get(0)), new Seen(rating, Integer.parseInt(parts.get(2)), names));
+        Subject subject = Subject.parse(parts.get(0));
+        int failing = Integer.parseInt(parts.get(2));
+        SeenComponent owner = byId.get(subject.component());
+        if (subject.isComponent()) {
+          byId.put(subject.component(), new SeenComponent(rating, names, new LinkedHashMap<>()));
+        } else if (owner != null) {
+          owner.checks().put(subject.check(), new SeenCheck(rating, failing, names));
+        } else {
+          throw new IllegalArgumentException(subject + " does not follow its component");
+        }
       }
-      if (subjects.keySet().stream().anyMatch(Subject::isComponent)) {
-        return new AcknowledgedFaults(Instant.parse(words[0]), subjects);
+      if (!byId.isEmpty()) {
+        return new AcknowledgedFaults(Instant.parse(words[0]), byId);
       }
     } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException malformed) {
       throw new IllegalArgumentException(notParsed(text), malformed);
@@ -282,7 +132,7 @@ public final class AcknowledgedFaults {
 
   /** Returns the ids of the acknowledged components, in the order in which they were given. */
   public List<String> components() {
-    return subjects.keySet().stream().filter(Subject::isComponent).map(Subject::component).toList();
+    return List.copyOf(byId.keySet());
   }
 
   /**
@@ -290,7 +140,9 @@ public final class AcknowledgedFaults {
    * warning.
    */
   public Rating severity() {
-    return subjects.values().stream().map(Seen::rating).reduce(Rating.WARNING, Rating::worst);
+    return byId.values().stream()
+        .map(seen -> Rating.worst(seen.rating(), seen.worstCheck()))
+        .reduce(Rating.WARNING, Rating::worst);
   }
 
   /** Returns whether an acknowledged component has a {@linkplain #exceeded new or worse} fault. */
@@ -318,77 +170,17 @@ public final class AcknowledgedFaults {
     if (isEmpty(status)) {
       return List.of();
     }
-    List<String> exceeded = new ArrayList<>();
-    for (String id : components()) {
-      if (status.component(id).filter(now -> isExceededBy(now, status)).isPresent()) {
-        exceeded.add(id);
-      }
-    }
-    return exceeded;
+    return byId.entrySet().stream()
+        .filter(one -> isExceeded(one.getKey(), one.getValue(), status))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toCollection(ArrayList::new));
   }
 
-  private boolean isExceededBy(ComponentStatus component, ClusterStatus status) {
-    for (CheckStatus check : component.troubled()) {
-      Seen seen = recorded(component, check);
-      Rating measured = check.measured().rating();
-      if (Signs.isOwn(check) && isFresh(check) && !isBreakdown(check, component)) {
-        if (check.rating().isWorseThan(seen.rating())
-            || (!measured.isWorseThan(check.rating())
-                && !seen.coversInstancesOf(Seen.of(check, status)))) {
-          return true;
-        }
-      }
-    }
-    return hasOutlastedItsCause(component, status);
-  }
-
-  /** An unknown rating is left over from a gap, unless the samples give it too. */
-  private static boolean isFresh(CheckStatus check) {
-    return check.rating() == Rating.UNKNOWN
-        ? check.freshFault() == Rating.UNKNOWN
-        : !check.freshFault().isHealthy();
-  }
-
-  private boolean isBreakdown(CheckStatus part, ComponentStatus component) {
-    for (CheckStatus whole : component.checks()) {
-      boolean isOfOutage = !whole.rating().isHealthy() || !component.explainedBy(part).isEmpty();
-
-      if (isOfOutage
-          && recorded(component, whole).rating() == Rating.CRITICAL
-          && SameOutage.isBreakdown(part.check(), whole.check())) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private Seen recorded(ComponentStatus component, CheckStatus check) {
-    return subjects.getOrDefault(
-        Subject.check(component.component().id(), check.check().id()), NOTHING);
-  }
-
-  /** Returns the acknowledged components that explained the faults of another one. */
-  private Set<String> causes(String id) {
-    return subjects.getOrDefault(Subject.component(id), NOTHING).instances();
-  }
-
-  private boolean hasOutlastedItsCause(ComponentStatus component, ClusterStatus status) {
-    Set<String> causes = causes(component.component().id());
-    return !causes.isEmpty()
-        && effects(component)
-            .filter(check -> !check.freshFault().isHealthy())
-            .anyMatch(check -> component.explainedBy(check).isEmpty())
-        && !isSourceFailing(status);
-  }
-
-  /** Returns the failing checks that were the worst of a component. Milder ones may be its own. */
-  private Stream<CheckStatus> effects(ComponentStatus component) {
-    Rating worst =
-        component.checks().stream()
-            .map(check -> recorded(component, check).rating())
-            .reduce(Rating.HEALTHY, Rating::worst);
-    return component.troubled().stream()
-        .filter(check -> recorded(component, check).rating() == worst);
+  private static boolean isExceeded(String id, SeenComponent seen, ClusterStatus status) {
+    ComponentStatus now = status.component(id).orElse(null);
+    return now != null
+        && (seen.hasNewFault(now, status)
+            || (seen.hasOutlastedItsCause(now) && !isSourceFailing(status)));
   }
 
   /**
@@ -407,11 +199,7 @@ public final class AcknowledgedFaults {
    * </ul>
    */
   public boolean isOver(ClusterStatus status) {
-    return components().stream()
-            .allMatch(id -> status.cluster().isDisabled(id) || isOver(id, status))
-        && subjects.keySet().stream()
-            .filter(one -> !status.cluster().isDisabled(one.toString()))
-            .allMatch(one -> one.isComponent() || isVisible(one, status));
+    return byId.entrySet().stream().allMatch(one -> hasEnded(one.getKey(), one.getValue(), status));
   }
 
   private static boolean isVisible(Subject check, ClusterStatus status) {
@@ -420,23 +208,17 @@ public final class AcknowledgedFaults {
         .anyMatch(one -> one.check().id().equals(check.check()) && one.maintenance().isEmpty());
   }
 
-  private boolean isOver(String id, ClusterStatus status) {
+  private static boolean hasEnded(String id, SeenComponent seen, ClusterStatus status) {
     if (id.equals(RootCause.SOURCE)) {
       return !isSourceFailing(status);
     }
-    boolean hasOwnFaults =
-        subjects.keySet().stream()
-            .anyMatch(one -> !one.isComponent() && one.component().equals(id));
-    return !isEmpty(status)
-        && status
-            .component(id)
-            .filter(
-                one ->
-                    causes(id).isEmpty()
-                        ? (hasOwnFaults ? one.own() : one.rating()).isHealthy()
-                        : effects(one).findAny().isEmpty())
-            .filter(one -> !one.isRecovering())
-            .isPresent();
+    boolean hasRecovered =
+        !isEmpty(status) && status.component(id).filter(seen::hasRecovered).isPresent();
+    return (hasRecovered || status.cluster().isDisabled(id))
+        && seen.checks().keySet().stream()
+            .map(check -> Subject.check(id, check))
+            .allMatch(
+                check -> status.cluster().isDisabled(check.toString()) || isVisible(check, status));
   }
 
   private static boolean isSourceFailing(ClusterStatus status) {
@@ -453,14 +235,12 @@ public final class AcknowledgedFaults {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof AcknowledgedFaults that
-        && at.equals(that.at)
-        && subjects.equals(that.subjects);
+    return other instanceof AcknowledgedFaults that && at.equals(that.at) && byId.equals(that.byId);
   }
 
   @Override
   public int hashCode() {
-    return 31 * at.hashCode() + subjects.hashCode();
+    return 31 * at.hashCode() + byId.hashCode();
   }
 
   /**
@@ -475,14 +255,22 @@ public final class AcknowledgedFaults {
   @Override
   public String toString() {
     StringJoiner text = new StringJoiner(" ").add(at.toString());
-    subjects.forEach(
-        (subject, seen) -> {
-          StringJoiner parts = new StringJoiner(",");
-          parts.add(subject.toString()).add(seen.rating().word());
-          parts.add(Integer.toString(seen.failing()));
-          seen.instances().forEach(name -> parts.add(URLEncoder.encode(name, UTF_8)));
-          text.add(parts.toString());
+    byId.forEach(
+        (id, seen) -> {
+          text.add(entry(id, seen.rating(), 0, seen.causes()));
+          for (Map.Entry<String, SeenCheck> one : seen.checks().entrySet()) {
+            SeenCheck check = one.getValue();
+            text.add(
+                entry(id + "/" + one.getKey(), check.rating(), check.failing(), check.instances()));
+          }
         });
     return text.toString();
+  }
+
+  private static String entry(String subject, Rating rating, int failing, Set<String> names) {
+    StringJoiner parts = new StringJoiner(",");
+    parts.add(subject).add(rating.word()).add(Integer.toString(failing));
+    names.forEach(name -> parts.add(URLEncoder.encode(name, UTF_8)));
+    return parts.toString();
   }
 }
