@@ -2,6 +2,7 @@ package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.rating.Rating;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +21,9 @@ import java.util.stream.Stream;
  * @param seenAt when its fault was last measured; the epoch if that is not known
  */
 record Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence, Instant seenAt) {
+  /** The recommended {@code group_wait}, less the time that a request may take. */
+  private static final Duration FIRST_NOTIFICATION = Duration.ofSeconds(25);
+
   Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence) {
     this(name, startsAt, notes, evidence, Instant.EPOCH);
   }
@@ -147,6 +151,11 @@ record Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence, I
   /** Returns whether it is a symptom in the group of its cause. */
   boolean hasJoined() {
     return !name.cause().isEmpty();
+  }
+
+  /** Returns whether it is too late for another alert to share its first notification. */
+  boolean hasNotified(Instant now) {
+    return !now.isBefore(startsAt.plus(FIRST_NOTIFICATION));
   }
 
   Alert startedAt(Instant start) {

@@ -66,7 +66,7 @@ final class AlertRules {
         new ComponentAlerts.Context(
             round,
             incidents,
-            new IncidentGroups(round, incidents, severities, acknowledgements, alerts),
+            new IncidentGroups(round, incidents, severities, acknowledgements, firing, alerts),
             source,
             nodes,
             severities,

@@ -342,10 +342,12 @@ final class ComponentAlerts {
   private String causeToJoin(Optional<Alert> open, Rating severity) {
     if (open.isPresent()) {
       String joined = open.get().name().cause();
+      // A critical cause may inhibit a warning that joins it, which would then seem resolved.
+      boolean isKnownWarning = severity != Rating.CRITICAL && open.get().hasNotified(context.now());
       // To leave a group in which the cause has never fired would only repeat the notification.
       boolean stays =
           joined.isEmpty()
-              ? !context.groups().isTakenIn(component)
+              ? isKnownWarning || !context.groups().isTakenIn(component)
               : context.severities().isWaiting(joined);
       if (stays || !isMeasured(severity)) {
         return joined;
@@ -383,6 +385,9 @@ final class ComponentAlerts {
   }
 
   private boolean isPending(Alert.Name name) {
+    if (context.groups().wouldRepeat(name, component, context.now())) {
+      return true;
+    }
     if (name.nodes().isEmpty()) {
       // An alert that begins before its node is known to be lost would stay in a group of its own.
       return name.severity() == Rating.WARNING

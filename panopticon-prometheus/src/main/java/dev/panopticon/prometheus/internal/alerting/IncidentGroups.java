@@ -5,6 +5,7 @@ import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +22,7 @@ final class IncidentGroups {
   private final Incidents incidents;
   private final AlertSeverities severities;
   private final Acknowledgements acknowledgements;
+  private final Collection<Alert> before;
   private final Collection<Alert> after;
 
   /** The causes whose alerts maintenance keeps back. */
@@ -29,6 +31,7 @@ final class IncidentGroups {
   /**
    * Reads a round.
    *
+   * @param before the alerts that fired before it
    * @param after the alerts that fire after it, of the components that are done; causes come first
    */
   IncidentGroups(
@@ -36,11 +39,13 @@ final class IncidentGroups {
       Incidents incidents,
       AlertSeverities severities,
       Acknowledgements acknowledgements,
+      Collection<Alert> before,
       Collection<Alert> after) {
     this.round = round;
     this.incidents = incidents;
     this.severities = severities;
     this.acknowledgements = acknowledgements;
+    this.before = before;
     this.after = after;
     this.planned = Set.copyOf(planned(round));
   }
@@ -104,6 +109,26 @@ final class IncidentGroups {
     return !acknowledgements.hasEnded(id)
         && (incidents.isUnproven(id)
             || (alert.severity() == Rating.CRITICAL && incidents.isPaused(id)));
+  }
+
+  /**
+   * Returns whether the alert of a late symptom would only repeat the page that its team has got
+   * for this incident. Without labels, it is not known that both go to one receiver.
+   */
+  boolean wouldRepeat(Alert.Name symptom, ComponentStatus component, Instant now) {
+    String id = symptom.component();
+    if (symptom.cause().isEmpty() || acknowledgements.exceeded(id).isPresent()) {
+      return false;
+    }
+    Instant earliest = component.since().orElse(now).minus(round.status().cluster().together());
+    return before.stream()
+        .filter(
+            page ->
+                page.severity() == Rating.CRITICAL && page.name().fault().equals(symptom.cause()))
+        .filter(page -> page.hasNotified(now) && page.startsAt().isAfter(earliest))
+        .map(Alert::name)
+        .filter(page -> !page.custom().isEmpty() && isOfTeam(page, id))
+        .anyMatch(page -> acknowledgements.at(page.component()).isEmpty());
   }
 
   /** Returns whether an alert may leave its own group for the incident that has taken it in. */

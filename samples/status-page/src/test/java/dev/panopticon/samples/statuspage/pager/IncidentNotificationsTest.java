@@ -81,6 +81,32 @@ class IncidentNotificationsTest {
         store: jobs store web
         store: -jobs -store -web
 
+      a late symptom of the same team
+        team store=0 web=0 120 jobs=0 900 store=1 web=1 jobs=1 60
+        store: store web
+        store: -store -web
+
+      the same, in maintenance
+        team maintain store=0 web=0 120 jobs=0 600 store=1 web=1 jobs=1 60
+        store: web
+        store: -web
+
+      a late symptom whose receiver is not known
+        store=0 web=0 120 jobs=0 600
+        store: store web
+        store: jobs store web
+
+      a late symptom after an acknowledgement
+        team store=0 web=0 60 acknowledge 60 jobs=0 300
+        store: store web
+        store: jobs
+
+      a late symptom that outlasts its cause
+        team store=0 web=0 120 jobs=0 600 store=1 web=1 900
+        store: store web
+        store: -store -web
+        jobs: jobs
+
       the cause is known before the first page
         web=0 15 store=0 600 store=1 web=1 60
         store: store web
@@ -233,6 +259,8 @@ class IncidentNotificationsTest {
                     "shop.yaml",
                     RULES + "override: { store/answers: { enabled: false } }\n",
                     Map.of());
+        case "team" ->
+            rules = RuleFiles.parse("shop.yaml", RULES + "labels: { team: shop }\n", Map.of());
         case "end" -> page.endMaintenance();
         case "restart" -> {
           page.setRunning(false);

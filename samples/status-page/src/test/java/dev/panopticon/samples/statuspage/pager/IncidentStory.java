@@ -99,6 +99,8 @@ final class IncidentStory {
       open.remove(group);
     } else if (open.add(group)) {
       opened.add(group);
+    } else {
+      mistakes.add("a repetition after %d s: %s".formatted(second - outage.start(), notification));
     }
     boolean isOfFirstFault = group.equals("shop/" + outage.kind().component);
     if (isOfFirstFault

@@ -55,6 +55,12 @@ final class PagerRule {
   /** The faults of which the pager has heard that an alert is resolved. */
   private final Set<Fault> heardResolved = new HashSet<>();
 
+  /**
+   * The components that have had two different faults at once since their alerts began. One may be
+   * a symptom of another incident, so each may have an alert.
+   */
+  private final Set<String> withTwoFaults = new HashSet<>();
+
   /** The components that were acknowledged while Prometheus was down. */
   private final Set<String> acknowledgedInGap = new HashSet<>();
 
@@ -171,15 +177,25 @@ final class PagerRule {
           requireStillAlerted(
               atPager, pager.openAlerts(), MAX_DELAY_STEPS + 1, onCall.unexpected(seen)::contains);
     }
+    noteSecondFaults(firing);
     Set<String> names = new HashSet<>();
     for (Map<String, String> alert : firing) {
-      if (!names.add(Notification.name(alert))) {
+      boolean isOfOtherFault =
+          alert.containsKey("cause") && withTwoFaults.contains(alert.get("component"));
+      if (!names.add(Notification.name(alert) + (isOfOtherFault ? " as a symptom" : ""))) {
         throw new Violation("two firing alerts", Notification.name(alert));
       }
       if (alert.get("severity").equals("unknown") != alert.get("component").equals("source")) {
         throw new Violation("false alarm", Notification.name(alert));
       }
     }
+  }
+
+  private void noteSecondFaults(List<Map<String, String>> firing) {
+    withTwoFaults.retainAll(firing.stream().map(alert -> alert.get("component")).toList());
+    Shop.COMPONENTS.stream()
+        .filter(id -> seen.faultsOf(id).stream().map(Fault::check).distinct().count() > 1)
+        .forEach(withTwoFaults::add);
   }
 
   /**

@@ -96,6 +96,9 @@ class PagerSimulationTest {
           a warning begins with a lost node         | lose node3, disk low, settle, return node3
           a warning follows a lost node             | lose node2, settle, acknowledge db, disk low, settle, return node2
           a symptom follows an outage of its own    | fail web node3, lose node1, settle, repair cache node1, lose node3, wait, repair host node3
+          an outage of its own follows a symptom    | fail cache node1, fail cache node2, settle, settle, fail web node1, fail web node2
+          a critical cause follows a warning        | lose node2, repair host node2, settle, lose node3
+          the same, after the warning was critical  | fail db node1, lose node2, wait, wait, repair db node1, settle, fail host node3
           a lost node follows a fault of its own    | disk low, settle, disk full, lose node3, wait, fail host node2, disk low
           """)
   void rareSequence_keepsTheRule(String name, String events) {
