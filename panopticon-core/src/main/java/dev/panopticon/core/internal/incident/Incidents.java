@@ -225,6 +225,11 @@ public final class Incidents {
         .isPresent();
   }
 
+  /** Returns whether two components are root causes of one incident, for the same reason. */
+  public boolean haveOneReason(String component, String other) {
+    return owner(component).filter(one -> one.hasPeer(component) && one.hasPeer(other)).isPresent();
+  }
+
   /** Returns whether the warnings of a component began with its report of a lost node. */
   public boolean onlyReportsLostNodes(String component) {
     return any(one -> one.hasObserver(component));

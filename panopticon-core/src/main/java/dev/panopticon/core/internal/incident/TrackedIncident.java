@@ -53,6 +53,9 @@ public final class TrackedIncident {
   /** The components whose warnings began with their report of its lost nodes. */
   private final Set<String> observers = new HashSet<>();
 
+  /** The root causes that have had one reason in common, such as the drain of a node. */
+  private final Set<String> peers = new HashSet<>();
+
   /** The checks of its causes that were critical. One that has left the rules cannot fail again. */
   private final Set<CheckId> outages = new HashSet<>();
 
@@ -92,6 +95,9 @@ public final class TrackedIncident {
     TrackedIncident next = new TrackedIncident(numbers, from, List.of());
     faults.stream().filter(id -> lasts(id, status, causes)).forEach(next.faults::add);
     next.blamed.addAll(blamed);
+    if (to.isEmpty()) {
+      next.peers.addAll(peers);
+    }
     takenIn.stream().filter(next.faults::contains).forEach(next.takenIn::add);
     observers.stream().filter(next.faults::contains).forEach(next.observers::add);
     symptoms.stream()
@@ -153,6 +159,9 @@ public final class TrackedIncident {
     to = Optional.empty();
     faults.add(next.id());
     blamed.add(next.id());
+    if (!next.isNodes() && next.roots().size() > 1) {
+      peers.addAll(next.components());
+    }
     if (!worst.isWorseThan(next.rating())) {
       worst = next.rating();
       unrepairedAt = at;
@@ -245,6 +254,10 @@ public final class TrackedIncident {
 
   boolean hasBlamed(String id) {
     return blamed.contains(id);
+  }
+
+  boolean hasPeer(String component) {
+    return peers.contains(component);
   }
 
   boolean hasObserver(String component) {

@@ -166,9 +166,10 @@ final class AlertTexts {
     Optional<RootCause> cause = rootCause(component).filter(root -> root.rating() == rating);
     if (cause.isPresent()) {
       RootCause root = cause.get();
-      return Stream.of(summary.fault(root), summary.change(root), summary.effects(root))
-          .filter(sentence -> !sentence.isEmpty())
-          .collect(Collectors.joining(" "));
+      String fault = (summary.fault(root) + " " + summary.change(root)).strip();
+      String withEffects = (fault + " " + summary.effects(root)).strip();
+      // The explanation lists the effects too, so they are left out rather than cut off.
+      return withEffects.length() > MAX_SUMMARY ? fault : withEffects;
     }
     List<String> causes = component.explainedBy();
     String guess = "";

@@ -191,6 +191,7 @@ final class ComponentAlerts {
     if (joined.isPresent()) {
       return own.isPresent()
           || (context.groups().isOpen(joined.get().name().cause())
+              && context.groups().ofSameReason(id, joined).isEmpty()
               && fresh.stream()
                   .anyMatch(check -> !isSymptom(check) && !joined.get().evidence().has(check)));
     }
@@ -340,6 +341,10 @@ final class ComponentAlerts {
    * component is not to blame for any fault itself. It only moves while its fault is measured.
    */
   private String causeToJoin(Optional<Alert> open, Rating severity) {
+    Optional<String> shared = context.groups().ofSameReason(id, open);
+    if (shared.isPresent()) {
+      return shared.get();
+    }
     if (open.isPresent()) {
       String joined = open.get().name().cause();
       // A critical cause may inhibit a warning that joins it, which would then seem resolved.

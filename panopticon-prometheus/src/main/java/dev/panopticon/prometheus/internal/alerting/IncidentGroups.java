@@ -76,17 +76,39 @@ final class IncidentGroups {
                     leader.severity() == Rating.CRITICAL
                         ? critical.contains(leader.component())
                             || current.equals(Optional.of(leader.fault()))
-                        // It may inhibit a milder cause, which must be one alert for the same team.
                         : causes.contains(leader.component())
-                            && leader.nodes().isEmpty()
-                            && severity.isWorseThan(leader.severity())
-                            && isOfTeam(leader, id))
+                            && mayJoinMilder(leader, id, severity))
             .sorted(Comparator.comparing(Alert.Name::severity).reversed())
             .map(Alert.Name::fault);
     Stream<String> unled =
         causes.stream().filter(cause -> planned.contains(cause) || severities.isWaiting(cause));
-    List<String> groups = Stream.concat(led, unled).toList();
+    Stream<String> shared =
+        causes.stream()
+            .flatMap(cause -> ofSameReason(cause, Optional.empty()).stream())
+            .filter(group -> !group.equals(id));
+    List<String> groups = Stream.concat(Stream.concat(led, shared), unled).toList();
     return current.filter(groups::contains).or(() -> groups.stream().findFirst());
+  }
+
+  /**
+   * A symptom may inhibit a milder cause. That must be one alert for the same team, or one of lost
+   * nodes whose group is critical anyway.
+   */
+  private boolean mayJoinMilder(Alert.Name leader, String component, Rating severity) {
+    return severity.isWorseThan(leader.severity())
+        && (leader.nodes().isEmpty() ? isOfTeam(leader, component) : isOpen(leader.fault()));
+  }
+
+  /**
+   * Returns the group that a root cause shares with others that have the same reason. The first
+   * alert gives the group its name.
+   */
+  Optional<String> ofSameReason(String component, Optional<Alert> open) {
+    return open.map(Stream::of)
+        .orElseGet(() -> Stream.concat(before.stream(), after.stream()))
+        .map(alert -> alert.name().fault())
+        .filter(group -> !group.equals(component) && incidents.haveOneReason(component, group))
+        .findFirst();
   }
 
   /** Returns whether the cause of a group has a critical alert, or is in maintenance. */

@@ -151,7 +151,7 @@ public final class IncidentRepository {
       if (now.to().isEmpty()) {
         List<Incident> parts = storedParts(now, unclaimed);
         unclaimed.removeAll(parts);
-        if (!parts.isEmpty() || isShown(now, summary)) {
+        if (!parts.isEmpty() || shownCause(now, summary).isPresent()) {
           saveOpen(now, parts, summary, alerting, at);
         }
       }
@@ -175,11 +175,12 @@ public final class IncidentRepository {
     return Stream.concat(inherited, own).distinct().toList();
   }
 
-  /** Without samples, the page can describe no cause but the source. */
-  private static boolean isShown(TrackedIncident now, Summary summary) {
+  /** Returns its cause as the page shows it. Without samples, only the source is shown. */
+  private static Optional<Cause> shownCause(TrackedIncident now, Summary summary) {
     return now.cause()
-        .filter(cause -> cause.isSource() || summary.state() == Summary.State.RATED)
-        .isPresent();
+        .flatMap(
+            cause ->
+                summary.causes().stream().filter(one -> one.id().equals(cause.id())).findFirst());
   }
 
   private void saveOpen(
@@ -191,7 +192,8 @@ public final class IncidentRepository {
     now.cause().map(Cause::components).ifPresent(alerted::addAll);
     tell(
         row.number(),
-        Story.of(summary, involved(now), now.cause()).with(alerting, alerted, row.from()));
+        Story.of(summary, involved(now), shownCause(now, summary))
+            .with(alerting, alerted, row.from()));
   }
 
   private Incident begin(TrackedIncident now, Summary summary, Instant at) throws SQLException {
@@ -275,7 +277,7 @@ public final class IncidentRepository {
         hasTakenIn || (now.isNew() && now.cause().filter(Cause::isNodes).isPresent());
     boolean isPeak =
         now.rating().isWorseThan(peak.rating()) || (isClearer && now.rating() == peak.rating());
-    if (isPeak && isShown(now, summary)) {
+    if (isPeak && shownCause(now, summary).isPresent()) {
       peak = peak(summary, now);
     }
     if (!peak.equals(kept.peak())) {
@@ -309,7 +311,7 @@ public final class IncidentRepository {
 
   /** The headline of the page is about the worst cause, so others have their own sentence. */
   private static Peak peak(Summary summary, TrackedIncident now) {
-    Cause cause = now.cause().orElseThrow();
+    Cause cause = shownCause(now, summary).orElseThrow();
     boolean isWorst = cause.id().equals(summary.causes().get(0).id());
     return new Peak(
         now.rating(),

@@ -2,6 +2,7 @@ package dev.panopticon.samples.statuspage.summary;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.rating.Combination;
@@ -61,6 +62,9 @@ public final class CheckText {
       return voter.finding().map(text -> Words.capital(text.replaceFirst(" \\(.*\\)$", "")));
     }
     String value = value(check, voter);
+    if (isNamed && value.isEmpty() && check.meaning() == Meaning.PROBE) {
+      return Optional.of("The probe of " + voter.displayName() + " fails");
+    }
     return Optional.of(
         title(status) + ": " + (value.isEmpty() ? "the check fails" : value) + place(check, voter));
   }

@@ -27,6 +27,7 @@ import java.util.Set;
  */
 public record Headline(String verdict, String text) {
   private static final String BUT = ", but ";
+  private static final String UNNAMED = "the cluster";
   private static final String CRITICAL = "critical";
 
   /**
@@ -41,7 +42,7 @@ public record Headline(String verdict, String text) {
 
   /** Returns the headline of a round. */
   public static Headline of(Summary summary) {
-    String name = summary.title();
+    String name = name(summary);
     if (summary.state() == Summary.State.STARTING) {
       return join("Checking whether " + name + " works", "", summary);
     }
@@ -66,12 +67,17 @@ public record Headline(String verdict, String text) {
     return text.endsWith(".") ? text : text + ".";
   }
 
+  /** A site without a name gets the id {@code cluster} from {@code init}. */
+  private static String name(Summary summary) {
+    return summary.title().equals("cluster") ? UNNAMED : summary.title();
+  }
+
   private static Headline unknown(Summary summary) {
-    return join("Can’t tell whether " + summary.title() + " works", ": ", summary);
+    return join("Can’t tell whether " + name(summary) + " works", ": ", summary);
   }
 
   private static Headline critical(Summary summary) {
-    String name = summary.title();
+    String name = name(summary);
     List<ComponentStatus> front = front(summary.status());
     List<ComponentStatus> down =
         front.stream().filter(one -> one.rating() == Rating.CRITICAL).toList();
@@ -124,7 +130,8 @@ public record Headline(String verdict, String text) {
         .noneMatch(guessed -> guessed.rating() == Rating.CRITICAL);
   }
 
-  private static Headline join(String verdict, String separator, Summary summary) {
+  private static Headline join(String words, String separator, Summary summary) {
+    String verdict = words.startsWith(UNNAMED) ? Words.capital(words) : words;
     List<Cause> causes = summary.causes();
     if (causes.isEmpty()) {
       return new Headline(verdict, verdict);

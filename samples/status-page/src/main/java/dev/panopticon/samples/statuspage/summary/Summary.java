@@ -90,12 +90,18 @@ public final class Summary {
   }
 
   /**
-   * Returns a copy in which the open causes come before others of the same rating. The worst cause
-   * stays first, because the headline gives it as the reason for the verdict.
+   * Returns a copy in which the open causes come before others of the same rating, and then those
+   * that last before those that recover. The worst cause stays first, because the headline gives it
+   * as the reason for the verdict.
    */
   public Summary openFirst(Predicate<Cause> isOpen) {
-    Comparator<Cause> order = Comparator.comparing(Cause::rating).thenComparing(isOpen::test);
+    Comparator<Cause> order =
+        Comparator.comparing(Cause::rating).thenComparing(isOpen::test).thenComparing(this::lasts);
     return new Summary(this, causes.stream().sorted(order.reversed()).toList());
+  }
+
+  private boolean lasts(Cause cause) {
+    return status.component(cause.id()).filter(ComponentStatus::isRecovering).isEmpty();
   }
 
   /** Summarises a status that has no history, such as the result of a what-if simulation. */

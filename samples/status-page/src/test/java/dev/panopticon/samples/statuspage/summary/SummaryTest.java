@@ -182,6 +182,39 @@ class SummaryTest {
   }
 
   @Test
+  void headline_namesAFaultThatLasts_beforeOneThatRecovers() {
+    String rules =
+        """
+        panopticon: 1
+        cluster: cluster
+        by: []
+        components:
+          db: { checks: { c: { query: db, healthy: value == 1 } } }
+          web:
+            depends-on: { db: maybe }
+            checks: { c: { query: db, symptom: true, healthy: value == 1, recover-for: 1m } }
+          mail: { checks: { c: { fault: sends nothing, query: mail, healthy: value == 1 } } }
+        """;
+    Cluster cluster = RuleFiles.parse("cluster.yaml", rules, Map.of());
+    StatusTracker tracker = StatusTracker.create();
+    Round round = null;
+    for (int second : new int[] {0, 15, 3_585, 3_600, 3_615}) {
+      Map<Query, Answer> answers =
+          Map.of(
+              Query.of("db"),
+              answer(second == 3_600 ? "0" : "1"),
+              Query.of("mail"),
+              answer(second > 0 ? "0" : "1"));
+      round = tracker.track(cluster, new Snapshot(NOON.plusSeconds(second), answers)).orElseThrow();
+    }
+
+    assertThat(round.status().causes().get(0).id()).isEqualTo("db");
+    assertThat(Headline.of(new Summary(round, "Prometheus").openFirst(cause -> true)).text())
+        .startsWith("The cluster is ")
+        .endsWith(": mail sends nothing, and 1 more fault");
+  }
+
+  @Test
   void detail_endsWithWhatChanged(@TempDir Path folder) throws IOException {
     try (SimulatedShop shop = new SimulatedShop(folder, NOON, Duration.ofMinutes(5))) {
       shop.play("");
