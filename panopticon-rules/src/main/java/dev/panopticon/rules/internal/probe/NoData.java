@@ -276,10 +276,22 @@ public final class NoData {
     List<Part> operands = expression.operands().stream().map(part::to).toList();
     String operator = expression instanceof Binary binary ? binary.operator() : "";
     return switch (operator) {
-      case "or" -> deadInAll(operands.stream().filter(one -> !isFallback(one)).toList());
+      case "or" -> deadInEither(operands);
       case "unless" -> deadIn(operands.get(0));
       default -> operands.stream().flatMap(operand -> deadIn(operand).stream()).toList();
     };
+  }
+
+  /** A query for faults has no sample at all if its fallback for healthy times is dead. */
+  private List<Part> deadInEither(List<Part> operands) {
+    List<Part> dead = deadInAll(operands.stream().filter(one -> !isFallback(one)).toList());
+    return !dead.isEmpty() || !isExact
+        ? dead
+        : operands.stream()
+            .filter(this::isFallback)
+            .flatMap(one -> Queries.selectors(one.expression()).stream().map(one::to))
+            .filter(one -> unseen.contains(probe(one)))
+            .toList();
   }
 
   /** Returns a wider selector that has series if the given one has matched or could match some. */

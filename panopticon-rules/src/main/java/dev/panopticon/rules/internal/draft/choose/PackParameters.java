@@ -80,12 +80,12 @@ record PackParameters(Site site, List<Part> all) {
           selection.withWhere(
               Selections.where(List.of(job.part(job.name(), Map.of("job", job.label()))), targets));
     }
-    if (part.kind() == Kind.PROBE) {
-      return filled.withSelection(selection);
-    }
     if (hasPeers) {
       String namespace = Target.common(targets, Target::namespace).map(Ids::of).orElse("");
       filled = filled.withKey("title", Value.name(title(base, job.name(), namespace)));
+    }
+    if (part.kind() == Kind.PROBE) {
+      return filled.withSelection(selection);
     }
     if (part.kind() == Kind.MACHINES && targets.size() == 2 && haveServices(part)) {
       filled =
@@ -266,7 +266,7 @@ record PackParameters(Site site, List<Part> all) {
   static String title(Pack pack, String job, String namespace) {
     String own =
         Ids.ofUnknownJob(job.replaceFirst(".*/", ""))
-            .replaceFirst("(-metrics)?(-" + Pattern.quote(namespace) + ")?$", "")
+            .replaceFirst("(-metrics|-probes?)?(-" + Pattern.quote(namespace) + ")?$", "")
             .replaceFirst("^%1$s(-|$)|-%1$s(?=-|$)".formatted(pack.id()), "");
     String system = pack.about().title();
     return (own.equalsIgnoreCase(system) ? system : system + " " + own).strip()
