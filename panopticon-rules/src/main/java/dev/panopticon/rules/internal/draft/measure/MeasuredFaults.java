@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -36,31 +37,25 @@ final class MeasuredFaults {
     boolean isSum =
         check.question().value().filter(one -> one.text().matches("[^-/]*")).isPresent();
     DoubleUnaryOperator smaller = value -> isSum ? 0 : Math.max(1, value / FACTOR);
-    return rated.stream()
-                .filter(one -> Answers.samples(snapshot, one.alternatives()).findAny().isPresent())
-                .count()
-            > 1
+    long measured =
+        rated.stream()
+            .filter(one -> Answers.samples(snapshot, one.alternatives()).findAny().isPresent())
+            .count();
+    return measured > 1
         || Stream.of(smaller, value -> Math.max(1, value))
-            .anyMatch(
-                change ->
-                    check.rate(changed(snapshot, rated, change), hostLabel).rating().isHealthy());
+            .map(change -> check.rate(changed(snapshot, rated, change), hostLabel))
+            .anyMatch(status -> status.rating().isHealthy());
   }
 
   private static Snapshot changed(
       Snapshot snapshot, List<Input> inputs, DoubleUnaryOperator change) {
+    UnaryOperator<Sample> edit = one -> Sample.of(one.labels(), change.applyAsDouble(one.value()));
     Map<Query, Answer> answers = new HashMap<>(snapshot.answers());
-    inputs.stream()
-        .flatMap(one -> one.alternatives().stream())
-        .forEach(
-            query ->
-                answers.put(
-                    query,
-                    Answers.edited(
-                        snapshot.answer(query),
-                        all ->
-                            all.map(
-                                one ->
-                                    Sample.of(one.labels(), change.applyAsDouble(one.value()))))));
+    for (Input input : inputs) {
+      for (Query query : input.alternatives()) {
+        answers.put(query, Answers.edited(snapshot.answer(query), all -> all.map(edit)));
+      }
+    }
     return new Snapshot(snapshot.at(), answers);
   }
 }
