@@ -27,7 +27,7 @@ reasons:
       kube_pod_init_container_status_waiting_reason{reason="CrashLoopBackOff"}
       or kube_pod_init_container_status_terminated_reason{reason!="Completed"}) == 1
     fault: its init container {{ $labels.container }} fails (Init:CrashLoopBackOff)
-    runbook: &log "First: `kubectl -n {{ $labels.namespace }} logs {{ $labels.pod }} -c {{ $labels.container }} --previous`."
+    runbook: &log "First: `kubectl -n {{ $labels.namespace }} logs {{ $labels.pod }} -c {{ $labels.container }}`, with `--previous` if it is running again."
   # Kubernetes keeps the last termination for ever, so it only counts while the container is down or was just restarted.
   memory:
     query: >-
@@ -81,7 +81,7 @@ reasons:
   crash:                  # kube-state-metrics has the exit code from 2.7 on
     query: kube_pod_container_status_waiting_reason{reason="CrashLoopBackOff"} == 1
     fault: its pod {{ $labels.pod }} is in {{ $labels.reason }}
-    runbook: "First: `kubectl -n {{ $labels.namespace }} logs {{ $labels.pod }} --all-containers --previous`."
+    runbook: "First: `kubectl -n {{ $labels.namespace }} logs {{ $labels.pod }} --all-containers`, with `--previous` if it is running again."
   claim:
     query: >-
       kube_pod_spec_volumes_persistentvolumeclaims_info

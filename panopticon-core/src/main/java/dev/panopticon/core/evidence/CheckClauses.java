@@ -162,6 +162,8 @@ public final class CheckClauses {
       who = "%d of %s".formatted(gone, Text.count(Signs.votes(check).expected(), "instance"));
     } else if (Signs.isScrape(check.check())) {
       who = Text.plural(gone, "the exporter on ", "the exporters on ") + who;
+    } else if (check.check().exporter().isPresent() && PodNames.isOfExporter(who)) {
+      return who + " cannot reach it";
     }
     return who + Text.plural(gone, " does not answer", " do not answer");
   }

@@ -37,7 +37,7 @@ class PodReasonsIT {
           new Broken(
               "app-exit",
               "with the exit code 3",
-              "-c app --previous",
+              "-c app`",
               WAITING.formatted("CrashLoopBackOff"),
               "pod_container_status_last_terminated_exitcode container=app 3"),
           new Broken(
