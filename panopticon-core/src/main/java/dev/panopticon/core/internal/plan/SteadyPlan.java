@@ -46,10 +46,12 @@ record SteadyPlan(Check check, SteadyRule rule, Query yesterday, Query bound)
     if (SteadyRule.ABOUT_THE_PAST.contains(input.name())) {
       return Stage.LOW_TRAFFIC;
     }
+    // A workload has a second excuse, its absence, which cannot be merged with that of others.
     boolean isExpensiveExcuse =
         input.name().equals(SteadyRule.UNLESS)
-            && input.alternatives().stream()
-                .anyMatch(query -> QueryPlan.stage(query, age(query)) != Stage.PRESENT);
+            && (input.alternatives().size() > 1
+                || input.alternatives().stream()
+                    .anyMatch(query -> QueryPlan.stage(query, age(query)) != Stage.PRESENT));
     return isExpensiveExcuse ? Stage.EXCUSES : Stage.PRESENT;
   }
 
