@@ -13,7 +13,7 @@ reasons:
       kube_pod_container_status_waiting_reason{reason=~"ImagePullBackOff|ErrImage.*|InvalidImageName"}
       or kube_pod_init_container_status_waiting_reason{reason=~"ImagePullBackOff|ErrImage.*|InvalidImageName"}) == 1
     fault: the image of its container {{ $labels.container }} cannot be pulled ({{ $labels.reason }})
-    runbook: &describe "First: `kubectl -n {{ $labels.namespace }} describe pod {{ $labels.pod }}`, whose events have the details."
+    runbook: &describe "First: `kubectl -n {{ $labels.namespace }} describe pod {{ $labels.pod }}`, then read its events."
   configuration:
     query: >-
       max by (namespace, pod, container, reason) (
@@ -27,7 +27,7 @@ reasons:
       kube_pod_init_container_status_waiting_reason{reason="CrashLoopBackOff"}
       or kube_pod_init_container_status_terminated_reason{reason!="Completed"}) == 1
     fault: its init container {{ $labels.container }} fails (Init:CrashLoopBackOff)
-    runbook: &log "First: `kubectl -n {{ $labels.namespace }} logs {{ $labels.pod }} -c {{ $labels.container }}`, with `--previous` if it is running again."
+    runbook: &log "First: `kubectl -n {{ $labels.namespace }} logs {{ $labels.pod }} -c {{ $labels.container }}`, then add `--previous` if it is running again."
   # Kubernetes keeps the last termination for ever, so it only counts while the container is down or was just restarted.
   memory:
     query: >-
@@ -81,7 +81,7 @@ reasons:
   crash:                  # kube-state-metrics has the exit code from 2.7 on
     query: kube_pod_container_status_waiting_reason{reason="CrashLoopBackOff"} == 1
     fault: its pod {{ $labels.pod }} is in {{ $labels.reason }}
-    runbook: "First: `kubectl -n {{ $labels.namespace }} logs {{ $labels.pod }} --all-containers`, with `--previous` if it is running again."
+    runbook: "First: `kubectl -n {{ $labels.namespace }} logs {{ $labels.pod }} --all-containers`, then add `--previous` if it is running again."
   claim:
     query: >-
       kube_pod_spec_volumes_persistentvolumeclaims_info
@@ -96,7 +96,7 @@ reasons:
   refused:
     query: kube_deployment_status_condition{condition="ReplicaFailure",status="true"} == 1
     fault: Kubernetes refuses to create its pods (FailedCreate)
-    runbook: "First: `kubectl -n {{ $labels.namespace }} get events --field-selector reason=FailedCreate`, which name the quota or policy."
+    runbook: "First: `kubectl -n {{ $labels.namespace }} get events --field-selector reason=FailedCreate`, then look at the quota or policy that they name."
   evicted:                # An evicted pod stays listed for days.
     query: >-
       kube_pod_status_reason{reason="Evicted"} == 1
@@ -109,7 +109,7 @@ reasons:
       and on (node) (kube_node_spec_unschedulable == 1 unless on (node) kube_node_spec_unschedulable offset 10m == 1)
       unless on (namespace, pod, node) (kube_pod_info unless on (namespace, pod) kube_pod_deletion_timestamp)
     fault: its pods are being moved by the drain of {{ $labels.node }}
-    runbook: "First: `kubectl -n {{ $labels.namespace }} get poddisruptionbudgets`, which keep a drain from taking all pods at once."
+    runbook: "First: `kubectl -n {{ $labels.namespace }} get poddisruptionbudgets`, then add one that keeps a drain from taking all pods at once."
   node:
     query: kube_pod_info and on (node) kube_node_status_condition{condition="Ready",status="true"} == 0
     fault: its pod {{ $labels.pod }} is on a node that is NotReady
@@ -126,7 +126,7 @@ reasons:
       and on (namespace, pod) kube_pod_status_phase{phase="Running"} == 1
       unless on (namespace, pod) kube_pod_deletion_timestamp
     fault: its pod {{ $labels.pod }} is Running, but not Ready
-    runbook: "First: `kubectl -n {{ $labels.namespace }} describe pod {{ $labels.pod }}`, whose events say how the readiness probe fails."
+    runbook: "First: `kubectl -n {{ $labels.namespace }} describe pod {{ $labels.pod }}`, then read in its events how the readiness probe fails."
   no-endpoints:           # of the Service with the name of the workload; newer versions of kube-state-metrics only have the slices
     query: >-
       (label_replace(kube_endpointslice_info, "endpoint", "$1", "endpointslice", "(.+)-[a-z0-9]{5}")

@@ -34,7 +34,7 @@ spec:
             - --metrics-from=192.0.2.0/24 # EDIT: those of Prometheus
             - --user-header=X-Forwarded-Email
             - --external-url=https://example.org/status # EDIT
-            - --alertmanager=http://alertmanager-main-0.alertmanager-operated:9093 # EDIT: each replica
+            - --alertmanager=http://alertmanager-main-0.alertmanager-operated:9093 # EDIT: each pod of Alertmanager, by its name
             - --alertmanager=http://alertmanager-main-1.alertmanager-operated:9093
             - --alertmanager=http://alertmanager-main-2.alertmanager-operated:9093
             - --heartbeat
