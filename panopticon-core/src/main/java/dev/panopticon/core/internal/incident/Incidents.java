@@ -225,6 +225,16 @@ public final class Incidents {
         .isPresent();
   }
 
+  /**
+   * Returns when the incidents that explain a component first made it critical; the latest counts.
+   */
+  public Optional<Instant> firstHit(ComponentStatus component) {
+    return component.explainedBy().stream()
+        .flatMap(cause -> owner(cause).stream())
+        .flatMap(incident -> incident.firstHit(component.component().id()).stream())
+        .max(Comparator.naturalOrder());
+  }
+
   /** Returns whether two components are root causes of one incident, for the same reason. */
   public boolean haveOneReason(String component, String other) {
     return owner(component).filter(one -> one.hasPeer(component) && one.hasPeer(other)).isPresent();

@@ -12,8 +12,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -62,6 +64,9 @@ public final class TrackedIncident {
   /** The failing checks of other components that its cause has explained. */
   private final Set<CheckId> symptoms = new HashSet<>();
 
+  /** The time at which each other component first had a critical symptom. */
+  private final Map<String, Instant> firstHits = new HashMap<>();
+
   private IncidentState state = IncidentState.NEW;
   private Instant from;
   private Optional<Instant> to = Optional.empty();
@@ -104,6 +109,7 @@ public final class TrackedIncident {
         .filter(one -> one.in(status).anyMatch(check -> !check.rating().isHealthy()))
         .forEach(next.symptoms::add);
     outages.stream().filter(one -> one.in(status).findAny().isPresent()).forEach(next.outages::add);
+    next.firstHits.putAll(firstHits);
     next.to = to;
     next.episodes = episodes;
     next.worst = worst;
@@ -182,6 +188,9 @@ public final class TrackedIncident {
           if (other.explainedBy(check).contains(root.id())) {
             symptoms.add(new CheckId(id, check.check().id()));
             severity = Rating.worst(severity, check.rating());
+            if (check.rating() == Rating.CRITICAL) {
+              firstHits.putIfAbsent(id, at);
+            }
           }
         }
       }
@@ -254,6 +263,10 @@ public final class TrackedIncident {
 
   boolean hasBlamed(String id) {
     return blamed.contains(id);
+  }
+
+  Optional<Instant> firstHit(String component) {
+    return Optional.ofNullable(firstHits.get(component));
   }
 
   boolean hasPeer(String component) {

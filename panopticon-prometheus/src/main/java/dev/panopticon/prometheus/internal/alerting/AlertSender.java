@@ -35,6 +35,7 @@ public final class AlertSender {
   private final ActiveAlerts alerts;
   private final AlertmanagerApi api;
   private final OtherReplicas others;
+  private final GroupSummaries summaries = new GroupSummaries();
   private final Clock clock;
   private final Duration resendEvery;
   private final Consumer<String> problems;
@@ -181,11 +182,12 @@ public final class AlertSender {
             name -> (mayBeLost || alerts.wasSilenced(name)) && !alerts.isFailing(name),
             now);
     // The worst come first, in case that Alertmanager has a limit.
-    return GroupSummaries.shared(
+    return summaries.shared(
         due.withFiring(
             due.firing().stream()
                 .sorted(Comparator.comparing(Alert::severity).reversed())
-                .toList()));
+                .toList()),
+        now);
   }
 
   /** Alertmanager answers 200 even if a limit makes it drop alerts, so new ones are read back. */

@@ -115,7 +115,7 @@ final class AlertSeverities {
     }
     boolean isReported =
         !withAffected
-            && !isGuess(component, check)
+            && !(told == Rating.CRITICAL && isGuess(component, check))
             && acknowledgements.exceeded(component.component().id()).isEmpty()
             && component.explainedBy(check).stream()
                 .filter(cause -> !told.isWorseThan(alerted.getOrDefault(cause, Rating.HEALTHY)))

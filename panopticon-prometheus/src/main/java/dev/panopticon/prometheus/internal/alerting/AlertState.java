@@ -19,7 +19,7 @@ enum AlertState {
   /** There is no alert. */
   INACTIVE(FIRE, NONE, NONE, NONE, NONE, NONE),
 
-  /** There is no alert yet, because its labels may be about to change, or it would be no news. */
+  /** There is no alert yet, because its labels may be about to change. */
   PENDING(NONE, NONE, NONE, NONE, NONE, NONE),
 
   /** The alert follows its checks. */

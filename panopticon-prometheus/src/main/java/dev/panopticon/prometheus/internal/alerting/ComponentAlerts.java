@@ -284,6 +284,13 @@ final class ComponentAlerts {
         open.map(Alert::name)
             .orElseGet(() -> new Alert.Name(cluster, id, severity))
             .with(severity, nodes, cause);
+    if (context.groups().wouldRepeat(name, component, context.now())) {
+      // It neither begins in that group, nor moves there, nor gets worse there.
+      String joined = open.map(alert -> alert.name().cause()).orElse("");
+      name =
+          name.with(
+              joined.equals(cause) ? Rating.best(before, severity) : Rating.HEALTHY, nodes, joined);
+    }
     boolean isUnseen = !before.isWorseThan(unseen) && before.isWorseThan(shown);
     AlertState state = state(open, name, isUnseen);
     boolean isHeld = state == AlertState.FIRING && !isFresh && isBrief(evidence);
@@ -390,9 +397,6 @@ final class ComponentAlerts {
   }
 
   private boolean isPending(Alert.Name name) {
-    if (context.groups().wouldRepeat(name, component, context.now())) {
-      return true;
-    }
     if (name.nodes().isEmpty()) {
       // An alert that begins before its node is known to be lost would stay in a group of its own.
       return name.severity() == Rating.WARNING

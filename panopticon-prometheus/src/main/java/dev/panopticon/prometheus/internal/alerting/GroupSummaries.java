@@ -1,26 +1,38 @@
 package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.internal.text.Text;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Gives all alerts of a group the summary of their cause. Templates of pagers show {@code
  * CommonAnnotations.summary}, which is empty if any two alerts of a notification differ, even
- * resolved ones. An alert's own summary becomes the first line of its explanation.
+ * resolved ones. An alert's own summary becomes the first line of its explanation. Not thread-safe.
  */
 final class GroupSummaries {
   private static final int MAX_NAMED = 5;
   private static final String ALSO = " Also affected: ";
 
-  private GroupSummaries() {}
+  /** The recommended {@code group_interval}, for which a resolved alert waits in its group. */
+  private static final Duration UNREPORTED = Duration.ofMinutes(1);
 
-  static ActiveAlerts.Notice shared(ActiveAlerts.Notice notice) {
+  private final Map<String, Sent> withResolved = new HashMap<>();
+
+  /** The summary with which an alert was resolved, while these others of its group went on. */
+  private record Sent(String summary, Set<Alert.Name> firing, Instant at) {}
+
+  ActiveAlerts.Notice shared(ActiveAlerts.Notice notice, Instant now) {
+    withResolved
+        .values()
+        .removeIf(sent -> Duration.between(sent.at(), now).abs().compareTo(UNREPORTED) >= 0);
     Map<String, String> summaries = new HashMap<>();
     // The summary of an alert that ended earlier than the rest of its group may no longer be true.
     Map<String, Long> lastChanges = new HashMap<>();
@@ -34,7 +46,9 @@ final class GroupSummaries {
                 .map(ActiveAlerts.Resolved::alert))
         .forEach((group, alerts) -> summaries.put(group, leader(alerts).notes().summary()));
     byGroup(notice.firing().stream().sorted(Comparator.comparing(Alert::severity).reversed()))
-        .forEach((group, alerts) -> summaries.put(group, ofFiring(alerts)));
+        .forEach(
+            (group, alerts) ->
+                summaries.put(group, steady(group, alerts, lastChanges.containsKey(group), now)));
     return notice
         .withFiring(notice.firing().stream().map(alert -> with(summaries, alert)).toList())
         .withResolved(
@@ -48,6 +62,16 @@ final class GroupSummaries {
                             one.at(),
                             one.change()))
                 .toList());
+  }
+
+  /** A resolved alert is sent once, so its group keeps that summary until it has been reported. */
+  private String steady(String group, List<Alert> alerts, boolean hasResolved, Instant now) {
+    Set<Alert.Name> names = alerts.stream().map(Alert::name).collect(Collectors.toSet());
+    if (hasResolved) {
+      withResolved.put(group, new Sent(ofFiring(alerts), names, now));
+    }
+    Sent sent = withResolved.get(group);
+    return sent != null && sent.firing().equals(names) ? sent.summary() : ofFiring(alerts);
   }
 
   /**

@@ -142,7 +142,8 @@ final class IncidentGroups {
     if (symptom.cause().isEmpty() || acknowledgements.exceeded(id).isPresent()) {
       return false;
     }
-    Instant earliest = component.since().orElse(now).minus(round.status().cluster().together());
+    Instant hit = incidents.firstHit(component).orElse(now);
+    Instant earliest = hit.minus(round.status().cluster().together());
     return before.stream()
         .filter(
             page ->
@@ -150,7 +151,7 @@ final class IncidentGroups {
         .filter(page -> page.hasNotified(now) && page.startsAt().isAfter(earliest))
         .map(Alert::name)
         .filter(page -> !page.custom().isEmpty() && isOfTeam(page, id))
-        .anyMatch(page -> acknowledgements.at(page.component()).isEmpty());
+        .anyMatch(page -> acknowledgements.at(page.component()).filter(hit::isAfter).isEmpty());
   }
 
   /** Returns whether an alert may leave its own group for the incident that has taken it in. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,11 +35,32 @@ class GroupSummariesTest {
             .mapToObj(i -> new ActiveAlerts.Resolved(resolved[i], Instant.EPOCH, i))
             .toList();
     ActiveAlerts.Notice sent =
-        GroupSummaries.shared(new ActiveAlerts.Notice(9, firing, ended, Optional.empty()));
+        new GroupSummaries()
+            .shared(new ActiveAlerts.Notice(9, firing, ended, Optional.empty()), Instant.EPOCH);
     return Stream.concat(
             sent.firing().stream(), sent.resolved().stream().map(ActiveAlerts.Resolved::alert))
         .map(alert -> alert.notes().summary())
         .toList();
+  }
+
+  @Test
+  void summary_staysTheSame_whileAResolvedAlertWaitsInItsGroup() {
+    GroupSummaries groups = new GroupSummaries();
+    List<String> sent = new ArrayList<>();
+    for (int second = 0; second <= 60; second += 30) {
+      Alert.Notes notes = new Alert.Notes("after " + second, "", "", "");
+      Alert warning = new Alert(new Alert.Name("shop", "db", Rating.WARNING), Instant.EPOCH, notes);
+      Alert critical =
+          new Alert(new Alert.Name("shop", "db", Rating.CRITICAL), Instant.EPOCH, notes);
+      List<ActiveAlerts.Resolved> ended =
+          second == 0 ? List.of(new ActiveAlerts.Resolved(warning, Instant.EPOCH, 1)) : List.of();
+      ActiveAlerts.Notice notice =
+          new ActiveAlerts.Notice(1, List.of(critical), ended, Optional.empty());
+      sent.add(
+          groups.shared(notice, Instant.ofEpochSecond(second)).firing().get(0).notes().summary());
+    }
+
+    assertThat(sent).containsExactly("after 0", "after 0", "after 60");
   }
 
   @Test

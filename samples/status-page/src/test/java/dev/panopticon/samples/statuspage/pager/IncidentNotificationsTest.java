@@ -101,6 +101,13 @@ class IncidentNotificationsTest {
         store: store web
         store: jobs
 
+      a late symptom has a fault of its own during an acknowledgement
+        team store=0 jobs=0 60 web=0 60 acknowledge 900 runs=0 180 runs=1 300 store=1 web=1 jobs=1 120
+        store: jobs store
+        web: web
+        web: -web
+        store: -jobs -store
+
       a late symptom that outlasts its cause
         team store=0 web=0 120 jobs=0 600 store=1 web=1 900
         store: store web
