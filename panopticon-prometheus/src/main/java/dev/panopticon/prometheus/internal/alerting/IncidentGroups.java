@@ -124,13 +124,28 @@ final class IncidentGroups {
     String id = alert.component();
     if (!alert.cause().isEmpty()) {
       // Another team hears that its service works again.
-      return criticalLeaders(alert.cause())
-          .anyMatch(leader -> isOfTeam(leader, id) || !component.troubled().isEmpty());
+      return hasLastingSibling(alert)
+          || criticalLeaders(alert.cause())
+              .anyMatch(leader -> isOfTeam(leader, id) || !component.troubled().isEmpty());
     }
     // Alertmanager would not notify of a fault that returns after its silence.
     return !acknowledgements.hasEnded(id)
         && (incidents.isUnproven(id)
             || (alert.severity() == Rating.CRITICAL && incidents.isPaused(id)));
+  }
+
+  /**
+   * A cause that is slow or in maintenance has no critical alert, so its symptoms wait for each
+   * other.
+   */
+  private boolean hasLastingSibling(Alert.Name alert) {
+    return before.stream()
+        .map(Alert::name)
+        .filter(other -> other.cause().equals(alert.cause()) && !other.equals(alert))
+        .filter(other -> isOfTeam(other, alert.component()))
+        .flatMap(other -> round.status().component(other.component()).stream())
+        .anyMatch(
+            other -> other.own() == Rating.CRITICAL && other.explainedBy().contains(alert.cause()));
   }
 
   /**

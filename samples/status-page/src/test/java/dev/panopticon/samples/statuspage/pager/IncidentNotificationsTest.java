@@ -131,6 +131,11 @@ class IncidentNotificationsTest {
         store: jobs web
         store: -jobs -web
 
+      its symptoms end one after the other
+        maintain store=0 web=0 jobs=0 600 store=1 jobs=1 60 web=1 60
+        store: jobs web
+        store: -jobs -web
+
       the maintenance ends too early
         maintain store=0 web=0 jobs=0 600 end 120 store=1 web=1 jobs=1 60
         store: jobs web

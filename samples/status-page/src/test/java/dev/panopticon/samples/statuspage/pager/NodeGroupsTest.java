@@ -42,9 +42,9 @@ class NodeGroupsTest implements SampleSource {
             db: { jobs: db }
             cache: { jobs: cache, voters: 3 }
             web:
-              depends-on: { cache: maybe }
+              depends-on: { cache: { warning: critical, unknown: critical } }
               checks:
-                errors: { query: web, by: [], healthy: value == 1, warning: value == 2, symptom: true }
+                errors: { query: web, by: [], healthy: value == 1, symptom: true }
               reasons:
                 drain: { query: drained, fault: '{{ $labels.node }} is drained' }
             mail:
@@ -63,8 +63,7 @@ class NodeGroupsTest implements SampleSource {
 
   @Test
   void symptomOfAWarningOnALostNode_joinsItsCriticalGroup() throws InterruptedException {
-    assertThat(play("node3 slow", "node3 web"))
-        .containsExactly("shop/node/node3 2", "shop/node/node3 3", "shop/node/node3 0");
+    assertThat(play("node3 web")).containsExactly("shop/node/node3 3", "shop/node/node3 0");
   }
 
   @Test
@@ -122,8 +121,6 @@ class NodeGroupsTest implements SampleSource {
   private Answer answer(String query) {
     if (query.equals("drained")) {
       return Answer.of(Sample.of(Labels.of(query, "node", "node2"), 1));
-    } else if (query.equals("web") && failing.contains("slow")) {
-      return Answer.of(Sample.of(Labels.of(query), 2));
     } else if (query.contains("db")) {
       return Answer.of(up("db", "node3"));
     } else if (query.contains("cache")) {
