@@ -51,15 +51,16 @@ final class LostNodeFinder {
     Map<ComponentStatus, List<CheckStatus>> explained = new HashMap<>();
     Map<String, Map<ComponentStatus, List<CheckStatus>>> byNode = new TreeMap<>();
     for (ComponentStatus component : status.components()) {
+      Set<String> missed = new HashSet<>(outages.nodesBehindEnded(component));
       for (CheckStatus check : component.troubled()) {
-        Set<String> missed = new HashSet<>(nodes.missedBy(check));
+        missed.addAll(nodes.missedBy(check));
         missed.addAll(nodesBehind(check, component));
-        missed.removeIf(node -> nodes.pods().containsKey(node));
-        for (String node : missed) {
-          byNode
-              .computeIfAbsent(node, key -> new LinkedHashMap<>())
-              .put(component, explained.computeIfAbsent(component, this::explained));
-        }
+      }
+      missed.removeIf(node -> nodes.pods().containsKey(node));
+      for (String node : missed) {
+        byNode
+            .computeIfAbsent(node, key -> new LinkedHashMap<>())
+            .put(component, explained.computeIfAbsent(component, this::explained));
       }
     }
     return byNode.entrySet().stream()
@@ -131,7 +132,9 @@ final class LostNodeFinder {
     faults.forEach(
         (component, checks) -> {
           String id = component.component().id();
-          own.put(id, checks.isEmpty() ? Rating.WARNING : checks.get(0).rating());
+          Rating otherwise =
+              component.troubled().isEmpty() ? status.diagnosis().blamedRating(id) : Rating.WARNING;
+          own.put(id, checks.isEmpty() ? otherwise : checks.get(0).rating());
           if (checks.size() == component.troubled().stream().filter(Signs::isOwn).count()) {
             explains.add(id);
           }

@@ -79,6 +79,29 @@ final class NodeOutages {
         .collect(Collectors.toSet());
   }
 
+  /**
+   * Returns the lost nodes behind a root cause whose own fault has ended. The failed scrapes of a
+   * pod end when Kubernetes marks its node, but their effects last longer.
+   */
+  Set<String> nodesBehindEnded(ComponentStatus component) {
+    if (losses.isEmpty()
+        || !component.isBlamedForEndedFault()
+        || !component.troubled().isEmpty()
+        || workloads.failsElsewhere(component)) {
+      return Set.of();
+    }
+    return workloads
+        .lostNodesOf(component)
+        .filter(node -> beganWith(node, component))
+        .collect(Collectors.toSet());
+  }
+
+  private boolean beganWith(String node, ComponentStatus cause) {
+    Fault loss = losses.get(node);
+    return loss != null
+        && cause.since().filter(since -> Timing.followsAtOnce(loss.since(), since)).isPresent();
+  }
+
   private static boolean countsAllPods(Check check) {
     return check.voters().by().isEmpty() && Signs.readsStateMetrics(check);
   }

@@ -6,6 +6,7 @@ import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.traffic.Window;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BinaryOperator;
@@ -88,10 +89,14 @@ final class Timing {
   }
 
   static boolean followsAtOnce(Fault cause, Fault effect) {
-    Duration lead = Duration.between(cause.since(), effect.since());
     return !cause.isFirstSeen()
         && !effect.isFirstSeen()
-        && lead.compareTo(MAX_CAUSE_DELAY) <= 0
+        && followsAtOnce(cause.since(), effect.since());
+  }
+
+  static boolean followsAtOnce(Instant cause, Instant effect) {
+    Duration lead = Duration.between(cause, effect);
+    return lead.compareTo(MAX_CAUSE_DELAY) <= 0
         && lead.negated().compareTo(USUAL_SCRAPE_INTERVAL) <= 0;
   }
 
