@@ -369,13 +369,15 @@ enum BlameRule {
      * still explain a symptom that had no requests before, or was not measured. A component whose
      * own requests fail in this round is never too old for a symptom, unless that has just spread
      * to another backend or probed target. A cause that was accepted stays accepted, and unknown
-     * starts always fit.
+     * starts always fit. Nor is it ever too late for a backend to add to the failures of its proxy,
+     * once it has had no pod for a minute.
      */
     TIME(/* isOnlyForGuesses= */ false) {
       @Override
       boolean rejects(Trouble cause, Trouble fault, Troubles all) {
         return !Timing.fits(
-            cause, fault, all.cluster().together(), () -> all.failsRequests(cause, fault));
+                cause, fault, all.cluster().together(), () -> all.failsRequests(cause, fault))
+            && !all.isFurtherDeadBackend(cause, fault);
       }
     },
 

@@ -182,6 +182,26 @@ final class Troubles {
     return of(cause.component()).anyMatch(own -> own.isAsBadAs(fault) && own.showsFailures());
   }
 
+  /**
+   * Returns whether a backend has had no pod for a minute, while its proxy already fails requests
+   * for another reason. The start of those failures then says nothing about this backend.
+   */
+  boolean isFurtherDeadBackend(Trouble cause, Trouble fault) {
+    Fault failures = fault.history();
+    return cause.means(Meaning.PODS)
+        && cause.isCritical()
+        && fault.showsFailures()
+        && failures != null
+        && !failures.causes().isEmpty()
+        && cause.component().position().proxies().stream()
+            .anyMatch(proxy -> proxy.id().equals(fault.component().id()))
+        && cause
+            .since()
+            .filter(failures.since()::isBefore)
+            .filter(since -> !snapshot.at().isBefore(since.plus(Signs.HARMLESS_AFTER)))
+            .isPresent();
+  }
+
   /** Returns the current troubles in the order of the rule files, followed by the ended causes. */
   List<Trouble> list() {
     return troubles;

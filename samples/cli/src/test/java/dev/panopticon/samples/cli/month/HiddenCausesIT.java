@@ -33,8 +33,10 @@ class HiddenCausesIT {
     Workload web = site.deploy("shop", "web", WITHOUT_CALLS).needs(stock, prices);
     Workload admin = site.deploy("office", "admin", Program.HTTP).replicas(1).rate(0.05);
     Workload wiki = site.deploy("office", "wiki", Program.HTTP);
+    Workload docs = site.deploy("blog", "docs", Program.WITHOUT_METRICS).rate(0.5);
     Workload outside = new Workload("elsewhere", "billing", Program.HTTP);
-    site.deploy("traefik", "traefik", Program.traefik(List.of(web, wiki, outside))).replicas(1);
+    site.deploy("traefik", "traefik", Program.traefik(List.of(web, wiki, docs, outside)))
+        .replicas(1);
     outside.pods.add(new Workload.Pod());
     outside.pods.get(0).isReady = true;
     Workload tool = site.deploy("releases", "repo-server", Program.WITHOUT_COUNTER).replicas(1);
@@ -73,6 +75,17 @@ class HiddenCausesIT {
           wiki.errorShare = 1;
           site.run(2);
           site.fail(outside, 1, 4);
+          wiki.errorShare = 0;
+        });
+    month.event(
+        "a backend without metrics loses its pods during another outage",
+        causesAfter(7, "docs", "wiki"),
+        () -> {
+          wiki.errorShare = 1;
+          site.run(4);
+          docs.isAnsweredByProxy = true;
+          site.crash(docs, 3);
+          docs.isAnsweredByProxy = false;
           wiki.errorShare = 0;
         });
     month.event(

@@ -100,11 +100,12 @@ interface Program {
         answers(backend, backend.requestsPerSecond / self.readyPods())
             .forEach(
                 (code, rate) -> {
-                  out.counter("traefik_service_requests_total", labels + code, rate);
+                  double counted = backend.isAnsweredByProxy ? 0 : rate;
+                  out.counter("traefik_service_requests_total", labels + code, counted);
                   out.timer(
                       "traefik_service_request_duration_seconds",
                       labels + code,
-                      rate,
+                      counted,
                       backend.latencySeconds);
                   totals.merge(code, rate, Double::sum);
                 });

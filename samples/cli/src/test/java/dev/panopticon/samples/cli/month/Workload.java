@@ -26,6 +26,9 @@ final class Workload {
   boolean isStateful;
   boolean isCrashing;
 
+  /** Whether Traefik answers its requests itself, and counts them only for the entry point. */
+  boolean isAnsweredByProxy;
+
   /** Whether an Argo Rollout runs its pods, with or without a deployment that has no replicas. */
   boolean isRollout;
 
