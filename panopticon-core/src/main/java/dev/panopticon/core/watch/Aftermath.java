@@ -38,7 +38,8 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
    */
   boolean holds(
       Component component, CheckStatus check, CheckMemory memory, Map<Subject, CheckMemory> rated) {
-    if (check.rating().isHealthy()) {
+    // An instance that is down is down now, even if the excuses in its query read the past.
+    if (check.rating().isHealthy() || Signs.isLiveness(check.check())) {
       return false;
     }
     Duration range = Signs.shortestRange(check.check());
