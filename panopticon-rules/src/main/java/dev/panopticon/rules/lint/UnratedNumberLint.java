@@ -22,6 +22,9 @@ final class UnratedNumberLint implements CheckLint {
   public void inspect(LintedCheck check) {
     List<ExpressionNode> ratings =
         RATINGS.stream().flatMap(key -> check.term(key).stream()).toList();
+    if (!check.map().has("healthy")) {
+      return; // a removal has no conditions
+    }
     Set<String> used = ratings.stream().flatMap(ExpressionNode::names).collect(Collectors.toSet());
     boolean readsLabels =
         ratings.stream().flatMap(ExpressionNode::all).anyMatch(part -> part instanceof Label);
