@@ -7,6 +7,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -81,13 +82,30 @@ final class IncidentGroups {
             .sorted(Comparator.comparing(Alert.Name::severity).reversed())
             .map(Alert.Name::fault);
     Stream<String> unled =
-        causes.stream().filter(cause -> planned.contains(cause) || severities.isWaiting(cause));
+        causes.stream()
+            .filter(cause -> planned.contains(cause) || severities.isWaiting(cause))
+            .map(cause -> ofLostNodes(cause).orElse(cause));
     Stream<String> shared =
         causes.stream()
             .flatMap(cause -> ofSameReason(cause, Optional.empty()).stream())
             .filter(group -> !group.equals(id));
     List<String> groups = Stream.concat(Stream.concat(led, shared), unled).toList();
     return current.filter(groups::contains).or(() -> groups.stream().findFirst());
+  }
+
+  /** Returns the critical group of the lost nodes that explain a cause without an alert. */
+  private Optional<String> ofLostNodes(String cause) {
+    List<String> nodes =
+        round.status().causes().stream()
+            .flatMap(one -> one.byNode().stream())
+            .filter(node -> node.explains().contains(cause))
+            .flatMap(node -> node.nodes().stream())
+            .toList();
+    return leaders()
+        .filter(
+            one -> one.severity() == Rating.CRITICAL && !Collections.disjoint(one.nodes(), nodes))
+        .map(Alert.Name::fault)
+        .findFirst();
   }
 
   /**
