@@ -25,8 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A loaded cluster with the keys of its files.
@@ -112,13 +114,40 @@ public record LoadedCluster(
   /**
    * A query before it is limited by {@code where}.
    *
-   * @param text its text, with the values of its parameters
+   * @param source gives its text. The members of a large site would need much memory to keep it
    * @param where the matchers that are added to it
    */
-  public record WrittenQuery(String text, List<LabelMatcher> where) {
+  public record WrittenQuery(Supplier<String> source, List<LabelMatcher> where) {
     /** Copies the matchers. */
     public WrittenQuery {
       where = List.copyOf(where);
+    }
+
+    /** Takes a finished text. */
+    public WrittenQuery(String text, List<LabelMatcher> where) {
+      this(() -> text, where);
+    }
+
+    /** Returns its text, with the values of its parameters. */
+    public String text() {
+      return source.get();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof WrittenQuery that
+          && text().equals(that.text())
+          && where.equals(that.where);
+    }
+
+    @Override
+    public int hashCode() {
+      return text().hashCode();
+    }
+
+    @Override
+    public String toString() {
+      return text() + " where " + where;
     }
 
     /** Returns whether a sample may belong to its answer: an aggregation drops labels. */

@@ -21,6 +21,7 @@ import dev.panopticon.rules.internal.loader.source.ExtendedFile;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -54,6 +55,8 @@ final class MemberValues {
   /** Equal queries of several checks share their memory. */
   private final Map<String, String> texts = new HashMap<>();
 
+  private final Map<Query, Query> queries = new HashMap<>();
+  private final Map<List<LabelMatcher>, List<LabelMatcher>> matchers = new HashMap<>();
   private final IdentityHashMap<Node, Node> nodes = new IdentityHashMap<>();
 
   /** Takes the names that may be replaced. Those that need escapes stay as they are. */
@@ -132,10 +135,12 @@ final class MemberValues {
   }
 
   private String text(String template) {
-    return template.contains(MARK) ? texts.computeIfAbsent(template, this::filled) : template;
+    return template.contains(MARK)
+        ? texts.computeIfAbsent(template, key -> filled(key, values))
+        : template;
   }
 
-  private String filled(String template) {
+  private static String filled(String template, List<String> values) {
     StringBuilder text = new StringBuilder(template.length() + 64);
     int copied = 0;
     for (int at = template.indexOf(MARK); at >= 0; at = template.indexOf(MARK, copied)) {
@@ -157,7 +162,7 @@ final class MemberValues {
   }
 
   private Query query(Query template) {
-    return new Query(text(template.text()), template.isTimed());
+    return queries.computeIfAbsent(template, key -> new Query(text(key.text()), key.isTimed()));
   }
 
   private List<Query> queries(Collection<Query> all) {
@@ -165,11 +170,15 @@ final class MemberValues {
   }
 
   private WrittenQuery written(WrittenQuery template) {
+    List<String> own = values; // the result must not keep the caches of this object
     return new WrittenQuery(
-        text(template.text()),
-        template.where().stream()
-            .map(one -> new LabelMatcher(one.label(), texts(one.values())))
-            .toList());
+        () -> filled(template.text(), own),
+        matchers.computeIfAbsent(template.where(), this::matchers));
+  }
+
+  private List<LabelMatcher> matchers(List<LabelMatcher> all) {
+    return List.copyOf(
+        all.stream().map(one -> new LabelMatcher(one.label(), texts(one.values()))).toList());
   }
 
   private About about(About about) {
@@ -282,16 +291,15 @@ final class MemberValues {
       }
     }
     if (node instanceof Mapping map) {
-      Map<String, Node.Entry> entries = new LinkedHashMap<>();
-      boolean isChanged = false;
+      List<Node.Entry> changed = new ArrayList<>();
       for (Node.Entry entry : map) {
         Node value = node(entry.value(), template);
-        boolean isShared = template.shared.contains(value);
-        entries.put(entry.name(), isShared ? entry : new Node.Entry(entry.key(), value));
-        isChanged |= !isShared;
+        if (!template.shared.contains(value)) {
+          changed.add(new Node.Entry(entry.key(), value));
+        }
       }
-      if (isChanged) {
-        return new Mapping(entries, map.place());
+      if (!changed.isEmpty()) {
+        return map.replacing(changed);
       }
     }
     template.shared.add(node);

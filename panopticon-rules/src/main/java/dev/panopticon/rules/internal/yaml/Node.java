@@ -112,7 +112,17 @@ public sealed interface Node {
   record Mapping(Map<String, Entry> entries, Place place) implements Node, Iterable<Entry> {
     /** Copies the entries and keeps their order. */
     public Mapping {
-      entries = Collections.unmodifiableMap(new LinkedHashMap<>(entries));
+      entries =
+          entries instanceof ChangedEntries
+              ? entries
+              : Collections.unmodifiableMap(new LinkedHashMap<>(entries));
+    }
+
+    /**
+     * Returns a copy with other values for some of its keys, which shares the remaining entries.
+     */
+    public Mapping replacing(List<Entry> changed) {
+      return new Mapping(new ChangedEntries(entries, changed), place);
     }
 
     @Override
