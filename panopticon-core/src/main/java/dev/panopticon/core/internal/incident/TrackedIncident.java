@@ -4,6 +4,7 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.cluster.Role;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
@@ -98,7 +99,9 @@ public final class TrackedIncident {
   /** Returns a copy for the next round, without a cause and without the faults that are over. */
   TrackedIncident carriedOver(ClusterStatus status, List<Cause> causes, Instant at) {
     TrackedIncident next = new TrackedIncident(numbers, from, List.of());
-    faults.stream().filter(id -> lasts(id, status, causes)).forEach(next.faults::add);
+    faults.stream()
+        .filter(id -> lasts(id, status, causes) && !isRepaired(id, status))
+        .forEach(next.faults::add);
     next.blamed.addAll(blamed);
     if (to.isEmpty()) {
       next.peers.addAll(peers);
@@ -127,6 +130,26 @@ public final class TrackedIncident {
     return !status.rating().isHealthy()
         && (causes.stream().anyMatch(cause -> cause.id().equals(id) || cause.id().equals(seenBy))
             || status.component(id).filter(one -> !one.own().isHealthy()).isPresent());
+  }
+
+  /**
+   * Returns whether the outage of a component is over, and only symptoms of another cause remain.
+   */
+  private boolean isRepaired(String id, ClusterStatus status) {
+    ComponentStatus component = status.component(id).orElse(null);
+    List<CheckStatus> failed =
+        outages.stream()
+            .filter(one -> one.component().equals(id))
+            .flatMap(one -> one.in(status))
+            .filter(check -> !check.check().isSymptom())
+            .toList();
+    return component != null
+        && !blamed.contains(Cause.NODES)
+        && !failed.isEmpty()
+        && failed.stream().allMatch(check -> check.rating().isHealthy())
+        && component.role() != Role.ROOT_CAUSE
+        && component.explainedBy().stream()
+            .anyMatch(other -> !other.equals(RootCause.SOURCE) && !blamed.contains(other));
   }
 
   void findState(ClusterStatus status, Instant at) {

@@ -9,6 +9,8 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.watch.Subject;
+import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.internal.alerting.AlertmanagerApi;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.samples.statuspage.SimulatedPage;
@@ -230,6 +232,17 @@ class IncidentNotificationsTest {
     play("30 " + script);
 
     assertThat(received).filteredOn(line -> !line.startsWith("source")).isEqualTo(expected);
+  }
+
+  @Test
+  void secondFault_staysAnIncidentOfItsOwn_andEndsWithItsRepair() {
+    play("30 store=0 web=0 900 runs=0 180 runs=1 120");
+
+    Timeline timeline =
+        Timeline.of(
+            rules, shown.stream().map(one -> one.scenario().snapshot()), Duration.ofMinutes(1));
+    assertThat(timeline.causes()).containsExactly("store", "web");
+    assertThat(timeline.incidents(Subject.cluster()).get(1).isOver()).isTrue();
   }
 
   @Test
