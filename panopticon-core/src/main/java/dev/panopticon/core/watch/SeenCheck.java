@@ -1,6 +1,5 @@
 package dev.panopticon.core.watch;
 
-
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.check.VoterStatus;

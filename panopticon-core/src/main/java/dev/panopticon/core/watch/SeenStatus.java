@@ -1,6 +1,5 @@
 package dev.panopticon.core.watch;
 
-
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
