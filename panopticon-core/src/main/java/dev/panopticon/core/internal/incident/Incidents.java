@@ -212,6 +212,11 @@ public final class Incidents {
   /** Returns whether the incident of a component has become part of one that explains it all. */
   public boolean hasTakenIn(ComponentStatus component) {
     String id = component.component().id();
+    if (owner(id).isEmpty()
+        && firstHit(component).isPresent()
+        && any(one -> one.to().isPresent() && one.hasBlamed(id))) {
+      return true; // its own fault is repaired, and only symptoms remain
+    }
     return find(one -> one.hasTakenIn(id))
         .flatMap(TrackedIncident::cause)
         .filter(

@@ -112,6 +112,8 @@ public final class TrackedIncident {
         .filter(one -> one.in(status).anyMatch(check -> !check.rating().isHealthy()))
         .forEach(next.symptoms::add);
     outages.stream().filter(one -> one.in(status).findAny().isPresent()).forEach(next.outages::add);
+    // The symptoms that remain would otherwise be taken for the return of its outage.
+    next.outages.removeIf(one -> isRepaired(one.component(), status));
     next.firstHits.putAll(firstHits);
     next.to = to;
     next.episodes = episodes;
