@@ -2,6 +2,7 @@ package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
@@ -167,12 +168,15 @@ final class IncidentGroups {
   }
 
   /**
-   * Returns whether the alert of a late symptom would only repeat the page that its team has got
-   * for this incident. Without labels, it is not known that both go to one receiver.
+   * Returns whether the late alert of a proxy or probe would only repeat the page that its team has
+   * got for this incident. Without labels, it is not known that both go to one receiver. A service
+   * always has its alert, because it may be routed by its name.
    */
   boolean wouldRepeat(Alert.Name symptom, ComponentStatus component, Instant now) {
     String id = symptom.component();
-    if (symptom.cause().isEmpty() || acknowledgements.exceeded(id).isPresent()) {
+    Kind kind = component.component().position().kind();
+    boolean onlyObserves = kind == Kind.PROXY || kind == Kind.PROBE;
+    if (!onlyObserves || symptom.cause().isEmpty() || acknowledgements.exceeded(id).isPresent()) {
       return false;
     }
     Instant hit = incidents.firstHit(component).orElse(now);

@@ -91,7 +91,7 @@ class AlertSeveritiesIT {
           new disk elsewhere     | disk=1 memcached@3=1 +1                  | host warning, memcached warning
           new disk on its node   | disk@3=1 memcached@3=1 +1                | host warning
           old fault, new outage  | heap=1 +30; db=2 +1; db=0 +1             | app warning; db critical, app warning; app warning
-          former root cause      | heap=1 +1; db=2 +1; db=0 heap=0 +1       | app warning; db critical, app warning with db; none
+          former root cause      | heap=1 +1; db=2 +1; db=0 heap=0 +1       | app warning; db critical, app warning; none
           guess                  | redis=2 errors=2 +3                      | redis critical, app critical with redis
           silent exporter        | db=2 errors=2 +1; search=2 +1             | db critical; db critical, search critical
           guess is less severe   | redis=1 errors=2 +3                      | redis warning, app critical
@@ -110,7 +110,7 @@ class AlertSeveritiesIT {
           guess was wrong        | redis=2 errors=2 +3; redis=0 +5          | redis critical, app critical with redis; app critical
           guess and own fault    | redis=2 errors=2 +3; heap=1 +1           | redis critical, app critical with redis; redis critical, app critical with redis, app warning
           acknowledged after     | redis=2 errors=2 +3; ack:redis +1        | redis critical, app critical with redis; redis critical, app critical with redis
-          cause of another check | queue=2 heap=1 +30; mute:redis redis=2 errors=2 +3 | queue critical, app warning with queue; queue critical, app critical with queue
+          cause of another check | queue=2 heap=1 +30; mute:redis redis=2 errors=2 +3 | queue critical, app warning; queue critical, app critical
           unrelated loud cause   | queue=2 +30; mute:redis redis=2 errors=2 +3 | queue critical; queue critical, app critical with redis
           """)
   void alerts_afterEachStep(String name, String steps, String expected) {

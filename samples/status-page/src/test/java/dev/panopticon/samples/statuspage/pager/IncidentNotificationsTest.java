@@ -84,14 +84,19 @@ class IncidentNotificationsTest {
         store: -jobs -store -web
 
       a late symptom of the same team
-        team store=0 web=0 120 jobs=0 900 store=1 web=1 jobs=1 60
+        proxies-of-team store=0 web=0 120 jobs=0 900 store=1 web=1 jobs=1 60
         store: store web
         store: -store -web
 
       the same, in maintenance
-        team maintain store=0 web=0 120 jobs=0 600 store=1 web=1 jobs=1 60
+        proxies-of-team maintain store=0 web=0 120 jobs=0 600 store=1 web=1 jobs=1 60
         store: web
         store: -web
+
+      a late symptom of a service, which may be routed by its name
+        services-of-team store=0 web=0 120 jobs=0 600
+        store: store web
+        store: jobs store web
 
       a late symptom whose receiver is not known
         store=0 web=0 120 jobs=0 600
@@ -99,19 +104,19 @@ class IncidentNotificationsTest {
         store: jobs store web
 
       a late symptom after an acknowledgement
-        team store=0 web=0 60 acknowledge 60 jobs=0 300
+        proxies-of-team store=0 web=0 60 acknowledge 60 jobs=0 300
         store: store web
         store: jobs
 
       a late symptom has a fault of its own during an acknowledgement
-        team store=0 jobs=0 60 web=0 60 acknowledge 900 runs=0 180 runs=1 300 store=1 web=1 jobs=1 120
+        proxies-of-team store=0 jobs=0 60 web=0 60 acknowledge 900 runs=0 180 runs=1 300 store=1 web=1 jobs=1 120
         store: jobs store
         web: web
         web: -web
         store: -jobs -store
 
       a late symptom that outlasts its cause
-        team store=0 web=0 120 jobs=0 600 store=1 web=1 900
+        proxies-of-team store=0 web=0 120 jobs=0 600 store=1 web=1 900
         store: store web
         store: -store -web
         jobs: jobs
@@ -284,8 +289,8 @@ class IncidentNotificationsTest {
                     "shop.yaml",
                     RULES + "override: { store/answers: { enabled: false } }\n",
                     Map.of());
-        case "team" ->
-            rules = RuleFiles.parse("shop.yaml", RULES + "labels: { team: shop }\n", Map.of());
+        case "services-of-team" -> rules = ofOneTeam("service");
+        case "proxies-of-team" -> rules = ofOneTeam("proxy");
         case "end" -> page.endMaintenance();
         case "restart" -> {
           page.setRunning(false);
@@ -338,5 +343,13 @@ class IncidentNotificationsTest {
   private AlertmanagerApi.Reply answer(String method, String path, byte[] body) {
     AlertmanagerModel.Response response = alertmanager.answer(method, path, body);
     return new AlertmanagerApi.Reply(response.status(), response.body());
+  }
+
+  /** Returns the rules with a team, and with a kind for the users of the store. */
+  private static Cluster ofOneTeam(String kind) {
+    String text =
+        RULES.replace(
+            "depends-on:", "stack: shop\n    init: { kind: %s }\n    depends-on:".formatted(kind));
+    return RuleFiles.parse("shop.yaml", text + "labels: { team: shop }\n", Map.of());
   }
 }
