@@ -4,7 +4,7 @@
 # workload.yaml inherits the checks.
 panopticon: 1
 component: kubernetes-deployments
-extends: classpath:kubernetes-pod-reasons.yaml
+extends: kubernetes-pod-reasons.yaml
 title: Kubernetes deployments
 description: Every deployment of a Kubernetes cluster, rated by its pods. New ones are found automatically, even if they never start.
 runbook: >-

@@ -3,7 +3,7 @@
 # one after the other do not add up. It also returns 0 for each namespace: only a dead exporter gives no sample.
 panopticon: 1
 component: kubernetes-workloads-trends
-extends: classpath:kubernetes-pod-reasons.yaml
+extends: kubernetes-pod-reasons.yaml
 title: Kubernetes workloads (trends)
 description: "Containers that crash, pods that do not start, jobs that fail, and volumes that fill up."
 runbook: "First: `kubectl get pods -A | grep -vE 'Running|Completed'`, then `kubectl describe pod` for one of them."

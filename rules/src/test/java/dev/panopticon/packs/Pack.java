@@ -48,7 +48,7 @@ record Pack(String file, Map<?, ?> keys) {
     if (!own.containsKey("extends")) {
       return own;
     }
-    Map<?, ?> all = merge(withBase(read(text(own, "extends").replace("classpath:", ""))), own);
+    Map<?, ?> all = merge(withBase(read(text(own, "extends"))), own);
     map(own, "with").keySet().forEach(map(all, "parameters")::remove);
     return all;
   }

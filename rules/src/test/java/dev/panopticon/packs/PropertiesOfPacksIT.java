@@ -136,7 +136,7 @@ class PropertiesOfPacksIT {
         Pack.files()
             .flatMap(PropertiesOfPacksIT::includedOrExtended)
             .map(include -> include instanceof Map<?, ?> keys ? Pack.text(keys, "file") : include)
-            .map(name -> name.toString().replace("classpath:", ""))
+            .map(Object::toString)
             .distinct()
             .toList();
 

@@ -32,8 +32,9 @@ public record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems p
   static final int MAX_DEPTH = 10;
   static final int MAX_FILES = 100;
 
-  /** The packs for services were released without this base, so their copies may lack it. */
-  private static final String SERVICE = "service.yaml";
+  /** Packs were released without these bases, so their copies may lack them. */
+  private static final Set<String> BASES =
+      Set.of("service.yaml", "kubernetes-deployments.yaml", "kubernetes-pod-reasons.yaml");
 
   /**
    * Returns the keys of a pack with those that it inherits, but without the parameters that it sets
@@ -122,9 +123,10 @@ public record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems p
   }
 
   private String locate(Scalar name, String from, ComponentSource extending) {
-    String file = SourceFiles.beside(from, name.text().strip());
-    boolean isBaseOfPack = extending.map().has("component") && name.text().strip().equals(SERVICE);
-    return isBaseOfPack && files.lacks(file) ? "classpath:" + SERVICE : file;
+    String base = name.text().strip();
+    String file = SourceFiles.beside(from, base);
+    boolean isBaseOfPack = extending.map().has("component") && BASES.contains(base);
+    return isBaseOfPack && files.lacks(file) ? "classpath:" + base : file;
   }
 
   private Optional<ComponentSource> open(Scalar name, String file, List<Source> chain) {
