@@ -11,6 +11,7 @@ import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.TrackerState.CheckMemory;
@@ -281,9 +282,13 @@ final class TrackerStep {
     return holding.status();
   }
 
-  /** A workload also gains checks when it wakes up or is first scraped. */
+  /**
+   * A job without rules gets its checks when it is first scraped. So does a workload, which also
+   * gains some when it wakes up.
+   */
   private boolean isNew(Component component) {
     return isNewMember(component)
+        || (component.id().equals(CatchAll.ID) && before.at().isPresent())
         || (before.subjects().containsKey(Subject.component(component.id()))
             && component.checks().stream().anyMatch(Signs::isReadiness));
   }
