@@ -101,8 +101,9 @@ final class CheckKeys {
             Notation.words(Choices.MEANS),
             "inferred from its metrics, `symptom` and `idle`",
             "What the check measures, which decides the rules for causes that apply to it. "
-                + "`requests`, `probe`, `traffic` and `throughput` are kinds of symptoms, and make "
-                + "`symptom: true` the default. `pods` are those of the component's own Kubernetes "
+                + "`requests` are the failures or latency of users' requests, a `probe` tests without them, "
+                + "`traffic` is their number, which a failing caller can lower, and `throughput` is any other steady rate. "
+                + "These four make `symptom: true` the default. `pods` are those of the component's own Kubernetes "
                 + "workloads, and `workloads` are those of any. The query of a `removal` returns the "
                 + "seconds since a workload was removed, and the check fails while that explains "
                 + "symptoms which began with it. Everything else is a `state`."),
