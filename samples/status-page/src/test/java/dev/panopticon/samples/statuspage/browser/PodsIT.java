@@ -61,7 +61,7 @@ class PodsIT {
         """
           ads:
             by: []
-            checks: { removed: { queries: { since_removal: gone }, healthy: since_removal >= 0 } }
+            checks: { removed: { means: removal, query: gone } }
         """;
     Path rules = Files.writeString(temp.resolve("site.yaml"), RULES + removed);
     Path samples = Files.writeString(temp.resolve("site.prom"), SAMPLES + "gone 60\n");
