@@ -20,6 +20,7 @@ import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Backfill;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,6 +113,12 @@ class AnyServiceIT {
         .filter(scene -> scene.name().matches(System.getProperty("scenes", ".*")));
   }
 
+  /** A quick run plays a quarter of the scenes. InitFilesTest pins the files of all of them. */
+  static Stream<Scene> playedScenes() throws IOException {
+    boolean areChosen = System.getProperty("scenes") != null;
+    return scenes().filter(scene -> areChosen || TestSize.includes(scene.name(), 4));
+  }
+
   @BeforeAll
   void start(@TempDir Path data) throws IOException, InterruptedException {
     Path program = Programs.require("prometheus", "prometheus");
@@ -156,7 +163,7 @@ class AnyServiceIT {
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("scenes")
+  @MethodSource("playedScenes")
   void init_beforeAChange_givesTheRightVerdictAfterIt(Scene scene, @TempDir Path folder)
       throws IOException, DraftException {
     Instant calm = Instant.ofEpochSecond(end - scene.changeSeconds());

@@ -2,6 +2,7 @@ package dev.panopticon.samples.cli.month;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.testing.TestSize;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ class SecondProtocolIT {
   })
   void newProtocol_isNotMeasured_untilTheUpdate_andThenPages(
       String first, String second, String protocol) throws Exception {
+    TestSize.skipUnlessFullOr(first + ", " + second, "http, grpc", "worker, http");
     Workload till =
         site.deploy(
             "shop",
