@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
  */
 class StagedQueriesTest {
   private Instant now = Instant.EPOCH;
+  private Function<Query, Answer> server = StagedQueriesTest::answer;
   private final KeptAnswers cache = new KeptAnswers(() -> now);
   private final List<String> sent = new ArrayList<>();
   private final Check errors = counter("errors").failedCounter("failures").failures(0.01).build();
@@ -68,7 +69,7 @@ class StagedQueriesTest {
               .collect(
                   Collectors.toMap(
                       one -> one,
-                      one -> fails.test(one, all) ? Answer.failed("slow") : answer(one)));
+                      one -> fails.test(one, all) ? Answer.failed("slow") : server.apply(one)));
         };
     Map<Query, Answer> answers =
         staged.ask(
@@ -205,7 +206,7 @@ class StagedQueriesTest {
   }
 
   @Test
-  void excuse_withAlternatives_isSentWhole() {
+  void excuse_withAlternatives_isSentWhole_onceTrafficStops() {
     Check plain = counter("traffic").unless(Query.of("first")).steady(0.2).build();
     Question old = plain.question();
     List<Input> inputs = new ArrayList<>(old.inputs());
@@ -214,6 +215,14 @@ class StagedQueriesTest {
     Check check = Check.builder("traffic", question, plain.voters(), plain.bands()).build();
 
     assertThat(round(0, failing("nothing"), check)).containsOnly(Rating.HEALTHY);
+    assertThat(sent).doesNotContain("first", "second");
+
+    server =
+        query ->
+            query.text().contains("requests[10m]") || query.text().contains("requests[30m]")
+                ? Answer.of(new Sample(Labels.none(), 100, 0))
+                : Answer.of();
+    round(20, failing("nothing"), check);
     assertThat(sent).contains("first", "second");
   }
 }
