@@ -30,14 +30,20 @@ class StaleIT {
             LabPage.serve(temp, LabPage.RULES, "--samples", LabPage.samples("healthy"));
         Visit visit = chromium.visit(served.origin())) {
       visit.open("/").awaitRating("healthy");
-      String event =
-          "retry: 500\nevent: status\ndata: " + statusOfLongAgo(served.origin()) + "\n\n";
+      String old = statusOfLongAgo(served.origin());
+      String event = "retry: 500\nevent: status\ndata: " + old + "\n\n";
       Page page = visit.page();
       page.route(
           "**/api/v1/events?*",
           route ->
               route.fulfill(
                   new Route.FulfillOptions().setContentType("text/event-stream").setBody(event)));
+      // The page polls each time that this stream ends.
+      page.route(
+          "**/api/v1/status?*",
+          route ->
+              route.fulfill(
+                  new Route.FulfillOptions().setContentType("application/json").setBody(old)));
       page.navigate(served.origin().toString());
 
       page.locator("body[data-freshness=stale]").waitFor();
@@ -55,6 +61,7 @@ class StaleIT {
       assertThat(visit.at(".fault.unknown")).containsText("No news of");
       assertThat(visit.at("main .healthy, rect.node")).hasCount(0);
       visit.assertQuiet();
+      page.navigate("about:blank"); // no mocked request may be open when the page closes
     }
   }
 
