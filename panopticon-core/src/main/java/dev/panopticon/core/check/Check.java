@@ -219,7 +219,7 @@ public final class Check {
   }
 
   /**
-   * Returns what the check measures. Unless that was {@linkplain Builder#means declared}, it is
+   * Returns the subject of a check. Unless that was {@linkplain Builder#means declared}, it is
    * inferred from the metrics of its first query, and from whether it is a symptom that can be
    * idle.
    */

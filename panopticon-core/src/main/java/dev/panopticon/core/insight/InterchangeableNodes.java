@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Groups the nodes that play the same part in all checks. The effect of losing some nodes then
  * depends only on how many of each group are lost, which spares the search most combinations.
  *
- * <p>Every vote and sample is turned into a {@link Fact}: a statement with blanks for the names of
+ * <p>Every vote and sample is turned into a {@link Fact}: a statement with fields for the names of
  * nodes. For example, {@code up{instance="a:9100"} 1} and {@code up{instance="b:9100"} 1} are both
  * the statement {@code up{instance="_:9100"} 1}, once about a and once about b. Two nodes are
  * interchangeable if swapping their names turns the facts of one into those of the other. A label
@@ -48,8 +48,8 @@ final class InterchangeableNodes {
   /**
    * A fact about a check, as one node sees it.
    *
-   * @param statement the number of the statement, in which the names of nodes are blanks
-   * @param mentioned the index of the node in each blank; {@link #SELF} for the node that has the
+   * @param statement the number of the statement, in which the names of nodes are fields
+   * @param mentioned the index of the node in each field; {@link #SELF} for the node that has the
    *     fact
    */
   private record Fact(int statement, List<Integer> mentioned) {
@@ -184,7 +184,7 @@ final class InterchangeableNodes {
     addStatement(fixed, List.of(), values);
   }
 
-  /** Adds a fact about some nodes. Each text that starts with the name of a node adds a blank. */
+  /** Adds a fact about some nodes. Each text that starts with the name of a node adds a field. */
   private void addStatement(Object fixed, List<Integer> about, List<String> texts) {
     List<Object> statement = new ArrayList<>(List.of(fixed));
     List<Integer> mentioned = new ArrayList<>(about);
