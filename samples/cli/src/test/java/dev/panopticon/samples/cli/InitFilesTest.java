@@ -11,6 +11,7 @@ import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
+import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.print.DraftSummary;
 import dev.panopticon.rules.internal.draft.print.DraftText;
@@ -148,6 +149,27 @@ class InitFilesTest {
     String text = site.draft().text();
 
     assertThat(text).contains("stack: prod", "labels: { team: blue }").doesNotContain("team: prod");
+  }
+
+  @ParameterizedTest(name = "{1}")
+  @CsvSource(
+      textBlock =
+          """
+          redis,    shop-redis,       redis,      shop-redis,     Redis shop
+          redis,    sessions,         redis,      redis-sessions, Redis sessions
+          haproxy,  shop-haproxy,     haproxy,    shop-haproxy,   HAProxy shop
+          blackbox, shop-probe,       shop-probe, shop-probe,     Blackbox probes shop
+          blackbox, probe/shop/probe, probe-shop, probe-shop,     Blackbox probes
+          blackbox, probes_eu,        probes-eu,  probes-eu,      Blackbox probes eu
+          blackbox, blackbox_tcp,     blackbox,   blackbox-tcp,   Blackbox probes tcp
+          blackbox, shop,             blackbox,   blackbox-shop,  Blackbox probes shop
+          """)
+  void idAndTitle_sayOnceWhatAComponentIs(
+      String name, String job, String alone, String amongOthers, String title) {
+    Pack pack = PACKS.named(name).orElseThrow();
+
+    assertThat(List.of(pack.idFor(job, true), pack.idFor(job, false), pack.titleFor(job, "")))
+        .containsExactly(alone, amongOthers, title);
   }
 
   /** The files are those that each release wrote for two of the recorded sites. */

@@ -47,9 +47,8 @@ final class PackChoice {
     }
     Set<Job> jobs = site.inventory().jobs(first.get());
     pack.parameters().forEach(parameter -> taken.addAll(site.inventory().jobs(parameter)));
-    String name = pack.id();
     if (first.get().type().equals("list")) {
-      add(name, site.catalogue().withAdditions(pack), List.copyOf(jobs));
+      add(pack.id(), site.catalogue().withAdditions(pack), List.copyOf(jobs));
       return;
     }
     Collection<List<Job>> clusters =
@@ -59,10 +58,7 @@ final class PackChoice {
     for (List<Job> roles : clusters) {
       Job job = roles.get(0);
       boolean isUsual = clusters.size() == 1 || job.title().equals(first.get().byDefault());
-      add(
-          isUsual ? name : Ids.ofJob(name, job.name()),
-          site.catalogue().withAdditions(pack),
-          roles);
+      add(pack.idFor(job.name(), isUsual), site.catalogue().withAdditions(pack), roles);
     }
   }
 
@@ -71,7 +67,7 @@ final class PackChoice {
     Set<Job> jobs = site.inventory().jobs(pack.hints().single());
     for (Job job : jobs) {
       if (site.targets(Set.of(job)).size() == 1 && taken.add(job)) {
-        String id = jobs.size() == 1 ? pack.id() : Ids.ofJob(pack.id(), job.name());
+        String id = pack.idFor(job.name(), jobs.size() == 1);
         add(id, site.catalogue().withAdditions(pack), List.of(job));
       }
     }

@@ -23,7 +23,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Tells the packs of a part its jobs, and decides what must be counted for them.
@@ -82,7 +81,7 @@ record PackParameters(Site site, List<Part> all) {
     }
     if (hasPeers) {
       String namespace = Target.common(targets, Target::namespace).map(Ids::of).orElse("");
-      filled = filled.withKey("title", Value.name(title(base, job.name(), namespace)));
+      filled = filled.withKey("title", Value.name(base.titleFor(job.name(), namespace)));
     }
     if (part.kind() == Kind.PROBE) {
       return filled.withSelection(selection);
@@ -260,17 +259,6 @@ record PackParameters(Site site, List<Part> all) {
         .sorted(Comparator.comparing(job -> !job.label().equals(parameter.byDefault())))
         .limit(1)
         .toList();
-  }
-
-  /** Returns a title such as "PostgreSQL orders-db in shop". */
-  static String title(Pack pack, String job, String namespace) {
-    String own =
-        Ids.ofUnknownJob(job.replaceFirst(".*/", ""))
-            .replaceFirst("(-metrics|-probes?)?(-" + Pattern.quote(namespace) + ")?$", "")
-            .replaceFirst("^%1$s(-|$)|-%1$s(?=-|$)".formatted(pack.id()), "");
-    String system = pack.about().title();
-    return (own.equalsIgnoreCase(system) ? system : system + " " + own).strip()
-        + (namespace.isEmpty() ? "" : " in " + namespace);
   }
 
   /** Returns whether each machine has a target of another job, which would miss it. */

@@ -131,9 +131,7 @@ final class Workloads {
                 Value.of(0).because("a dead kube-state-metrics is reported once"));
     return isGuess && part.kind() == Kind.STORE
         ? joined.withKey(
-            "title",
-            Value.name(
-                PackParameters.title(part.packs().get(0), measured.get(0).name(), namespace)))
+            "title", Value.name(part.packs().get(0).titleFor(measured.get(0).name(), namespace)))
         : joined;
   }
 

@@ -119,17 +119,21 @@ final class Counterparts {
         .findFirst();
   }
 
-  private static boolean isNamesake(WrittenPart old, Part component) {
+  private boolean isNamesake(WrittenPart old, Part component) {
     return ids(component).contains(old.id());
   }
 
-  /** Returns the id of a component, and the one that it had while ids could repeat a word. */
-  private static Set<String> ids(Part component) {
+  /** Returns the id of a component, and those that earlier releases gave it. */
+  private Set<String> ids(Part component) {
     Set<String> ids = new HashSet<>(Set.of(component.id()));
     for (Pack pack : component.packs()) {
       for (Job job : component.jobs()) {
-        if (Ids.ofJob(pack.id(), job.name()).equals(component.id())) {
+        if (pack.idFor(job.name(), /* isUsual= */ false).equals(component.id())) {
           ids.add(Ids.formerlyOfJob(pack.id(), job.name()));
+          if (pack.kind() == Kind.PROBE
+              && wanted.stream().filter(one -> one.has(pack.name())).count() == 1) {
+            ids.add(pack.id());
+          }
         }
       }
     }

@@ -8,6 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A rule pack, with the details that only a draft needs.
@@ -48,6 +50,7 @@ public record Pack(
   /** The parameter of many packs for how long requests must fail. */
   public static final String HOLD = "requests_hold";
 
+  private static final String PROBE = "probe";
   private static final String TRENDS = "-trends";
   private static final String EXTENSION = ".yaml";
 
@@ -90,6 +93,38 @@ public record Pack(
   /** Returns the id for a component that extends this pack. */
   public String id() {
     return Ids.of(hints.id().isEmpty() ? about.component() : hints.id());
+  }
+
+  /**
+   * Returns the id for the component of a job. It says once what the component is, and has the
+   * job's name unless that of the system is enough. The name of a probing tool gives way to that of
+   * a job that calls itself a probe.
+   *
+   * @param isUsual whether it is the only job of this pack, or has its default name
+   */
+  public String idFor(String job, boolean isUsual) {
+    if (Ids.words(job).stream().anyMatch(this::meansProbe)) {
+      return Ids.ofJob(PROBE, job);
+    }
+    return isUsual ? id() : Ids.ofJob(id(), job);
+  }
+
+  /** Returns a title such as "PostgreSQL orders-db in shop", which names the system once. */
+  public String titleFor(String job, String namespace) {
+    String system = Ids.words(about.title()).get(0);
+    String name =
+        Ids.ofUnknownJob(job.replaceFirst(".*/", ""))
+            .replaceFirst("(-metrics)?(-" + Pattern.quote(namespace) + ")?$", "")
+            .replaceFirst("^%1$s(-|$)|-%1$s(?=-|$)".formatted(id()), "");
+    String own =
+        Ids.words(name).stream()
+            .filter(word -> !word.equals(system) && !meansProbe(word))
+            .collect(Collectors.joining("-"));
+    return (about.title() + " " + own).strip() + (namespace.isEmpty() ? "" : " in " + namespace);
+  }
+
+  private boolean meansProbe(String word) {
+    return kind() == Kind.PROBE && word.matches(PROBE + "r?s?");
   }
 
   /** Returns its parameters, in the order of the file. */
