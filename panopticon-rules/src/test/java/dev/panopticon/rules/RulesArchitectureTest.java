@@ -188,8 +188,8 @@ class RulesArchitectureTest {
       textBlock =
           """
           matching a backend,   BackendScheme, Linker
-          resolving a host,     Linker,        Resolver WorkloadPlaces WorkloadComponents SharedChecks Ownerships Candidate
-          deciding a stack,     StackChoice,   StackLabel Stacks WorkloadPlaces
+          resolving a host,     Linker,        Part Edges Callers Proxies TiedTargets MeasuredWorkloads WorkloadPlaces WorkloadComponents SharedChecks Ownerships Candidate
+          deciding a stack,     StackChoice,   StackLabel Link Edges NewEntries Stacks WorkloadPlaces
           finding a counter,    CounterFinder, Survey MetricSearch CounterSearch
           expanding a template, MemberValues,  WorkloadMember WorkloadComponents
           """)

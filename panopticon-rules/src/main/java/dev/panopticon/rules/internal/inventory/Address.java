@@ -2,6 +2,7 @@ package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.internal.machine.Addresses;
 import dev.panopticon.core.internal.machine.MachineNames;
+import dev.panopticon.rules.internal.words.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -53,6 +54,21 @@ public record Address(String text) {
   /** Returns whether it has a domain that cannot be a Kubernetes namespace. */
   public boolean isOutsideKubernetes() {
     return isDotted() && service().isEmpty();
+  }
+
+  /** Returns its port, or an empty string. */
+  public String port() {
+    return text.replaceFirst(".*:([0-9]+)$|.*", "$1");
+  }
+
+  /** Returns the Kubernetes namespace that it names, if any. */
+  public Optional<String> namespace() {
+    return service().map(WorkloadName::namespace);
+  }
+
+  /** Returns whether it is one that every machine has, with or without a user before it. */
+  public boolean isLoopback() {
+    return Words.LOOPBACK.matcher(text.replaceFirst(".*@", "")).matches();
   }
 
   String host() {

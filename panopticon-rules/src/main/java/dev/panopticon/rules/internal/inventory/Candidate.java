@@ -1,8 +1,10 @@
 package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.internal.machine.MachineNames;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -35,6 +37,55 @@ public record Candidate<T>(
                 .toList(),
             Basis.SCRAPED_SERVICE,
             found.scrapes().keySet().stream().map(Scrape::service).toList()));
+  }
+
+  /** Returns the candidate for something that has these names and targets. */
+  public static <T> Candidate<T> of(T owner, List<String> names, List<Target> targets) {
+    return new Candidate<>(
+        owner,
+        0,
+        Set.copyOf(Target.values(targets, Target::namespace)),
+        Map.of(
+            Basis.ADDRESS,
+            Target.values(targets, Target::instance),
+            Basis.NAME,
+            Stream.concat(names.stream(), Target.values(targets, Target::workloadName).stream())
+                .toList(),
+            Basis.SCRAPED_SERVICE,
+            Target.values(targets, one -> one.labels().value("service")),
+            Basis.HOST,
+            Target.values(targets, one -> MachineNames.host(one.name())),
+            Basis.MACHINE,
+            Target.values(targets, Target::machine),
+            Basis.WORDS,
+            names));
+  }
+
+  /** Returns the candidate for a workload of which only the name is known. */
+  public static Candidate<Workload> of(Workload workload) {
+    return new Candidate<>(
+        workload, 0, Set.of(workload.namespace()), Map.of(Basis.NAME, List.of(workload.name())));
+  }
+
+  /**
+   * Returns the candidate for one server of a cluster, whose exporter may have its URL as the
+   * instance.
+   */
+  public static Candidate<Target> ofPeer(Target target) {
+    String address = target.address().text();
+    return new Candidate<>(
+        target,
+        0,
+        Set.of(target.namespace()),
+        Map.of(
+            Basis.ADDRESS,
+            List.of(address.toLowerCase(Locale.ROOT)),
+            Basis.HOST,
+            List.of(MachineNames.host(address)),
+            Basis.MACHINE,
+            List.of(MachineNames.shortName(address)),
+            Basis.NAME,
+            List.of(target.pod(), target.workloadName())));
   }
 
   boolean mayBeIn(String namespace) {

@@ -1,26 +1,19 @@
 package dev.panopticon.rules.internal.inventory;
 
-import dev.panopticon.core.sample.Labels;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 
 /**
- * The workloads of a site in one round.
+ * The inventory of one round of discovery, with what earlier rounds have shown of its workloads.
  *
+ * @param inventory has the backends and calls of the last day
  * @param workloads sorted by namespace and name
- * @param targets the labels of all targets
- * @param owners finds the workload of a target
- * @param backends the labels of the backends that each proxy has had within a day, by its id
  * @param failure why a query has no complete answer, or an empty string
  * @param isSilent whether kube-state-metrics lists nothing, although the source answers
  * @param canCompute false for a source that reads only plain selectors
  */
 public record Census(
+    Inventory inventory,
     List<FoundWorkload> workloads,
-    List<Labels> targets,
-    Owners owners,
-    Map<String, Set<Labels>> backends,
     String failure,
     boolean isSilent,
     boolean canCompute) {
@@ -28,10 +21,8 @@ public record Census(
   /** The result before any source was asked. */
   public static final Census NONE =
       new Census(
+          Inventory.of(List.of()),
           List.of(),
-          List.of(),
-          new Owners(List.of()),
-          Map.of(),
           "its members have not been discovered; call Cluster.discover(source) before fetching samples",
           false,
           true);

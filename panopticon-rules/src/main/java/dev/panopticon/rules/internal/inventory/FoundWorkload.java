@@ -12,7 +12,6 @@ import java.util.Set;
  * @param created when the oldest of them was created, in seconds since 1970; infinite if that is
  *     not known
  * @param scrapes how it is scraped, or was when it last had targets
- * @param calls the hosts and services that its client metrics name
  * @param services the Services in front of its pods
  * @param protocols those in which it has served requests in the last day
  */
@@ -23,7 +22,6 @@ public record FoundWorkload(
     Map<Workload, Integer> wanted,
     double created,
     Map<Scrape, Metrics> scrapes,
-    Set<String> calls,
     Set<String> services,
     Set<Protocol> protocols) {
 

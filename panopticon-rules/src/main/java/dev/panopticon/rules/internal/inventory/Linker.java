@@ -1,7 +1,6 @@
 package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.internal.machine.MachineNames;
-import dev.panopticon.core.sample.Labels;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -88,12 +88,47 @@ public final class Linker<T> {
 
   /** Returns the owner of a host, an address or a gRPC service, for a caller in a namespace. */
   public Decision<T> ofHost(String host, String namespace) {
-    return ofHosts(List.of(host), namespace, any -> true);
+    return decision(hosts(List.of(host), namespace, any -> true), "");
   }
 
-  /** Returns those of some candidates that have the best kind of match for any of some aliases. */
-  public Decision<T> ofHosts(Collection<String> aliases, String namespace, Predicate<T> among) {
-    return decision(hosts(aliases, namespace, one -> among.test(one.candidate.owner())), "");
+  /** Returns the owner of a host among some candidates, for a caller that may be anywhere. */
+  public Decision<T> ofHost(String host, Predicate<T> among) {
+    return decision(
+        hosts(List.of(host), ANY_NAMESPACE, one -> among.test(one.candidate.owner())), "");
+  }
+
+  /** Returns whether a candidate has a target with the very host and port of a URL. */
+  public boolean isAt(String url, Predicate<T> candidate) {
+    String address = Address.of(url).text();
+    return Stream.of(address, address + (url.startsWith("https:") ? ":443" : ":80"))
+        .flatMap(one -> at(one, Set.of(Basis.ADDRESS), ANY_NAMESPACE, any -> true))
+        .anyMatch(one -> candidate.test(one.candidate.owner()));
+  }
+
+  /**
+   * Returns the owner of an address that a server reports for another member of its cluster. That
+   * is known to be on this site, so either name may lack its domain.
+   */
+  public Decision<T> ofPeer(String peer, Target from, Predicate<T> among) {
+    Address address = new Address(peer);
+    String own = MachineNames.host(from.address().text());
+    String domain = own.substring(MachineNames.shortName(from.address().text()).length());
+    String host = address.isLoopback() ? own : MachineNames.host(peer);
+    String name = MachineNames.shortName(host);
+    String whole = address.port().isEmpty() ? host : host + ":" + address.port();
+    BiFunction<Basis, String, Stream<Entry<T>>> find =
+        (basis, key) ->
+            at(key, Set.of(basis), ANY_NAMESPACE, one -> among.test(one.candidate.owner()));
+    return Stream.of(
+            find.apply(Basis.ADDRESS, whole.toLowerCase(Locale.ROOT)),
+            find.apply(Basis.HOST, host),
+            find.apply(Basis.HOST, host + domain),
+            Stream.concat(find.apply(Basis.HOST, name), find.apply(Basis.MACHINE, host)),
+            find.apply(Basis.NAME, key(name)))
+        .map(found -> decision(found.toList(), ""))
+        .filter(one -> !one.found().isEmpty())
+        .findFirst()
+        .orElseGet(Decision::none);
   }
 
   private List<Entry<T>> hosts(
@@ -144,9 +179,9 @@ public final class Linker<T> {
     return Decision.none();
   }
 
-  /** Returns the owner of the backend that has these labels, if its proxy names a namespace. */
-  public Decision<T> ofBackend(Labels backend) {
-    return ofBackend(Backend.of(backend), NO_NAMESPACE, any -> true);
+  /** Returns the owner of a backend, if its proxy names a namespace. */
+  public Decision<T> ofBackend(Backend backend) {
+    return ofBackend(backend, NO_NAMESPACE, any -> true);
   }
 
   private List<BackendScheme.Reading> readings(Backend backend) {

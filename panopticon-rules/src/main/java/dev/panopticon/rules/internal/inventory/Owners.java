@@ -5,6 +5,7 @@ import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.rules.internal.words.Words;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -51,6 +52,27 @@ public final class Owners {
   /** Returns whether kube-state-metrics counts the wanted and the ready pods of a workload. */
   public static boolean isCounted(Workload workload) {
     return workload.is(Workload.DEPLOYMENT) || workload.is(Workload.STATEFUL_SET);
+  }
+
+  /** Returns whether a workload only exports the metrics of something else. */
+  public static boolean isExporter(Workload workload) {
+    return workload.is(Workload.DEPLOYMENT) && workload.name().matches(Words.EXPORTER_DEPLOYMENTS);
+  }
+
+  /** Returns all workloads. */
+  public List<Workload> workloads() {
+    return listed.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** Returns the targets of each workload that has any. */
+  public Map<WorkloadName, List<Target>> group(List<Target> targets) {
+    Map<WorkloadName, List<Target>> all = new HashMap<>();
+    for (Target target : targets) {
+      of(target.labels())
+          .map(WorkloadName::of)
+          .ifPresent(name -> all.computeIfAbsent(name, key -> new ArrayList<>()).add(target));
+    }
+    return all;
   }
 
   /** Returns the workload of a series. */

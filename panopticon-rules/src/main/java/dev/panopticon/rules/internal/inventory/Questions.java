@@ -4,16 +4,14 @@ import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.MatcherInserter;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.counter.Protocol;
-import dev.panopticon.rules.internal.words.Words;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,13 +29,13 @@ public record Questions(
     List<LabelMatcher> where,
     List<Sign> signs,
     Set<Sign> decisive,
-    Map<String, Query> backends,
+    Map<String, Backend.Source> backends,
     Predicate<Labels> isIgnored,
     Predicate<Labels> isTaken,
     Predicate<Labels> isRead) {
 
   private static final List<String> CALL_LABELS =
-      Stream.concat(Scrape.LABELS.stream(), Words.CLIENT_LABELS.stream()).distinct().toList();
+      Stream.concat(Scrape.LABELS.stream(), Call.LABELS.stream()).distinct().toList();
 
   /** Returns the queries for the numbers of pods that deployments and stateful sets want. */
   public List<Query> wanted() {
@@ -50,7 +48,7 @@ public record Questions(
 
   /** Returns the query for all targets, except for the sidecars of the Prometheus operator. */
   public Query targets() {
-    return query("up{job!=\"\",endpoint!=\"reloader-web\"}");
+    return query("up{%s,%s}".formatted(Job.ANY, Job.NO_SIDECAR));
   }
 
   /** Returns the single counters of the templates that know several. */
@@ -74,7 +72,7 @@ public record Questions(
   }
 
   Query calls() {
-    return new Sign(Words.CLIENT_METRICS).within(where).grouped(CALL_LABELS);
+    return new Sign(Call.METRICS).within(where).grouped(CALL_LABELS);
   }
 
   /** Returns the query for the pods behind each Service, from Endpoints or from EndpointSlices. */
@@ -91,7 +89,7 @@ public record Questions(
   public Set<Query> frequent() {
     Set<Query> all = new LinkedHashSet<>(wanted());
     all.add(targets());
-    all.addAll(backends.values());
+    backends.values().forEach(one -> all.add(one.query()));
     return all;
   }
 
@@ -120,21 +118,18 @@ public record Questions(
   }
 
   /** Returns the ways in which some targets scrape each workload. */
-  Map<WorkloadName, Set<Scrape>> scrapes(List<Sample> targets, Owners owners) {
+  Map<WorkloadName, Set<Scrape>> scrapes(List<Target> targets, Owners owners) {
     Map<WorkloadName, Set<Scrape>> found = new HashMap<>();
-    for (Sample sample : targets) {
-      Labels target = sample.labels();
-      owners
-          .of(target)
-          .map(WorkloadName::of)
-          .ifPresent(
-              name -> {
-                Set<Scrape> own = found.computeIfAbsent(name, first -> new HashSet<>());
-                if (!isIgnored.test(target)) {
-                  own.add(Scrape.of(target, name, isTaken.test(target)));
-                }
-              });
-    }
+    owners
+        .group(targets)
+        .forEach(
+            (name, own) ->
+                found.put(
+                    name,
+                    own.stream()
+                        .filter(one -> !isIgnored.test(one.labels()))
+                        .map(one -> Scrape.of(one, name, isTaken.test(one.labels())))
+                        .collect(Collectors.toSet())));
     return found;
   }
 }

@@ -41,7 +41,8 @@ public record Scrape(
           .filter(label -> !label.contains("."))
           .toList();
 
-  static Scrape of(Labels target, WorkloadName owner, boolean isTaken) {
+  static Scrape of(Target scraped, WorkloadName owner, boolean isTaken) {
+    Labels target = scraped.labels();
     Map<String, String> place = new TreeMap<>();
     first(Conventions.NAMESPACE_LABELS, target)
         .ifPresent(label -> place.put(label, owner.namespace()));
@@ -54,7 +55,7 @@ public record Scrape(
     Map<String, String> port = new TreeMap<>(target.asMap());
     port.keySet().retainAll(PORT_LABELS);
     return new Scrape(
-        target.value("job"), place, port, target.value("service"), target.value("team"), isTaken);
+        scraped.job().label(), place, port, target.value("service"), target.value("team"), isTaken);
   }
 
   private static Optional<String> first(List<String> labels, Labels target) {

@@ -43,15 +43,17 @@ public final class WorkloadCensus {
     Replies replies = new Replies(source, first);
     List<Sample> listed =
         questions.wanted().stream().flatMap(query -> replies.needed(query).stream()).toList();
-    List<Sample> targets = replies.needed(questions.targets());
+    List<Target> targets = replies.needed(questions.targets()).stream().map(Target::of).toList();
+    Inventory inventory = Inventory.of(targets);
     String doubt =
-        replies.failure().isEmpty() ? update(questions, replies, listed, targets, now) : "";
+        replies.failure().isEmpty() ? update(questions, replies, listed, inventory, now) : "";
     boolean isAnswered = replies.failure().isEmpty();
     return new Census(
+        inventory
+            .withOwners(list.owners())
+            .withBackends(backends.of(questions.backends().keySet()))
+            .withCalls(known.values().stream().flatMap(one -> one.calls().stream()).toList()),
         known.values().stream().map(one -> one.at(now)).toList(),
-        targets.stream().map(Sample::labels).toList(),
-        list.owners(),
-        backends.of(questions.backends().keySet()),
         isAnswered ? doubt : "the discovery of workloads failed: " + replies.failure(),
         listed.isEmpty() && isAnswered,
         details.canCompute());
@@ -59,11 +61,8 @@ public final class WorkloadCensus {
 
   /** Runs the steps of a round, and returns why workloads may be missing, or an empty string. */
   private String update(
-      Questions questions,
-      Replies replies,
-      List<Sample> listed,
-      List<Sample> targets,
-      Instant now) {
+      Questions questions, Replies replies, List<Sample> listed, Inventory inventory, Instant now) {
+    List<Target> targets = inventory.targets();
     if (details.areDue(now)) {
       replies.ask(questions.occasional());
       Controllers controllers = Controllers.read(questions, replies);
@@ -74,9 +73,9 @@ public final class WorkloadCensus {
     String doubt = list.update(listed, targets, questions);
     Owners owners = list.owners();
     details.noteChanges(scrapes(targets, owners, questions, now), questions, now);
-    backends.read(questions, replies, targets, now);
+    backends.read(questions.backends(), replies, inventory, now);
     if (details.areDue(now)) {
-      details.read(questions, replies, owners, now);
+      details.read(questions, replies, owners, targets, now);
     }
     if (!hasReadPast && details.canCompute() && !listed.isEmpty()) {
       hasReadPast = new WorkloadPast(questions, replies, known, now).read(owners, targets);
@@ -88,12 +87,12 @@ public final class WorkloadCensus {
 
   /** Notes how each workload is scraped, and returns the scrapes that answer. */
   private Collection<Set<Scrape>> scrapes(
-      List<Sample> targets, Owners owners, Questions questions, Instant now) {
+      List<Target> targets, Owners owners, Questions questions, Instant now) {
     questions
         .scrapes(targets, owners)
         .forEach((name, own) -> Objects.requireNonNull(known.get(name)).isScrapedBy(own, now));
     Map<WorkloadName, Set<Scrape>> answering =
-        questions.scrapes(targets.stream().filter(one -> one.value() > 0).toList(), owners);
+        questions.scrapes(targets.stream().filter(Target::isUp).toList(), owners);
     answering.keySet().forEach(name -> Objects.requireNonNull(known.get(name)).answers(now));
     return answering.values();
   }

@@ -64,7 +64,8 @@ final class WorkloadDetails {
     lastSeen = Optional.of(seen);
   }
 
-  void read(Questions questions, Replies replies, Owners owners, Instant now) {
+  void read(
+      Questions questions, Replies replies, Owners owners, List<Target> targets, Instant now) {
     replies.ask(questions.occasional());
     wasLarge |= known.size() > LARGE;
     List<Sign> signs = new ArrayList<>(questions.signs());
@@ -78,8 +79,10 @@ final class WorkloadDetails {
             .ifPresent(one -> one.addSign(sign, sample.labels(), now));
       }
     }
+    Map<WorkloadName, List<Target>> byWorkload = owners.group(targets);
     for (Sample sample : replies.samples(questions.calls())) {
-      memory(owners.of(sample.labels())).ifPresent(one -> one.addCalls(sample.labels(), now));
+      memory(owners.of(sample.labels()))
+          .ifPresent(one -> one.addCalls(sample.labels(), byWorkload, now));
     }
     for (Protocol protocol : Protocol.values()) {
       for (Sample sample : replies.samples(questions.serving(protocol))) {

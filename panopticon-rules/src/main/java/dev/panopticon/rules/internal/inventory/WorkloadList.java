@@ -1,6 +1,5 @@
 package dev.panopticon.rules.internal.inventory;
 
-import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.PodNames;
@@ -48,7 +47,7 @@ final class WorkloadList {
   }
 
   /** Notes what Kubernetes lists, and returns why that may not be all, or an empty string. */
-  String update(List<Sample> listed, List<Sample> targets, Questions questions) {
+  String update(List<Sample> listed, List<Target> targets, Questions questions) {
     if (listed.isEmpty()) {
       guess(targets, questions);
       return "";
@@ -69,7 +68,9 @@ final class WorkloadList {
       }
     }
     if (!missing.isEmpty()) {
-      missing.keySet().removeAll(answering(targets));
+      missing
+          .keySet()
+          .removeAll(owners().group(targets.stream().filter(Target::isUp).toList()).keySet());
       missing.values().forEach(WorkloadMemory::unlist);
     }
     return listed.stream().anyMatch(WorkloadList::isMisplaced) ? Census.NO_HONOR_LABELS : "";
@@ -91,23 +92,14 @@ final class WorkloadList {
 
   /** Returns whether a pod of kube-state-metrics is down that may know further workloads. */
   private static boolean mayBeIncomplete(
-      List<Sample> listed, List<Sample> targets, Collection<WorkloadMemory> missing) {
+      List<Sample> listed, List<Target> targets, Collection<WorkloadMemory> missing) {
     Set<String> jobs =
         listed.stream().map(one -> one.labels().value("job")).collect(Collectors.toSet());
     boolean isAnyMissing = missing.stream().anyMatch(WorkloadMemory::isWanted);
     return targets.stream()
-        .filter(one -> one.value() == 0 && isReporter(one.labels(), jobs))
-        .map(one -> Coverage.first(PodNames.LABELS, one.labels()))
+        .filter(one -> !one.isUp() && isReporter(one.labels(), jobs))
+        .map(Target::pod)
         .anyMatch(pod -> isAnyMissing || SHARD.matcher(pod).matches());
-  }
-
-  private Set<WorkloadName> answering(List<Sample> targets) {
-    Owners owners = owners();
-    return targets.stream()
-        .filter(one -> one.value() > 0)
-        .flatMap(one -> owners.of(one.labels()).stream())
-        .map(WorkloadName::of)
-        .collect(Collectors.toSet());
   }
 
   private static boolean isMisplaced(Sample listed) {
@@ -119,11 +111,11 @@ final class WorkloadList {
    * Returns the controllers that have no other owner, with the pods that they want. The checks on
    * all daemon sets rate their pods, so a daemon set only counts if it is scraped.
    */
-  private Map<Workload, Integer> controlled(List<Sample> targets, Questions questions) {
+  private Map<Workload, Integer> controlled(List<Target> targets, Questions questions) {
     Map<Workload, Integer> all = new HashMap<>(controllers.wanted());
     Owners owners = new Owners(all.keySet(), controllers);
     Map<Workload, List<Labels>> scraped = new HashMap<>();
-    for (Sample target : targets) {
+    for (Target target : targets) {
       owners
           .of(target.labels())
           .ifPresent(
@@ -163,20 +155,19 @@ final class WorkloadList {
    * Until kube-state-metrics answers, the names of scraped pods show the workloads that are not
    * known yet, so that their outages are still seen.
    */
-  private void guess(List<Sample> targets, Questions questions) {
+  private void guess(List<Target> targets, Questions questions) {
     Owners owners = owners();
     Map<Workload, Set<String>> pods = new HashMap<>();
-    for (Sample sample : targets) {
-      Labels target = sample.labels();
-      String pod = Coverage.first(PodNames.LABELS, target);
-      Workload.ofPod(target)
+    for (Target target : targets) {
+      String pod = target.pod();
+      Workload.ofPod(target.labels())
           .filter(
               one ->
                   isValid(one)
                       && !one.is(Workload.DAEMON_SET)
                       && !PodNames.isOfCronJob(pod)
-                      && owners.of(target).isEmpty()
-                      && !questions.isTaken().test(target))
+                      && owners.of(target.labels()).isEmpty()
+                      && !questions.isTaken().test(target.labels()))
           .ifPresent(one -> pods.computeIfAbsent(one, first -> new HashSet<>()).add(pod));
     }
     pods.forEach(

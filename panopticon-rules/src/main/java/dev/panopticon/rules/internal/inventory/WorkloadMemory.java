@@ -4,7 +4,6 @@ import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.counter.Protocol;
-import dev.panopticon.rules.internal.words.Words;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -32,7 +31,7 @@ final class WorkloadMemory {
 
   private final WorkloadName name;
   private final Map<Scrape, Map<Sign, Instant>> scrapes = new HashMap<>();
-  private final Map<String, Instant> calls = new HashMap<>();
+  private final Map<Call, Instant> calls = new HashMap<>();
   private final Map<String, Instant> services = new HashMap<>();
   private final Map<Protocol, Instant> protocols = new EnumMap<>(Protocol.class);
   private Map<Workload, Integer> wanted = Map.of();
@@ -107,13 +106,18 @@ final class WorkloadMemory {
         });
   }
 
-  void addCalls(Labels series, Instant at) {
-    Words.CLIENT_LABELS.stream()
-        .map(series::value)
-        .filter(
-            host ->
-                !host.isEmpty() && scrapes().stream().noneMatch(own -> own.service().equals(host)))
-        .forEach(host -> calls.put(host, at));
+  /**
+   * Its series can outlast its targets, so the Services that it was scraped through are no calls
+   * either.
+   */
+  void addCalls(Labels series, Map<WorkloadName, List<Target>> targets, Instant at) {
+    Call.in(series, name, targets.getOrDefault(name, List.of())).stream()
+        .filter(call -> scrapes().stream().noneMatch(own -> own.service().equals(call.host())))
+        .forEach(call -> calls.put(call, at));
+  }
+
+  Set<Call> calls() {
+    return calls.keySet();
   }
 
   void addProtocol(Protocol protocol, Sample requests, Instant at) {
@@ -174,7 +178,6 @@ final class WorkloadMemory {
         wanted,
         created,
         metrics,
-        Set.copyOf(calls.keySet()),
         Set.copyOf(services.keySet()),
         Set.copyOf(protocols.keySet()));
   }

@@ -4,7 +4,8 @@ import dev.panopticon.core.evidence.Workload;
 import java.util.Comparator;
 
 /** A name within a Kubernetes namespace. */
-public record WorkloadName(String namespace, String name) implements Comparable<WorkloadName> {
+public record WorkloadName(String namespace, String name)
+    implements Comparable<WorkloadName>, Call.Caller {
 
   private static final Comparator<WorkloadName> ORDER =
       Comparator.comparing(WorkloadName::namespace).thenComparing(WorkloadName::name);

@@ -29,7 +29,7 @@ record WorkloadPast(
   private static final int NAMES_PER_QUERY = 40;
 
   /** Adds to the memory, and returns whether all was answered. */
-  boolean read(Owners owners, List<Sample> targets) {
+  boolean read(Owners owners, List<Target> targets) {
     Query recent = wantedWithin(WorkloadMemory.REMOVAL);
     Query earlier = wantedWithin(WorkloadMemory.REMEMBERED);
     List<Query> ofTargets =
@@ -51,7 +51,11 @@ record WorkloadPast(
                     .ifPresent(own -> own.wasUnwanted(now)));
     questions
         .scrapes(
-            ofTargets.stream().flatMap(query -> replies.samples(query).stream()).toList(), owners)
+            ofTargets.stream()
+                .flatMap(query -> replies.samples(query).stream())
+                .map(Target::of)
+                .toList(),
+            owners)
         .forEach(
             (name, scrapes) ->
                 Optional.ofNullable(known.get(name))
@@ -61,7 +65,7 @@ record WorkloadPast(
     return asked.stream().map(replies::failureOf).allMatch(String::isEmpty);
   }
 
-  private Set<Query> readSigns(Owners owners, List<Sample> targets) {
+  private Set<Query> readSigns(Owners owners, List<Target> targets) {
     Map<Query, Sign> queries = new LinkedHashMap<>();
     for (List<LabelMatcher> pods :
         selections(
@@ -102,7 +106,7 @@ record WorkloadPast(
    * read.
    */
   private List<List<LabelMatcher>> selections(
-      Predicate<WorkloadMemory> which, List<Sample> targets) {
+      Predicate<WorkloadMemory> which, List<Target> targets) {
     List<String> names =
         known.entrySet().stream()
             .filter(one -> one.getValue().isWanted() && which.test(one.getValue()))

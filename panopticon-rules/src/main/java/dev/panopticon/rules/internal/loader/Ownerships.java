@@ -3,6 +3,7 @@ package dev.panopticon.rules.internal.loader;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.rules.internal.inventory.Backend;
 import dev.panopticon.rules.internal.inventory.Basis;
 import dev.panopticon.rules.internal.inventory.Census;
 import dev.panopticon.rules.internal.inventory.Decision;
@@ -45,14 +46,16 @@ final class Ownerships {
         .written()
         .forEach(
             (id, one) ->
-                WorkloadRules.targetsOf(one, census.targets())
-                    .forEach(target -> written.putIfAbsent(target, id)));
+                WorkloadRules.targetsOf(one, census.inventory())
+                    .forEach(target -> written.putIfAbsent(target.labels(), id)));
     Linker<WorkloadName> linker = Linker.of(census.workloads());
     Comparator<Ownership> order = Comparator.comparing(Ownership::thing);
     return Stream.of(
             census.workloads().stream().map(this::ofWorkload),
-            census.targets().stream().map(one -> ofTarget(one, written)).sorted(order),
-            census.backends().entrySet().stream()
+            census.inventory().targets().stream()
+                .map(one -> ofTarget(one.labels(), written))
+                .sorted(order),
+            census.inventory().backends().entrySet().stream()
                 .flatMap(
                     proxy ->
                         proxy.getValue().stream()
@@ -97,7 +100,7 @@ final class Ownerships {
   }
 
   private Ownership ofTarget(Labels target, Map<Labels, String> written) {
-    Decision<Workload> workload = census.owners().decide(target);
+    Decision<Workload> workload = census.inventory().owners().decide(target);
     Optional<WorkloadName> name = workload.only().map(WorkloadName::of);
     String job = target.value("job");
     String thing = "job " + job + name.map(one -> " on " + path(one)).orElse("");
@@ -118,16 +121,15 @@ final class Ownerships {
   }
 
   /** The proxy's own checks rate a backend that has no other owner. */
-  private Ownership ofBackend(String proxy, Labels backend, Linker<WorkloadName> linker) {
-    Map<String, String> labels =
-        WorkloadPlaces.selecting(backend, Objects.requireNonNull(rules.written().get(proxy)));
+  private Ownership ofBackend(String proxy, Backend backend, Linker<WorkloadName> linker) {
+    Map<String, String> labels = backend.labels();
     String thing =
         "backend %s of %s".formatted(String.join("/", new LinkedHashSet<>(labels.values())), proxy);
     return Stream.concat(
             rules.written().values().stream()
                 .filter(one -> isBehind(one, proxy, labels))
                 .map(one -> new Ownership(thing, one.component().id(), Basis.FILE.reason())),
-            Stream.of(linked(thing, linker.ofBackend(Labels.of(labels)), proxy)))
+            Stream.of(linked(thing, linker.ofBackend(backend), proxy)))
         .findFirst()
         .orElseThrow();
   }
@@ -146,8 +148,7 @@ final class Ownerships {
   }
 
   private Stream<Ownership> ofCalls(FoundWorkload caller, Linker<WorkloadName> linker) {
-    return caller.calls().stream()
-        .sorted()
+    return census.inventory().calledBy(List.of(caller.name())).stream()
         .map(
             host ->
                 linked(

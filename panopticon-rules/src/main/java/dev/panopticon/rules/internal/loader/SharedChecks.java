@@ -10,6 +10,7 @@ import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.internal.traffic.Window;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.rules.internal.inventory.Backend;
 import dev.panopticon.rules.internal.inventory.Linker;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
 import java.util.List;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
 record SharedChecks(
     TestNamespaces tests,
     Linker<WorkloadName> linker,
-    Map<String, Set<Labels>> backends,
+    Map<String, List<Backend>> backends,
     Set<WorkloadName> absent,
     BiPredicate<Labels, Check> isOfMember) {
 
@@ -52,14 +53,14 @@ record SharedChecks(
                       (isProxy && check.isSymptom())
                           || check.voters().by().contains(Conventions.NAMESPACE_LABEL);
                   return isShared
-                      ? adapt(check, backends.getOrDefault(component.id(), Set.of()))
+                      ? adapt(check, backends.getOrDefault(component.id(), List.of()))
                       : check;
                 })
             .toList(),
         component);
   }
 
-  private Check adapt(Check check, Set<Labels> ofProxy) {
+  private Check adapt(Check check, List<Backend> ofProxy) {
     boolean isByNamespace = check.voters().by().contains(Conventions.NAMESPACE_LABEL);
     return limited(
         check,
@@ -125,16 +126,16 @@ record SharedChecks(
    * Returns the only workload behind a voter, which may have fewer labels than its backend, or
    * other names for them.
    */
-  private Optional<WorkloadName> workload(Check check, Row row, Set<Labels> ofProxy) {
+  private Optional<WorkloadName> workload(Check check, Row row, List<Backend> ofProxy) {
     Map<String, String> voter = voter(check, row).asMap();
     List<Optional<WorkloadName>> found =
         ofProxy.stream()
-            .filter(one -> !voter.isEmpty() && one.asMap().values().containsAll(voter.values()))
+            .filter(one -> !voter.isEmpty() && voter.values().stream().allMatch(one::has))
             .map(one -> linker.ofBackend(one).only())
             .distinct()
             .toList();
     if (found.isEmpty()) {
-      return linker.ofBackend(Labels.of(voter)).only();
+      return linker.ofBackend(Backend.of(Labels.of(voter))).only();
     }
     return found.size() == 1 ? found.get(0) : Optional.empty();
   }

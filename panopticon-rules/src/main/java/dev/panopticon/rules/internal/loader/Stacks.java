@@ -5,7 +5,6 @@ import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
-import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.rules.internal.inventory.StackChoice;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.mapping.MappingReader;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -121,26 +119,11 @@ final class Stacks {
         kind.kind(),
         kind.mayBePlatform(),
         hints.flag("used-by-pods", false),
-        isInherited && !stacks.isEmpty() ? ofMember(component, stacks) : stacks,
+        isInherited && !stacks.isEmpty()
+            ? new StackChoice(stacks).ofMember(component).found()
+            : stacks,
         family.isPresent(),
         family.filter(Membership::hasCalls).isPresent());
-  }
-
-  /**
-   * A member is in the stack that its label names. If that is not listed but {@code all} is, it is
-   * shared.
-   */
-  private static List<String> ofMember(Component member, List<String> listed) {
-    Set<String> named = new TreeSet<>(member.stacks());
-    listed.stream().filter(member.labels()::containsValue).forEach(named::add);
-    if (named.isEmpty() && listed.size() > 1) {
-      Conventions.TEAM_LABELS.stream()
-          .flatMap(label -> Stream.ofNullable(member.labels().get(label)))
-          .forEach(named::add);
-    }
-    return new StackChoice(named, /* servesAll= */ false, listed.contains(Position.ALL), listed)
-        .decide()
-        .found();
   }
 
   private Component complete(Part part) {

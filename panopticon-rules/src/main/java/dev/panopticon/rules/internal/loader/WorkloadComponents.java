@@ -76,12 +76,12 @@ final class WorkloadComponents {
     this.workloads = rules.workloads().orElseThrow();
     this.findings = findings;
     this.ownerships = () -> new Ownerships(rules, census, findings).all();
-    Owners owners = census.owners();
+    Owners owners = census.inventory().owners();
     this.shared =
         new SharedChecks(
             workloads.tests(),
             Linker.of(census.workloads()),
-            census.backends(),
+            census.inventory().backends(),
             findings.absent(),
             (pod, check) ->
                 owners

@@ -64,7 +64,7 @@ record WorkloadFindings(
             .filter(one -> !rules.excludes(one.name()))
             .toList();
     WorkloadPlaces places = new WorkloadPlaces(rules, census, choices, ids);
-    Map<String, Set<String>> probed = places.probed(census.targets());
+    Map<String, Set<String>> probed = places.probed();
     choices =
         choices.stream()
             .filter(
@@ -115,7 +115,7 @@ record WorkloadFindings(
           Mapping keys = written.source().map();
           return keys.has(Family.EACH)
               || !List.of("service", "store", "unknown").contains(keys.section("init").text("kind"))
-              || !WorkloadRules.targetsOf(written, census.targets()).isEmpty();
+              || !WorkloadRules.targetsOf(written, census.inventory()).isEmpty();
         });
     census.workloads().stream()
         .filter(one -> !ids.isEmpty() && one.state().isWanted())

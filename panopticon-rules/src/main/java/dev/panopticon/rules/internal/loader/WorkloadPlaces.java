@@ -2,17 +2,16 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.sample.Labels;
 import dev.panopticon.rules.internal.inventory.Address;
+import dev.panopticon.rules.internal.inventory.Backend;
 import dev.panopticon.rules.internal.inventory.Census;
 import dev.panopticon.rules.internal.inventory.Decision;
 import dev.panopticon.rules.internal.inventory.FoundWorkload;
+import dev.panopticon.rules.internal.inventory.Inventory;
 import dev.panopticon.rules.internal.inventory.Linker;
 import dev.panopticon.rules.internal.inventory.Scrape;
 import dev.panopticon.rules.internal.inventory.StackChoice;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
-import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
-import dev.panopticon.rules.internal.words.Words;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +46,7 @@ final class WorkloadPlaces {
   private final FamilyRules rules;
   private final WorkloadRules workloads;
   private final Map<WorkloadName, String> ids;
+  private final Inventory inventory;
   private final Linker<WorkloadName> linker;
   private final Map<WorkloadName, FoundWorkload> found = new HashMap<>();
   private final Map<WorkloadName, WorkloadChoice> choices = new HashMap<>();
@@ -65,10 +65,13 @@ final class WorkloadPlaces {
     this.rules = rules;
     this.workloads = rules.workloads().orElseThrow();
     this.ids = ids;
+    this.inventory = census.inventory();
     this.linker = Linker.of(census.workloads());
     census.workloads().forEach(one -> found.put(one.name(), one));
     chosen.forEach(one -> one.workloads().forEach(part -> choices.put(WorkloadName.of(part), one)));
-    census.backends().forEach((proxy, all) -> all.forEach(backend -> addBackend(proxy, backend)));
+    inventory
+        .backends()
+        .forEach((proxy, all) -> all.forEach(backend -> addBackend(proxy, backend)));
     chosen.stream().filter(one -> !one.isRemoved()).forEach(this::addCalls);
     chosen.stream()
         .filter(
@@ -89,17 +92,10 @@ final class WorkloadPlaces {
   Placement of(WorkloadChoice choice) {
     WorkloadName name = choice.name();
     Kind kind = kind(choice);
-    boolean isStore =
-        kind == Kind.STORE
-            || (kind == Kind.UNKNOWN && Words.STORE_NAMES.matcher(name.name()).find());
+
     return new Placement(
         kind,
-        new StackChoice(
-                List.of(name.namespace()),
-                /* servesAll= */ false,
-                isStore && !workloads.tests().contain(name.namespace()),
-                stacks)
-            .decide(),
+        new StackChoice(stacks).ofWorkload(name, kind, workloads.tests().contain(name.namespace())),
         hosts.getOrDefault(name, Set.of()),
         behind.getOrDefault(name, Map.of()),
         edges.getOrDefault(name, Map.of()));
@@ -129,7 +125,7 @@ final class WorkloadPlaces {
    * Returns the workloads that each probe names. Without a proxy, an address that matches nothing
    * may be that of any service, so the stack goes on guessing.
    */
-  Map<String, Set<String>> probed(List<Labels> targets) {
+  Map<String, Set<String>> probed() {
     Map<String, Set<String>> all = new HashMap<>();
     rules
         .written()
@@ -137,11 +133,11 @@ final class WorkloadPlaces {
             (id, written) -> {
               if (written.source().map().section("init").text("kind").equals("probe")) {
                 List<Optional<String>> named =
-                    WorkloadRules.targetsOf(written, targets).stream()
+                    WorkloadRules.targetsOf(written, inventory).stream()
                         .map(
                             target ->
                                 linker
-                                    .ofHost(target.value("instance"), Linker.NO_NAMESPACE)
+                                    .ofHost(target.instance(), Linker.NO_NAMESPACE)
                                     .only()
                                     .map(choices::get)
                                     .map(one -> ids.get(one.name())))
@@ -172,36 +168,24 @@ final class WorkloadPlaces {
   }
 
   private boolean mayHaveUsers(WorkloadChoice choice) {
-    String name = choice.name().name();
+
     return !choice.isRemoved()
         && kind(choice) == Kind.SERVICE
-        && !Words.CONSOLES.matcher(name).find()
-        && !name.matches(Words.EXPORTER_DEPLOYMENTS);
+        && !StackChoice.isTool(choice.name().name());
   }
 
-  /** Returns the labels of a backend that select its series. */
-  static Map<String, String> selecting(Labels backend, LoadedComponent proxy) {
-    Map<String, String> labels = new TreeMap<>(backend.asMap());
-    labels.keySet().retainAll(BackendChecks.labels(proxy));
-    return labels;
-  }
-
-  private void addBackend(String proxy, Labels backend) {
-    Map<String, String> labels =
-        selecting(backend, Objects.requireNonNull(rules.written().get(proxy)));
+  private void addBackend(String proxy, Backend backend) {
     linker
-        .ofBackend(Labels.of(labels))
+        .ofBackend(backend)
         .only()
+        .filter(any -> !backend.labels().isEmpty())
         .map(choices::get)
         .ifPresent(
-            one -> {
-              Map<String, Set<String>> own =
-                  behind
-                      .computeIfAbsent(one.name(), name -> new TreeMap<>())
-                      .computeIfAbsent(proxy, id -> new TreeMap<>());
-              labels.forEach(
-                  (label, value) -> own.computeIfAbsent(label, key -> new TreeSet<>()).add(value));
-            });
+            one ->
+                backend.addTo(
+                    behind
+                        .computeIfAbsent(one.name(), name -> new TreeMap<>())
+                        .computeIfAbsent(proxy, id -> new TreeMap<>())));
   }
 
   private Map<String, Impact> edges(WorkloadChoice from) {
@@ -209,7 +193,7 @@ final class WorkloadPlaces {
   }
 
   private void addCalls(WorkloadChoice caller) {
-    for (String host : found(caller).calls()) {
+    for (String host : inventory.calledBy(List.of(caller.name()))) {
       Optional<WorkloadName> name = linker.ofHost(host, caller.name().namespace()).only();
       WorkloadChoice callee = name.map(choices::get).orElse(null);
       if (callee == null) {

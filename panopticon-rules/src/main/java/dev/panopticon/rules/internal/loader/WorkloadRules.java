@@ -13,10 +13,13 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Selector;
+import dev.panopticon.rules.internal.inventory.Backend;
 import dev.panopticon.rules.internal.inventory.FoundWorkload;
+import dev.panopticon.rules.internal.inventory.Inventory;
 import dev.panopticon.rules.internal.inventory.Owners;
 import dev.panopticon.rules.internal.inventory.Questions;
 import dev.panopticon.rules.internal.inventory.Sign;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.mapping.MappingReader;
@@ -176,8 +179,8 @@ record WorkloadRules(
   }
 
   /** Returns the query for the backends of each proxy, limited to its own targets. */
-  private static Map<String, Query> backends(Map<String, LoadedComponent> components) {
-    Map<String, Query> queries = new LinkedHashMap<>();
+  static Map<String, Backend.Source> backends(Map<String, LoadedComponent> components) {
+    Map<String, Backend.Source> queries = new LinkedHashMap<>();
     components.forEach(
         (id, proxy) -> {
           String query = proxy.source().map().section(BackendChecks.BACKENDS).text("found-by");
@@ -189,9 +192,11 @@ record WorkloadRules(
                   up ->
                       queries.put(
                           id,
-                          Query.of(
-                              MatcherInserter.insert(
-                                  String.join(",", Queries.matchers(up)), query))));
+                          new Backend.Source(
+                              Query.of(
+                                  MatcherInserter.insert(
+                                      String.join(",", Queries.matchers(up)), query)),
+                              BackendChecks.labels(proxy))));
         });
     return queries;
   }
@@ -238,9 +243,13 @@ record WorkloadRules(
   }
 
   /** Returns those of all targets that a written component rates. */
-  static List<Labels> targetsOf(LoadedComponent written, List<Labels> all) {
+  static List<Target> targetsOf(LoadedComponent written, Inventory site) {
     return selectors(written, Signs::readsTargets)
-        .flatMap(up -> all.stream().filter(up::matches))
+        .flatMap(
+            up ->
+                site.present().values().stream()
+                    .flatMap(List::stream)
+                    .filter(one -> up.matches(one.labels())))
         .toList();
   }
 }

@@ -46,36 +46,6 @@ public final class Words {
   public static final List<String> EXPORTER_PREFIXES =
       List.of("redis", "pg", "mysql", "mongodb", "consul", "haproxy", "apache", "phpfpm", "mssql");
 
-  /** The counters of clients. They are listed, because some servers refuse a pattern of names. */
-  public static final List<String> CLIENT_METRICS =
-      List.of(
-          "http_client_requests_seconds_count",
-          "http_client_request_duration_seconds_count",
-          "http_client_duration_milliseconds_count",
-          "http_client_requests_total",
-          "grpc_client_started_total",
-          "grpc_client_handled_total",
-          "grpc_client_attempt_started_total",
-          "grpc_client_seconds_count",
-          "grpc_client_processing_duration_seconds_count",
-          "rpc_client_duration_milliseconds_count",
-          "rpc_client_call_duration_seconds_count",
-          "rpc_client_requests_total");
-
-  /** The labels in which a client names what it calls. */
-  public static final List<String> CLIENT_LABELS =
-      List.of(
-          "client_name",
-          "clientName",
-          "server_address",
-          "net_peer_name",
-          "peer_service",
-          "grpc_service",
-          "target",
-          "upstream",
-          "service",
-          "host");
-
   /** The label for the namespace of a member, by the label for its name. */
   public static final Map<String, String> MEMBER_NAMESPACES =
       Map.of(

@@ -62,7 +62,7 @@ class LinkerTest {
           cart@file,                                   ''
           """)
   void backend_isReadByTheSchemeOfItsProxy(String name, String owner) {
-    assertThat(linker.ofBackend(Labels.of(Map.of("service", name))).only().orElse(""))
+    assertThat(linker.ofBackend(Backend.of(Labels.of(Map.of("service", name)))).only().orElse(""))
         .isEqualTo(owner);
   }
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Scrapes;
-import dev.panopticon.rules.internal.draft.site.Target;
-import dev.panopticon.rules.internal.draft.site.Target.State;
 import dev.panopticon.rules.internal.draft.split.Split;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
+import dev.panopticon.rules.internal.inventory.Target.State;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

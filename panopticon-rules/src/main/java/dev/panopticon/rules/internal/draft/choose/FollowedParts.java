@@ -9,11 +9,10 @@ import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Following;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Templates;
-import dev.panopticon.rules.internal.draft.site.KnownWorkloads;
 import dev.panopticon.rules.internal.draft.site.Site;
-import dev.panopticon.rules.internal.draft.site.Target;
 import dev.panopticon.rules.internal.inventory.Ending;
 import dev.panopticon.rules.internal.inventory.Owners;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.words.Ids;
 import java.util.Comparator;
@@ -30,11 +29,11 @@ import java.util.stream.Collectors;
  * Chooses the parts that are left to discovery: the services and stores whose targets are the pods
  * of a workload.
  */
-record FollowedParts(Site site, Owners owners) {
+record FollowedParts(Site site) {
 
   /** Returns whether Kubernetes lists workloads, and the packs for them are there. */
   static boolean arePossible(Site site) {
-    return !site.workloads().descriptions().isEmpty()
+    return !site.workloads().isEmpty()
         && site.catalogue().named(Following.PACK).isPresent()
         && site.applications().pack().isPresent();
   }
@@ -45,8 +44,7 @@ record FollowedParts(Site site, Owners owners) {
     if (!arePossible(site)) {
       return draft;
     }
-    FollowedParts choice =
-        new FollowedParts(site, new Owners(site.workloads().descriptions().keySet()));
+    FollowedParts choice = new FollowedParts(site);
     // A workload has one template, so the job of a sidecar keeps a component of its own.
     Map<WorkloadName, String> chosen = new LinkedHashMap<>();
     draft.parts().stream()
@@ -59,7 +57,7 @@ record FollowedParts(Site site, Owners owners) {
             .filter(id -> !chosen.containsValue(id))
             .collect(Collectors.toCollection(HashSet::new));
     Map<String, Long> namesakes =
-        site.workloads().descriptions().keySet().stream()
+        site.workloads().stream()
             .map(WorkloadName::of)
             .distinct()
             .collect(Collectors.groupingBy(WorkloadName::id, Collectors.counting()));
@@ -97,7 +95,7 @@ record FollowedParts(Site site, Owners owners) {
     List<Optional<Workload>> all =
         site.targets(part.jobs()).stream()
             .filter(one -> !PodNames.isOfCronJob(one.pod()))
-            .map(one -> owners.of(one.labels()))
+            .map(one -> site.inventory().owners().of(one.labels()))
             .distinct()
             .toList();
     if (part.jobs().size() != 1
@@ -122,7 +120,7 @@ record FollowedParts(Site site, Owners owners) {
    */
   private boolean isOwnStore(Part part, List<Workload> workloads) {
     return part.kind() == Kind.STORE
-        && workloads.stream().noneMatch(KnownWorkloads::isExporter)
+        && workloads.stream().noneMatch(Owners::isExporter)
         && workloads.stream().map(one -> WorkloadName.of(one).withoutRole()).distinct().count() == 1
         && part.counts().stream().allMatch(count -> count.use() == Count.Use.SIZE)
         && part.packs().stream()

@@ -1,48 +1,57 @@
 package dev.panopticon.rules.internal.draft.choose;
 
 import dev.panopticon.core.evidence.Workload;
-import dev.panopticon.core.internal.machine.Addresses;
-import dev.panopticon.rules.internal.draft.site.KnownWorkloads;
-import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.draft.site.Site;
+import dev.panopticon.rules.internal.draft.site.WorkloadFacts;
 import dev.panopticon.rules.internal.inventory.Address;
-import dev.panopticon.rules.internal.inventory.Ending;
+import dev.panopticon.rules.internal.inventory.Candidate;
+import dev.panopticon.rules.internal.inventory.Inventory;
+import dev.panopticon.rules.internal.inventory.Linker;
+import dev.panopticon.rules.internal.inventory.Owners;
+import dev.panopticon.rules.internal.inventory.Target;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.words.Words;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the workload that an exporter measures. */
-record MeasuredWorkloads(KnownWorkloads known) {
+record MeasuredWorkloads(WorkloadFacts facts, Inventory inventory, Linker<Workload> linker) {
+  MeasuredWorkloads(Site site) {
+    this(
+        site.workloadFacts(),
+        site.inventory(),
+        new Linker<>(site.workloads().stream().map(Candidate::of).toList()));
+  }
+
   /** Returns the workload that a target measures: its own, unless it is a separate exporter. */
   Optional<Workload> measuredBy(Target target) {
     return Workload.ofPod(target.labels())
-        .flatMap(own -> KnownWorkloads.isExporter(own) ? behind(own, target) : Optional.of(own))
-        .filter(known.descriptions()::containsKey);
+        .flatMap(own -> Owners.isExporter(own) ? behind(own, target) : Optional.of(own))
+        .filter(inventory.owners().workloads()::contains);
   }
 
   /** An address says more than a name. One that is outside the cluster rules out all workloads. */
   private Optional<Workload> behind(Workload exporter, Target target) {
     String address =
         Stream.of(
-                known.servers().getOrDefault(Target.key(target.labels()), ""),
+                facts.servers().getOrDefault(Target.key(target.labels()), ""),
                 target.labels().value("target"))
             .filter(one -> one.contains(":"))
             .findFirst()
             .orElse(target.instance().contains("://") ? target.instance() : "");
-    String host = Addresses.withoutPort(Address.of(address).text());
-    if (Address.of(host).isOutsideKubernetes()) {
+    Address host = Address.of(address);
+    if (host.isOutsideKubernetes()) {
       return Optional.empty();
     }
-    String[] parts = host.split("\\.", -1);
-    String namespace =
-        parts.length > 1 && !host.matches("[0-9.]+") ? parts[1] : exporter.namespace();
+    String namespace = host.namespace().orElse(exporter.namespace());
     Predicate<Workload> isThere = one -> one.namespace().equals(namespace);
-    return known.named(Ending.SERVICE.strip(parts[0])).stream()
-        .filter(isThere)
+    return linker.ofHost(address, namespace).found().stream()
         .findFirst()
         .or(() -> byName(exporter, isThere))
-        .or(() -> byName(exporter, one -> host.isEmpty()));
+        .or(() -> byName(exporter, one -> address.isEmpty()));
   }
 
   /** The exporter "postgres" may watch a managed database, and not "wiki-postgres" beside it. */
@@ -64,10 +73,11 @@ record MeasuredWorkloads(KnownWorkloads known) {
     if (words.isEmpty()) {
       return Optional.empty();
     }
+    Set<WorkloadName> scraped = inventory.owners().group(inventory.targets()).keySet();
     List<Workload> candidates =
-        known.descriptions().keySet().stream()
+        inventory.owners().workloads().stream()
             .filter(among)
-            .filter(one -> !known.scraped().contains(one))
+            .filter(one -> !scraped.contains(WorkloadName.of(one)))
             .toList();
     List<String> spelledOut =
         words.stream().map(word -> Words.SYSTEM_NAMES.getOrDefault(word, word)).toList();
@@ -80,9 +90,10 @@ record MeasuredWorkloads(KnownWorkloads known) {
   }
 
   private boolean fits(Workload workload, List<String> words) {
-    String text = "-" + workload.namespace() + "-" + known.descriptions().get(workload);
+    String description = workload.name() + "-" + facts.images().getOrDefault(workload, "");
+    String text = "-" + workload.namespace() + "-" + description;
     return !namesAnotherOwner(workload, words)
-        && words.stream().anyMatch(known.descriptions().getOrDefault(workload, "")::contains)
+        && words.stream().anyMatch(description::contains)
         && words.stream().allMatch(word -> text.contains("-" + word));
   }
 

@@ -4,8 +4,8 @@ import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.pack.Pack.Parameter;
 import dev.panopticon.rules.internal.draft.part.Part;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Site;
+import dev.panopticon.rules.internal.inventory.Job;
 import dev.panopticon.rules.internal.words.Ids;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,11 +42,11 @@ final class PackChoice {
 
   private void addSystems(Pack pack) {
     Optional<Parameter> first = pack.parameters().stream().filter(Parameter::isJob).findFirst();
-    if (first.isEmpty() || site.inventory().jobs(first.get()).isEmpty()) {
+    if (first.isEmpty() || site.matches().jobs(first.get()).isEmpty()) {
       return;
     }
-    Set<Job> jobs = site.inventory().jobs(first.get());
-    pack.parameters().forEach(parameter -> taken.addAll(site.inventory().jobs(parameter)));
+    Set<Job> jobs = site.matches().jobs(first.get());
+    pack.parameters().forEach(parameter -> taken.addAll(site.matches().jobs(parameter)));
     if (first.get().type().equals("list")) {
       add(pack.id(), site.catalogue().withAdditions(pack), List.copyOf(jobs));
       return;
@@ -64,7 +64,7 @@ final class PackChoice {
 
   /** A pack that is found by the metrics of replicas may also suit a server that has none. */
   private void addSingleServers(Pack pack) {
-    Set<Job> jobs = site.inventory().jobs(pack.hints().single());
+    Set<Job> jobs = site.matches().jobs(pack.hints().single());
     for (Job job : jobs) {
       if (site.targets(Set.of(job)).size() == 1 && taken.add(job)) {
         String id = pack.idFor(job.name(), jobs.size() == 1);
@@ -84,13 +84,13 @@ final class PackChoice {
       Optional<Pack> rating =
           candidates.stream()
               .flatMap(List::stream)
-              .filter(pack -> site.inventory().hasAny(job, pack.hints().requests()))
+              .filter(pack -> site.matches().hasAny(job, pack.hints().requests()))
               .max(Comparator.comparing(Pack::isAddition));
       List<Pack> chosen = new ArrayList<>();
       for (List<Pack> group : candidates) {
         if (rating.filter(group::contains).isPresent()) {
           chosen.addAll(0, group);
-        } else if (group.stream().anyMatch(pack -> site.inventory().isKnown(job, pack))) {
+        } else if (group.stream().anyMatch(pack -> site.matches().isKnown(job, pack))) {
           group.stream()
               .filter(pack -> rating.isEmpty() || pack.hints().requests().isEmpty())
               .forEach(chosen::add);

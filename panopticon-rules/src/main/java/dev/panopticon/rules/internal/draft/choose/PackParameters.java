@@ -11,9 +11,9 @@ import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Selection;
 import dev.panopticon.rules.internal.draft.part.Size;
 import dev.panopticon.rules.internal.draft.part.Value;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Site;
-import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.loader.InitHints;
 import dev.panopticon.rules.internal.words.Ids;
 import java.util.Collection;
@@ -246,7 +246,7 @@ record PackParameters(Site site, List<Part> all) {
       return List.of();
     }
     Parameter first = parameters(part).stream().filter(Parameter::isJob).findFirst().orElseThrow();
-    Set<Job> known = site.inventory().jobs(parameter);
+    Set<Job> known = site.matches().jobs(parameter);
     if (parameter.equals(first) || known.containsAll(part.jobs())) {
       return part.jobs();
     }

@@ -5,10 +5,10 @@ import dev.panopticon.rules.internal.counter.Metric;
 import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Part;
-import dev.panopticon.rules.internal.draft.part.Resolver;
 import dev.panopticon.rules.internal.draft.part.Value;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Site;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Linker;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,13 +21,15 @@ final class Proxies {
   static Draft mark(Draft draft) {
     Site site = draft.site();
     List<Part> parts = draft.parts();
-    Resolver resolver = new Resolver(site, parts);
+    Linker<Part> linker = Part.linker(parts, site);
     List<Part> marked = new ArrayList<>();
     for (Part one : parts) {
       boolean isProxy =
           (one.kind() == Kind.UNKNOWN || one.has(Shapes.PACK))
-              && site.applications().backendNames(one.job()).stream()
-                  .map(name -> resolver.resolve(name, parts))
+              && one.backends(site).stream()
+                  .map(
+                      backend ->
+                          linker.ofBackend(backend, Linker.ANY_NAMESPACE, any -> true).found())
                   .anyMatch(
                       found ->
                           !found.contains(one) && found.stream().anyMatch(Part::isApplication));
@@ -55,15 +57,12 @@ final class Proxies {
 
   /** Returns the components that are clearly a backend of a proxy among them. */
   static List<Part> backendsAmong(List<Part> all, Site site) {
-    Resolver resolver = new Resolver(site, all);
-    List<Part> services = all.stream().filter(Part::isApplication).toList();
-    List<Part> found = new ArrayList<>();
-    for (Part proxy : all.stream().filter(one -> one.kind() == Kind.PROXY).toList()) {
-      resolver.backends(proxy).stream()
-          .map(backend -> resolver.resolve(backend, services))
-          .filter(matches -> matches.size() == 1)
-          .forEach(found::addAll);
-    }
-    return found;
+    Linker<Part> linker = Part.linker(all, site);
+    return all.stream()
+        .filter(one -> one.kind() == Kind.PROXY)
+        .flatMap(proxy -> proxy.backends(site).stream())
+        .map(backend -> linker.ofBackend(backend, Linker.ANY_NAMESPACE, Part::isApplication))
+        .flatMap(owner -> owner.only().stream())
+        .toList();
   }
 }

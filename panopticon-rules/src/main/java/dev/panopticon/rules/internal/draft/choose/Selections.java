@@ -3,9 +3,9 @@ package dev.panopticon.rules.internal.draft.choose;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Selection;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Site;
-import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,8 +75,8 @@ final class Selections {
   /** Adds other labels if the host does not tell the targets apart. */
   static Selection identifying(Selection selection, Site site, List<Target> targets) {
     boolean haveHosts = targets.stream().anyMatch(target -> !target.host().isEmpty());
-    if (site.inventory().machineLabel().isPresent() && !haveHosts) {
-      String why = "these have no label " + site.inventory().machineLabel().get();
+    if (site.machineLabel().isPresent() && !haveHosts) {
+      String why = "these have no label " + site.machineLabel().get();
       return selection.withBy(INSTANCE, why);
     }
     if (haveHosts && targets.stream().anyMatch(target -> target.host().isEmpty())) {

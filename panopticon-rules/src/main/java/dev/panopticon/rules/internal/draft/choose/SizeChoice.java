@@ -5,9 +5,9 @@ import dev.panopticon.rules.internal.draft.part.Count;
 import dev.panopticon.rules.internal.draft.part.MissingTargets;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Size;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Site;
-import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.probe.Selectors;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,7 +22,7 @@ final class SizeChoice {
 
   /** Returns the query that counts the targets of some jobs. */
   static String countOf(Site site, List<Job> jobs) {
-    String by = site.inventory().machineLabel().map(label -> ", " + Names.label(label)).orElse("");
+    String by = site.machineLabel().map(label -> ", " + Names.label(label)).orElse("");
     String series =
         jobs.stream()
             .map(job -> job.pushes() ? Selectors.wrapEach(job.series(), RECENT_PUSH) : job.series())

@@ -4,9 +4,8 @@ import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Selection;
-import dev.panopticon.rules.internal.draft.site.Inventory;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Site;
+import dev.panopticon.rules.internal.inventory.Job;
 import dev.panopticon.rules.internal.words.Ids;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,11 +58,8 @@ public final class Surroundings {
             : added
                 .withCheckKey("up", "where", outside.value())
                 .withCheckKey("kubelets", "where", outside.value()));
-    Inventory inventory =
-        draft
-            .site()
-            .inventory()
-            .replacing(mistaken.stream().map(Part::job).toList(), cluster.inventory(), jobs);
-    return draft.withSite(draft.site().withInventory(inventory)).withParts(parts);
+    return draft
+        .withSite(draft.site().replacing(mistaken.stream().map(Part::job).toList(), cluster, jobs))
+        .withParts(parts);
   }
 }

@@ -7,9 +7,9 @@ import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Selection;
 import dev.panopticon.rules.internal.draft.part.Size;
 import dev.panopticon.rules.internal.draft.part.Value;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Site;
-import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.words.Ids;
 import java.time.Duration;
@@ -41,7 +41,7 @@ final class UnknownJobs {
     parts.replaceAll(one -> one.has(Shapes.PACK) ? withConnection(one, site) : one);
     Set<String> ids = parts.stream().map(Part::id).collect(Collectors.toCollection(HashSet::new));
     for (Job job : site.jobs()) {
-      if (site.inventory().leftOut().contains(job.label())
+      if (site.matches().leftOut().contains(job.label())
           || known.parts().stream().anyMatch(one -> one.rates(job, site))) {
         continue;
       }

@@ -10,9 +10,9 @@ import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Size;
 import dev.panopticon.rules.internal.draft.part.Value;
-import dev.panopticon.rules.internal.draft.site.KnownWorkloads;
 import dev.panopticon.rules.internal.draft.site.Site;
-import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Owners;
+import dev.panopticon.rules.internal.inventory.Target;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,18 +36,18 @@ final class Workloads {
   /** The packs for the pods of a component, by their {@code adds-to}. */
   private final Map<String, Pack> additions = new HashMap<>();
 
-  private final KnownWorkloads known;
+  private final MeasuredWorkloads exporters;
 
   private Workloads(Site site) {
     this.site = site;
-    this.known = site.workloads();
+    this.exporters = new MeasuredWorkloads(site);
     site.catalogue().packs().forEach(one -> additions.putIfAbsent(one.hints().addsTo(), one));
   }
 
   /** Returns a draft whose parts have the sizes that Kubernetes leaves them. */
   static Draft apply(Draft draft) {
     // The component that rates all deployments also reports it if kube-state-metrics is down.
-    if (!draft.site().workloads().hasNodes()
+    if (!draft.site().workloadFacts().hasNodes()
         || draft.parts().stream().noneMatch(one -> one.has("kubernetes-workloads"))) {
       return draft;
     }
@@ -83,7 +83,9 @@ final class Workloads {
   }
 
   private List<Workload> deployments(String name) {
-    return known.named(name).stream().filter(one -> one.is(Workload.DEPLOYMENT)).toList();
+    return site.workloads().stream()
+        .filter(one -> one.name().equals(name) && one.is(Workload.DEPLOYMENT))
+        .toList();
   }
 
   /**
@@ -108,15 +110,12 @@ final class Workloads {
 
   private Part withReadyPods(Part part, List<Target> targets) {
     List<Workload> measured =
-        targets.stream()
-            .flatMap(one -> new MeasuredWorkloads(known).measuredBy(one).stream())
-            .distinct()
-            .toList();
+        targets.stream().flatMap(one -> exporters.measuredBy(one).stream()).distinct().toList();
     if (measured.stream().map(Workload::namespace).distinct().count() != 1) {
       return part;
     }
     String namespace = measured.get(0).namespace();
-    boolean isGuess = Target.workload(targets).filter(KnownWorkloads::isExporter).isPresent();
+    boolean isGuess = Target.workload(targets).filter(Owners::isExporter).isPresent();
     Part joined =
         part.withPack(Objects.requireNonNull(additions.get("workloads")))
             .withParameter(

@@ -8,9 +8,9 @@ import dev.panopticon.core.sample.Selector;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Part;
-import dev.panopticon.rules.internal.draft.site.Job;
-import dev.panopticon.rules.internal.draft.site.Target;
 import dev.panopticon.rules.internal.draft.split.SharedJobs;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.words.Ids;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -228,7 +228,7 @@ final class Counterparts {
   private Stream<String> absentDefaults(Part component) {
     return component.packs().stream()
         .flatMap(pack -> pack.parameters().stream())
-        .filter(one -> one.isJob() && draft.site().inventory().jobs(one).isEmpty())
+        .filter(one -> one.isJob() && draft.site().matches().jobs(one).isEmpty())
         .map(one -> Job.whole(one.byDefault(), Job.UP).matchers());
   }
 

@@ -14,8 +14,8 @@ import dev.panopticon.rules.internal.draft.part.Size;
 import dev.panopticon.rules.internal.draft.print.DraftText;
 import dev.panopticon.rules.internal.draft.print.PartKeys;
 import dev.panopticon.rules.internal.draft.print.ValueText;
-import dev.panopticon.rules.internal.draft.site.Job;
-import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -101,7 +101,7 @@ public final class DraftComparison {
       section(
           lines,
           "machines count as one; add this at the top:",
-          draft.site().inventory().machineLabel().map(DraftText::hostLabel).stream().toList());
+          draft.site().machineLabel().map(DraftText::hostLabel).stream().toList());
     }
     lines.addAll(edits);
 

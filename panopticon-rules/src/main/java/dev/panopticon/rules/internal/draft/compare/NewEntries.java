@@ -11,7 +11,8 @@ import dev.panopticon.rules.internal.draft.part.Value;
 import dev.panopticon.rules.internal.draft.print.DraftText;
 import dev.panopticon.rules.internal.draft.print.PartKeys;
 import dev.panopticon.rules.internal.draft.print.ValueText;
-import dev.panopticon.rules.internal.draft.site.Job;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.StackChoice;
 import dev.panopticon.rules.internal.words.Ids;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -104,7 +105,7 @@ record NewEntries(Draft draft, WrittenFile file, Counterparts counterparts) {
         part.links().team().filter(team -> !part.links().stacks().contains(team));
     if ((ofStack.isEmpty() || ofTargets.isPresent())
         && all.stream().anyMatch(one -> one.team().isPresent())) {
-      return ofTargets.or(() -> Links.teamOf(stacks));
+      return ofTargets.or(() -> StackChoice.teamOf(stacks));
     }
     return ofStack.size() == 1 ? ofStack.get(0) : Optional.empty();
   }

@@ -3,7 +3,7 @@ package dev.panopticon.rules.internal.draft.compare;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.rules.internal.draft.site.Copies;
+import dev.panopticon.rules.internal.inventory.Copies;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

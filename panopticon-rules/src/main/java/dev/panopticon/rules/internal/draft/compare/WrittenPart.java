@@ -2,7 +2,7 @@ package dev.panopticon.rules.internal.draft.compare;
 
 import dev.panopticon.core.sample.Selector;
 import dev.panopticon.rules.internal.draft.part.Part;
-import dev.panopticon.rules.internal.draft.site.Job;
+import dev.panopticon.rules.internal.inventory.Job;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;

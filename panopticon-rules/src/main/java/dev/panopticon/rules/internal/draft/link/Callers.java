@@ -2,12 +2,12 @@ package dev.panopticon.rules.internal.draft.link;
 
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.rules.internal.draft.part.Part;
-import dev.panopticon.rules.internal.draft.part.Resolver;
 import dev.panopticon.rules.internal.draft.part.Value;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Site;
-import dev.panopticon.rules.internal.draft.site.Target;
 import dev.panopticon.rules.internal.inventory.Address;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Linker;
+import dev.panopticon.rules.internal.inventory.Target;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ record Callers(Site site) {
 
   /** Returns the components, where each service knows the other host names that its callers use. */
   List<Part> withHostNames(List<Part> parts) {
-    Resolver resolver = new Resolver(site, parts);
+    Linker<Part> linker = Part.linker(parts, site);
     List<Part> services = parts.stream().filter(Part::isApplication).toList();
     Map<String, Set<String>> hosts = new HashMap<>();
     Map<String, Set<Job>> callers = new HashMap<>();
@@ -36,8 +36,8 @@ record Callers(Site site) {
       Target.common(site.targets(List.of(job)), Target::workloadName)
           .filter(name -> job.selectsPods() && !name.equals(job.label()))
           .ifPresent(name -> hosts.computeIfAbsent(caller.id(), key -> new TreeSet<>()).add(name));
-      for (String name : resolver.calls(caller)) {
-        List<Part> found = resolver.resolve(name, parts);
+      for (String name : site.inventory().calledBy(caller.jobs())) {
+        List<Part> found = linker.ofHost(name, Linker.ANY_NAMESPACE).found();
         if (found.size() == 1) {
           String id = found.get(0).id();
           callers.computeIfAbsent(id, key -> new TreeSet<>()).addAll(caller.jobs());

@@ -9,14 +9,13 @@ import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.part.Edge;
 import dev.panopticon.rules.internal.draft.part.Links;
 import dev.panopticon.rules.internal.draft.part.Part;
-import dev.panopticon.rules.internal.draft.part.Resolver;
 import dev.panopticon.rules.internal.draft.part.Value;
-import dev.panopticon.rules.internal.draft.site.Copies;
 import dev.panopticon.rules.internal.draft.site.Site;
-import dev.panopticon.rules.internal.draft.site.Target;
-import dev.panopticon.rules.internal.inventory.Address;
 import dev.panopticon.rules.internal.inventory.Backend;
-import dev.panopticon.rules.internal.words.Words;
+import dev.panopticon.rules.internal.inventory.Copies;
+import dev.panopticon.rules.internal.inventory.Linker;
+import dev.panopticon.rules.internal.inventory.StackChoice;
+import dev.panopticon.rules.internal.inventory.Target;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -41,7 +39,7 @@ final class Edges {
   private static final List<Impact> PASSING = List.of(Impact.hard(), Impact.warn(), Impact.soft());
 
   private final Site site;
-  private final Resolver resolver;
+  private final Linker<Part> linker;
   private final StackLabel stacks;
   private final List<Part> parts;
 
@@ -62,7 +60,7 @@ final class Edges {
 
   Edges(Site site, StackLabel stacks, List<Part> parts, Set<String> busy) {
     this.site = site;
-    this.resolver = new Resolver(site, parts);
+    this.linker = Part.linker(parts, site);
     this.stacks = stacks;
     this.parts = parts;
     this.services = parts.stream().filter(Part::isApplication).toList();
@@ -77,12 +75,8 @@ final class Edges {
     parts.forEach(this::removeRedundant);
   }
 
-  static boolean isConsole(Part part) {
-    return Words.CONSOLES.matcher(part.id()).find();
-  }
-
   private boolean hasUsers(Part one, Set<String> busy) {
-    if (isConsole(one)) {
+    if (StackChoice.isTool(one.id())) {
       return false;
     }
     return one.kind() == Kind.PROXY
@@ -140,7 +134,15 @@ final class Edges {
   }
 
   private List<Part> all(Kind... kinds) {
-    return parts.stream().filter(one -> List.of(kinds).contains(one.kind())).toList();
+    return parts.stream().filter(is(kinds)).toList();
+  }
+
+  private static Predicate<Part> is(Kind... kinds) {
+    return one -> List.of(kinds).contains(one.kind());
+  }
+
+  private static Predicate<Part> is(Part part) {
+    return one -> one.id().equals(part.id());
   }
 
   /** Returns the impact of each dependency of a component, by the id of the dependency. */
@@ -193,21 +195,24 @@ final class Edges {
     if (targets.stream().allMatch(this::mayBeNeeded)) {
       innerProbes.add(probe.id());
       for (Target target : targets) {
-        resolver
-            .resolve(target.instance(), all(Kind.STORE))
+        linker
+            .ofHost(target.instance(), is(Kind.STORE))
+            .found()
             .forEach(to -> add(probe, to, Edge.GUESS));
-        resolver
-            .resolve(target.instance(), all(Kind.MACHINES))
+        linker
+            .ofHost(target.instance(), is(Kind.MACHINES))
+            .found()
             .forEach(to -> add(probe, to, Edge.GUESS));
       }
       return;
     }
-    List<Part> usual = all(Kind.PROXY, Kind.SERVICE, Kind.UNKNOWN, Kind.STORE);
+    Predicate<Part> usual = is(Kind.PROXY, Kind.SERVICE, Kind.UNKNOWN, Kind.STORE);
     Map<Target, List<Part>> found = new LinkedHashMap<>();
     for (Target target : targets) {
       List<String> names = List.of(target.instance());
       found.put(
-          target, nearest(probe, resolver.resolve(target.instance(), withSystems(usual, names))));
+          target,
+          nearest(probe, linker.ofHost(target.instance(), withSystems(usual, names)).found()));
     }
     if (found.entrySet().stream()
         .allMatch(
@@ -233,52 +238,49 @@ final class Edges {
 
   /** Only the same host and port prove what a probe reaches. */
   private boolean runsAt(Target probed, Part part) {
-    String address = Address.of(probed.instance()).text();
-    String usualPort = probed.instance().startsWith("https:") ? ":443" : ":80";
-    return site.targets(part.jobs()).stream()
-        .anyMatch(own -> List.of(address, address + usualPort).contains(own.instance()));
+    return linker.isAt(probed.instance(), is(part));
   }
 
   /** A port is taken for that of a proxy on its machine, or of a service with its host's name. */
   private boolean mayBeNeeded(Target probed) {
     return Target.isUnscraped(probed, site.inventory().targets())
-        && resolver.resolve(probed.instance(), all(Kind.PROXY)).isEmpty()
+        && linker.ofHost(probed.instance(), is(Kind.PROXY)).found().isEmpty()
         && services.stream()
             .noneMatch(one -> probed.machine().replaceFirst("-?[0-9]+$", "").equals(one.id()));
   }
 
   /** Adds the systems, such as Keycloak, that a name stands for if no usual candidate has it. */
-  private List<Part> withSystems(List<Part> usual, Collection<String> names) {
-    List<Part> systems = resolver.named(names, all(Kind.PLATFORM));
-    return systems.isEmpty() || !resolver.named(names, usual).isEmpty()
+  private Predicate<Part> withSystems(Predicate<Part> usual, Collection<String> names) {
+    List<Part> systems = linker.mentionedIn(names, is(Kind.PLATFORM)).found();
+    return systems.isEmpty() || !linker.mentionedIn(names, usual).found().isEmpty()
         ? usual
-        : Stream.concat(usual.stream(), systems.stream()).toList();
+        : usual.or(systems::contains);
   }
 
   private void addBackends(Part proxy) {
-    List<Part> usual = all(Kind.SERVICE, Kind.UNKNOWN, Kind.STORE);
-    for (Backend backend : resolver.backends(proxy)) {
+    Predicate<Part> usual = is(Kind.SERVICE, Kind.UNKNOWN, Kind.STORE);
+    for (Backend backend : proxy.backends(site)) {
       // Servers are often named after their machines, such as docker-1.
       List<String> names =
           backend.names().stream()
               .filter(name -> name.contains(":") || backend.labels().containsValue(name))
               .toList();
-      List<Part> found = nearest(proxy, resolver.resolve(backend, withSystems(usual, names)));
+      List<Part> found =
+          nearest(
+              proxy,
+              linker.ofBackend(backend, Linker.ANY_NAMESPACE, withSystems(usual, names)).found());
       boolean isSure =
           found.size() == 1
-              && (found.get(0).isApplication() || !resolver.named(names, found).isEmpty());
+              && (found.get(0).isApplication()
+                  || !linker.mentionedIn(names, is(found.get(0))).found().isEmpty());
       if (isSure && !backend.labels().isEmpty()) {
         if (found.get(0).isApplication()) {
           stacks.share(proxy, stacks.of(found.get(0)));
         }
-        Map<String, Set<String>> labels =
+        backend.addTo(
             behind
                 .computeIfAbsent(found.get(0).id(), id -> new HashMap<>())
-                .computeIfAbsent(proxy.id(), id -> new HashMap<>());
-        backend
-            .labels()
-            .forEach(
-                (label, value) -> labels.computeIfAbsent(label, key -> new TreeSet<>()).add(value));
+                .computeIfAbsent(proxy.id(), id -> new HashMap<>()));
       } else {
         addOneOf(proxy, found, new Edge(Impact.soft(), "is one of its backends"));
       }
@@ -286,11 +288,11 @@ final class Edges {
   }
 
   private void addCalls(Part service) {
-    for (String name : resolver.calls(service)) {
-      List<Part> found = resolver.resolve(name, all(Kind.SERVICE, Kind.UNKNOWN));
+    for (String name : site.inventory().calledBy(service.jobs())) {
+      List<Part> found = linker.ofHost(name, is(Kind.SERVICE, Kind.UNKNOWN)).found();
       nearest(
               service,
-              found.isEmpty() ? resolver.resolve(name, all(Kind.STORE, Kind.PLATFORM)) : found)
+              found.isEmpty() ? linker.ofHost(name, is(Kind.STORE, Kind.PLATFORM)).found() : found)
           .forEach(
               to -> add(service, to, new Edge(Impact.maybe(), "its client metrics show calls")));
     }

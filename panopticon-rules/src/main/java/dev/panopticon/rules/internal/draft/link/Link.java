@@ -3,6 +3,7 @@ package dev.panopticon.rules.internal.draft.link;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Links;
 import dev.panopticon.rules.internal.draft.part.Part;
+import dev.panopticon.rules.internal.inventory.StackChoice;
 import java.util.List;
 import java.util.Set;
 
@@ -18,7 +19,7 @@ public final class Link {
             .map(
                 group ->
                     group.stream()
-                        .filter(one -> one.isApplication() && !Edges.isConsole(one))
+                        .filter(one -> one.isApplication() && !StackChoice.isTool(one.id()))
                         .toList())
             .toList();
   }

@@ -8,11 +8,11 @@ import dev.panopticon.rules.internal.draft.part.Family;
 import dev.panopticon.rules.internal.draft.part.Links;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Value;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Members;
 import dev.panopticon.rules.internal.draft.site.Site;
-import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Job;
 import dev.panopticon.rules.internal.inventory.StackChoice;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.words.Words;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the target label that divides a site into stacks, and gives each component its stack. */
+/** Finds the target label that divides a site into stacks, and the stacks that use each store. */
 final class StackLabel {
 
   /** With more stores or services in one stack, guesses will often be wrong. */
@@ -128,7 +128,7 @@ final class StackLabel {
   private boolean isOnMost(String name) {
     return 2
             * services.stream()
-                .filter(job -> !values(name, List.of(job)).contains(Links.DEFAULT_STACK))
+                .filter(job -> !values(name, List.of(job)).contains(StackChoice.DEFAULT))
                 .count()
         >= Math.max(1, services.size());
   }
@@ -141,7 +141,7 @@ final class StackLabel {
     Set<String> groups = values(name, services);
     groups.retainAll(
         values(name, jobs(one -> one.kind() == Kind.STORE || one.kind() == Kind.PROXY)));
-    groups.remove(Links.DEFAULT_STACK);
+    groups.remove(StackChoice.DEFAULT);
     return groups.size() > 1
         && isOnMost(name)
         && services.stream().allMatch(job -> values(name, List.of(job)).size() <= 1);
@@ -153,7 +153,7 @@ final class StackLabel {
         .map(
             value ->
                 value.isEmpty()
-                    ? Links.DEFAULT_STACK
+                    ? StackChoice.DEFAULT
                     : value.replaceAll("[^\\p{L}\\p{N}_.-]+", "-"))
         .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -167,7 +167,7 @@ final class StackLabel {
 
   /** Returns the stacks of a component. A group without a service is shared by all. */
   List<String> of(Part part) {
-    Set<String> own = values(part);
+
     // These serve other namespaces than the one in which they run.
     boolean isShared =
         label.contains("namespace")
@@ -175,25 +175,20 @@ final class StackLabel {
                 || part.kind() == Kind.MACHINES
                 || part.isUsedByPods()
                 || part.has("kubernetes-workloads"));
-    boolean lacksLabel = !part.isApplication() && own.contains(Links.DEFAULT_STACK);
+
     if (label.isEmpty()) {
-      return List.of(Links.DEFAULT_STACK);
+      return List.of(StackChoice.DEFAULT);
     }
-    boolean isEverywhere =
-        own.addAll(guests.getOrDefault(part.id(), Set.of())) && own.equals(stacks);
-    return new StackChoice(
-            own,
-            isShared || isEverywhere || lacksLabel || own.isEmpty(),
-            /* mayBeShared= */ true,
-            stacks)
-        .decide()
+    return new StackChoice(stacks)
+        .ofTargets(
+            values(part), guests.getOrDefault(part.id(), Set.of()), part.isApplication(), isShared)
         .found();
   }
 
   /** Returns the team that all targets of a component name, or else its only stack. */
   Optional<String> teamOf(Part part) {
-    return Links.teamOf(List.copyOf(values(Links.TEAM, part.jobs())))
-        .or(() -> Links.teamOf(of(part)));
+    return StackChoice.teamOf(List.copyOf(values(Links.TEAM, part.jobs())))
+        .or(() -> StackChoice.teamOf(of(part)));
   }
 
   /** Returns a family whose members are each in the stack that their label names. */
@@ -214,7 +209,7 @@ final class StackLabel {
                 ? Value.name(source)
                 : Value.field(Links.TEAM, Value.name(source)));
     boolean isLabelled =
-        isByNamespace || all.size() > 1 || Links.teamOf(List.copyOf(all)).isPresent();
+        isByNamespace || all.size() > 1 || StackChoice.teamOf(List.copyOf(all)).isPresent();
     Part service =
         template
             .withLinks(Links.NONE.withStacks(List.copyOf(all)))

@@ -41,7 +41,7 @@ public final class Fitting {
             .map(Part::id)
             .collect(Collectors.toSet());
     Map<String, Map<String, Value>> unseen =
-        new UnseenMetrics(snapshot, draft.site().inventory().leftOut(), scope(draft)::contains)
+        new UnseenMetrics(snapshot, draft.site().matches().leftOut(), scope(draft)::contains)
             .find(server.source(), loaded, neverUp);
     Set<String> ofParts =
         draft.parts().stream()

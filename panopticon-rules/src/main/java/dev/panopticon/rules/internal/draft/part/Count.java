@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.draft.part;
 
-import dev.panopticon.rules.internal.draft.site.Job;
+import dev.panopticon.rules.internal.inventory.Job;
 import java.util.List;
 
 /**

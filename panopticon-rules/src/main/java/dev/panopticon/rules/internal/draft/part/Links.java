@@ -1,6 +1,5 @@
 package dev.panopticon.rules.internal.draft.part;
 
-import dev.panopticon.core.evidence.Position;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,9 +22,6 @@ public record Links(
   /** The links of a part before it is placed. */
   public static final Links NONE = new Links(List.of(), Map.of(), Map.of(), Optional.empty());
 
-  /** The stack of a site that no label divides. */
-  public static final String DEFAULT_STACK = "main";
-
   /** The label of alerts that names their team. */
   public static final String TEAM = "team";
 
@@ -44,13 +40,5 @@ public record Links(
   /** Returns a copy with other stacks. */
   public Links withStacks(List<String> other) {
     return new Links(other, proxies, edges, team);
-  }
-
-  /** Returns the team for some stacks: the only one of them, if a label has named it. */
-  public static Optional<String> teamOf(List<String> stacks) {
-    return stacks.stream()
-        .findFirst()
-        .filter(
-            one -> stacks.size() == 1 && !one.equals(DEFAULT_STACK) && !one.equals(Position.ALL));
   }
 }

@@ -1,9 +1,9 @@
 package dev.panopticon.rules.internal.draft.part;
 
 import dev.panopticon.core.internal.text.Text;
-import dev.panopticon.rules.internal.draft.site.Inventory;
-import dev.panopticon.rules.internal.draft.site.Job;
-import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Inventory;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
 import java.util.List;
 
 /** Describes the expected targets that are down or have vanished. */

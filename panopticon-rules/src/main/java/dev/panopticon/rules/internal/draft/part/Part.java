@@ -6,9 +6,12 @@ import dev.panopticon.rules.internal.counter.ServiceCounter;
 import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.pack.Pack.Parameter;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.JobFacts;
 import dev.panopticon.rules.internal.draft.site.Site;
+import dev.panopticon.rules.internal.inventory.Backend;
+import dev.panopticon.rules.internal.inventory.Candidate;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Linker;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,6 +73,27 @@ public record Part(
         Settings.NONE);
   }
 
+  /** Returns the linker that finds the owners of hosts and backends among some parts. */
+  public static Linker<Part> linker(List<Part> parts, Site site) {
+    return new Linker<>(
+        parts.stream().map(one -> Candidate.of(one, one.names(), site.targets(one.jobs))).toList());
+  }
+
+  private List<String> names() {
+    return Stream.concat(Stream.of(id), jobs.stream().map(Job::name)).toList();
+  }
+
+  /** Returns its backends, if it is a proxy. */
+  public List<Backend> backends(Site site) {
+    String pack =
+        packs.stream()
+            .filter(one -> !one.backends().isEmpty())
+            .map(Pack::name)
+            .findFirst()
+            .orElse(Shapes.PACK);
+    return site.inventory().backends(pack, jobs);
+  }
+
   /** Returns its main job. */
   public Job job() {
     return jobs.get(0);
@@ -80,7 +104,7 @@ public record Part(
    */
   public boolean rates(Job job, Site site) {
     return jobs.contains(job)
-        || (kind == Kind.PLATFORM && site.inventory().isKnown(job, packs.get(0)));
+        || (kind == Kind.PLATFORM && site.matches().isKnown(job, packs.get(0)));
   }
 
   /** Returns whether it is a store, or an unknown system behind an exporter. */

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.draft.part;
 
-import dev.panopticon.rules.internal.draft.site.Copies;
+import dev.panopticon.rules.internal.inventory.Copies;
 import java.util.List;
 import java.util.Map;
 

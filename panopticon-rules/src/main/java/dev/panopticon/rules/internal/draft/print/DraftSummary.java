@@ -8,9 +8,9 @@ import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Family;
 import dev.panopticon.rules.internal.draft.part.MissingTargets;
 import dev.panopticon.rules.internal.draft.part.Part;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Site;
-import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,7 +57,7 @@ public final class DraftSummary {
             any ->
                 lines.add(
                     "workloads: Kubernetes lists %d; new, renamed and removed ones need no edit"
-                        .formatted(site.workloads().descriptions().size())));
+                        .formatted(site.workloads().size())));
     lines.addAll(draft.remarks().notes());
     addList(
         lines,
@@ -114,7 +114,7 @@ public final class DraftSummary {
         lines.add(job.title() + " ".repeat(width - job.title().length()) + "  " + summary(job));
         continue;
       }
-      boolean isLeftOut = site.inventory().leftOut().contains(job.label());
+      boolean isLeftOut = site.matches().leftOut().contains(job.label());
       String pack = packs(job, one -> "").stream().findFirst().orElse("no pack knows");
       String group = isLeftOut ? "left out, as they never answered" : pack;
       groups.computeIfAbsent(group, key -> new ArrayList<>()).add(job.title());
@@ -155,7 +155,7 @@ public final class DraftSummary {
   }
 
   private String summary(Job job) {
-    if (site.inventory().leftOut().contains(job.label())) {
+    if (site.matches().leftOut().contains(job.label())) {
       return "left out: it never answered";
     }
     List<String> packs = packs(job, this::counterOf);
@@ -180,7 +180,7 @@ public final class DraftSummary {
 
   private Pack packOf(Job job, Part part) {
     return part.packs().stream()
-        .filter(pack -> !pack.hints().joins().isEmpty() && site.inventory().isKnown(job, pack))
+        .filter(pack -> !pack.hints().joins().isEmpty() && site.matches().isKnown(job, pack))
         .findFirst()
         .orElse(part.packs().get(0));
   }

@@ -155,12 +155,12 @@ public final class DraftText {
       labels.replaceAll((label, value) -> YamlValues.name(value));
       line(0, "where: " + YamlValues.map(labels));
     }
-    site.inventory().machineLabel().ifPresent(label -> line(0, hostLabel(label)));
+    site.machineLabel().ifPresent(label -> line(0, hostLabel(label)));
     if (draft.hasServices()) {
       text.append('\n').append(DOWNGRADE);
     }
     text.append('\n').append(IGNORED);
-    line(0, UnratedJobs.IGNORED, Value.list(site.inventory().leftOut()));
+    line(0, UnratedJobs.IGNORED, Value.list(site.matches().leftOut()));
     line(0, UNRATED);
     draft.following().ifPresent(any -> text.append('\n').append(TESTS));
     mayBeDown(draft);
@@ -192,7 +192,7 @@ public final class DraftText {
         hasExample = true;
       }
     }
-    for (String job : site.inventory().leftOut()) {
+    for (String job : site.matches().leftOut()) {
       line(
           0,
           "# Left out: %s never answered. Managed clusters and kubeadm do not expose its metrics."

@@ -6,6 +6,9 @@ import dev.panopticon.rules.internal.counter.ServiceCounter.Fit;
 import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.inventory.Address;
+import dev.panopticon.rules.internal.inventory.Backend;
+import dev.panopticon.rules.internal.inventory.Copies;
+import dev.panopticon.rules.internal.inventory.Job;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,7 +76,7 @@ public record Applications(
    * Returns what a job may call its backends: the values of such labels, and the addresses in its
    * request counter and in its metrics about backends.
    */
-  public Set<String> backendNames(Job job) {
+  public List<Backend> backends(Job job) {
 
     List<String> labels = backendLabels();
     Optional<Metric> counter = counter(job).map(ServiceCounter::metric);
@@ -93,6 +96,6 @@ public record Applications(
         }
       }
     }
-    return names;
+    return names.stream().map(name -> new Backend(job, Map.of(), Set.of(name))).toList();
   }
 }

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.draft.site;
 
-import dev.panopticon.rules.internal.inventory.Backend;
+import dev.panopticon.rules.internal.inventory.Copies;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,9 +13,7 @@ import java.util.Set;
  *
  * @param connection its one metric that ends in {@code _up} and is 0 or 1
  * @param lastSuccesses its metrics with the time at which a batch job last succeeded
- * @param calls the names and addresses that it calls
  * @param clientOf the packs of the stores whose clients have series like its own
- * @param backends its backends, by the name of the pack that knows it as a proxy
  * @param conditions the packs whose condition {@code when} it meets
  * @param lists the values that its packs find for their list parameters
  * @param retired its instances that were renamed or given up
@@ -24,33 +22,22 @@ import java.util.Set;
 public record JobFacts(
     Optional<String> connection,
     List<String> lastSuccesses,
-    Set<String> calls,
     Set<String> clientOf,
-    Map<String, List<Backend>> backends,
     Set<String> conditions,
     Map<String, List<String>> lists,
     List<String> retired,
     boolean wasNeverUp) {
   static final JobFacts NONE =
-      new JobFacts(
-          Optional.empty(),
-          List.of(),
-          Set.of(),
-          Set.of(),
-          Map.of(),
-          Set.of(),
-          Map.of(),
-          List.of(),
-          false);
+      new JobFacts(Optional.empty(), List.of(), Set.of(), Set.of(), Map.of(), List.of(), false);
 
   /** Copies the collections. */
   public JobFacts {
     retired = List.copyOf(retired);
     lastSuccesses = List.copyOf(lastSuccesses);
-    calls = Collections.unmodifiableSet(new LinkedHashSet<>(calls));
+
     clientOf = Collections.unmodifiableSet(new LinkedHashSet<>(clientOf));
     lists = Copies.ofLists(lists);
-    backends = Copies.ofLists(backends);
+
     conditions = Collections.unmodifiableSet(new LinkedHashSet<>(conditions));
   }
 }

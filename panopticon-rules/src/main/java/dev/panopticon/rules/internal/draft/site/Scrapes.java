@@ -3,6 +3,8 @@ package dev.panopticon.rules.internal.draft.site;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
 import dev.panopticon.rules.internal.draft.pack.Pack;
+import dev.panopticon.rules.internal.inventory.Copies;
+import dev.panopticon.rules.internal.inventory.Target;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,12 +1,17 @@
 package dev.panopticon.rules.internal.draft.site;
 
+import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.rules.internal.counter.ServiceCounter;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
+import dev.panopticon.rules.internal.inventory.Inventory;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -15,10 +20,12 @@ import java.util.stream.Collectors;
  *
  * @param where the labels of the site's series; empty if the server has only one site
  * @param catalogue the packs whose metrics were looked for
- * @param inventory the jobs and their targets
+ * @param inventory its targets, workloads, backends and calls
+ * @param machineLabel the label that tells machines apart, if {@code instance} does not
+ * @param matches the jobs that the packs know
  * @param applications the counters of the jobs that are no known system
  * @param factsByJob what else the series of each job say
- * @param workloads what Kubernetes lists
+ * @param workloadFacts what else Kubernetes and exporters say
  * @param families the families that would have members, the largest first
  * @param omissions the reason for each thing that is not rated
  * @param warnings the likely causes of false alarms in the jobs that are rated
@@ -27,9 +34,11 @@ public record Site(
     Map<String, String> where,
     Catalogue catalogue,
     Inventory inventory,
+    Optional<String> machineLabel,
+    PackMatches matches,
     Applications applications,
     Map<Job, JobFacts> factsByJob,
-    KnownWorkloads workloads,
+    WorkloadFacts workloadFacts,
     List<Members> families,
     Map<String, String> omissions,
     List<String> warnings) {
@@ -75,7 +84,7 @@ public record Site(
 
   /** Returns whether a job has request metrics that a pack can rate. */
   public boolean hasRequests(Job job) {
-    return inventory.hasAny(job, catalogue.ofRequests())
+    return matches.hasAny(job, catalogue.ofRequests())
         || applications
             .counter(job)
             .filter(one -> one.fit() != ServiceCounter.Fit.GUESS)
@@ -84,22 +93,29 @@ public record Site(
 
   /** Returns whether a job counts its requests, but no longer with a metric of a pack. */
   public boolean hasRenamedCounter(Job job) {
-    return inventory.knownFromThePast().contains(job)
+    return matches.knownFromThePast().contains(job)
         && applications
             .counter(job)
             .filter(one -> one.fit() == ServiceCounter.Fit.REQUESTS)
             .isPresent();
   }
 
-  /** Returns a copy with another inventory. */
-  public Site withInventory(Inventory other) {
+  /** Returns the workloads that Kubernetes lists. */
+  public List<Workload> workloads() {
+    return inventory.owners().workloads();
+  }
+
+  /** Returns a copy that has some jobs of another site in place of some of its own. */
+  public Site replacing(List<Job> removed, Site other, List<Job> added) {
     return new Site(
         where,
         catalogue,
-        other,
+        inventory.replacing(removed, other.inventory, added),
+        machineLabel,
+        matches.with(other.matches, added),
         applications,
         factsByJob,
-        workloads,
+        workloadFacts,
         families,
         omissions,
         warnings);

@@ -2,11 +2,11 @@ package dev.panopticon.rules.internal.draft.split;
 
 import dev.panopticon.core.internal.machine.MachineNames;
 import dev.panopticon.core.internal.text.PodNames;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Membership;
-import dev.panopticon.rules.internal.draft.site.Target;
 import dev.panopticon.rules.internal.draft.split.TiedTargets.Standing;
 import dev.panopticon.rules.internal.inventory.Ending;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -132,7 +132,7 @@ public final class Clusters {
   }
 
   private static String host(Target target) {
-    return target.isPod() ? target.pod() : MachineNames.shortName(TiedTargets.address(target));
+    return target.isPod() ? target.pod() : MachineNames.shortName(target.address().text());
   }
 
   /** Returns the first host without its number and its role: orders-db for orders-db-replica2. */
@@ -165,7 +165,7 @@ public final class Clusters {
                 one -> host(one.get(0)))
             .filter(names -> areDistinct(clusters, names))
             .findFirst()
-            .orElse(one -> TiedTargets.address(one.get(0)));
+            .orElse(one -> one.get(0).address().text());
     String label = pods.or(() -> own).orElse(INSTANCE);
     List<Target> split = new ArrayList<>();
     for (List<Target> cluster : clusters) {

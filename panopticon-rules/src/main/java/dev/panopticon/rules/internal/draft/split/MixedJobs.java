@@ -2,9 +2,9 @@ package dev.panopticon.rules.internal.draft.split;
 
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.internal.draft.pack.Pack;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Scrapes;
-import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.words.Words;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -128,6 +128,6 @@ record MixedJobs(Scrapes scrapes) {
   }
 
   private static String port(Target target) {
-    return target.instance().replaceFirst(".*:([0-9]+)$|.*", "$1");
+    return target.address().port();
   }
 }

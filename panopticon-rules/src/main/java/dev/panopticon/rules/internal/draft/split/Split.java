@@ -1,9 +1,9 @@
 package dev.panopticon.rules.internal.draft.split;
 
 import dev.panopticon.rules.internal.draft.pack.Pack;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.Scrapes;
-import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -2,9 +2,10 @@ package dev.panopticon.rules.internal.draft.split;
 
 import dev.panopticon.core.internal.machine.MachineNames;
 import dev.panopticon.rules.internal.draft.site.Membership;
-import dev.panopticon.rules.internal.draft.site.Target;
 import dev.panopticon.rules.internal.inventory.Address;
-import dev.panopticon.rules.internal.words.Words;
+import dev.panopticon.rules.internal.inventory.Candidate;
+import dev.panopticon.rules.internal.inventory.Linker;
+import dev.panopticon.rules.internal.inventory.Target;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -44,6 +44,7 @@ record TiedTargets(List<Target> targets, int size, Standing standing) {
   /** Divides the targets of one job. */
   static List<TiedTargets> of(List<Target> all, Function<Target, List<Membership>> reported) {
     Function<Target, List<Membership>> statements = one -> qualified(reported.apply(one), one);
+    Linker<Target> linker = new Linker<>(all.stream().map(Candidate::ofPeer).toList());
     Map<Target, Target> parents = new HashMap<>();
     Map<String, Target> byName = new HashMap<>();
     Map<String, Target> byWorkload = new HashMap<>();
@@ -58,7 +59,7 @@ record TiedTargets(List<Target> targets, int size, Standing standing) {
           tie(parents, target, byName.computeIfAbsent(said.name(), key -> target));
         }
         if (!said.peer().isEmpty()) {
-          Optional<Target> peer = at(said.peer(), target, all);
+          Optional<Target> peer = at(said.peer(), target, linker);
           peer.ifPresent(one -> tie(parents, target, one));
           (peer.isPresent() ? withPeer : withStranger).add(target);
         }
@@ -110,7 +111,7 @@ record TiedTargets(List<Target> targets, int size, Standing standing) {
 
   /** Unrelated servers call themselves localhost. */
   private static boolean isName(String name) {
-    return !Words.LOOPBACK.matcher(name.replaceFirst(".*@", "")).matches();
+    return !new Address(name).isLoopback();
   }
 
   private static void tie(Map<Target, Target> parents, Target one, Target other) {
@@ -128,22 +129,8 @@ record TiedTargets(List<Target> targets, int size, Standing standing) {
   }
 
   /** Returns the target at an address that another one reports, unless several fit equally well. */
-  private static Optional<Target> at(String peer, Target from, Collection<Target> all) {
-    String port = peer.replaceFirst(".*(:[0-9]+)$|.*", "$1");
-    String host = isName(peer) ? MachineNames.host(peer) : host(from);
-    String domain = host(from).substring(MachineNames.shortName(address(from)).length());
-    String name = MachineNames.shortName(host);
-    List<Predicate<Target>> tests =
-        List.of(
-            one -> address(one).equalsIgnoreCase(host + port),
-            one -> host(one).equals(host),
-            one -> host(one).equals(host + domain),
-            one -> host(one).equals(name) || MachineNames.shortName(address(one)).equals(host),
-            one -> List.of(one.pod(), one.workloadName()).contains(name));
-    return tests.stream()
-        .map(test -> all.stream().filter(one -> !one.equals(from)).filter(test).toList())
-        .filter(found -> !found.isEmpty())
-        .findFirst()
+  private static Optional<Target> at(String peer, Target from, Linker<Target> linker) {
+    return Optional.of(linker.ofPeer(peer, from, one -> !one.equals(from)).found())
         .filter(found -> found.stream().map(TiedTargets::owner).distinct().count() == 1)
         .map(found -> found.get(0));
   }
@@ -152,12 +139,8 @@ record TiedTargets(List<Target> targets, int size, Standing standing) {
     return target.isPod() ? target.podPattern() : target.instance();
   }
 
-  static String address(Target target) {
-    return Address.of(target.instance()).text();
-  }
-
   private static String host(Target target) {
-    return MachineNames.host(address(target));
+    return MachineNames.host(target.address().text());
   }
 
   /** Returns the targets of several groups. */

@@ -6,11 +6,11 @@ import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.rules.internal.draft.pack.Pack;
-import dev.panopticon.rules.internal.draft.site.Job;
-import dev.panopticon.rules.internal.draft.site.KnownWorkloads;
 import dev.panopticon.rules.internal.draft.site.Scrapes;
-import dev.panopticon.rules.internal.draft.site.Target;
 import dev.panopticon.rules.internal.inventory.Ending;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Owners;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.words.Words;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -86,7 +86,7 @@ record WorkloadParts(
     }
     // Once the pod of an exporter has no target, only the rules show which workload is missing.
     boolean isExporter =
-        Target.workload(present).filter(KnownWorkloads::isExporter).isPresent()
+        Target.workload(present).filter(Owners::isExporter).isPresent()
             && !Collections.disjoint(systems(present), stores);
     return isExporter ? inPart(job.name(), targets).toList() : targets;
   }

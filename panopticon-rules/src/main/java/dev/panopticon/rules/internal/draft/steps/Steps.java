@@ -10,12 +10,12 @@ import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
 import dev.panopticon.rules.internal.draft.site.Scrapes;
 import dev.panopticon.rules.internal.draft.site.Site;
-import dev.panopticon.rules.internal.draft.site.Target;
 import dev.panopticon.rules.internal.draft.split.Clusters;
 import dev.panopticon.rules.internal.draft.split.Split;
 import dev.panopticon.rules.internal.draft.survey.MembershipSurvey;
 import dev.panopticon.rules.internal.draft.survey.ServerQueries;
 import dev.panopticon.rules.internal.draft.survey.Survey;
+import dev.panopticon.rules.internal.inventory.Target;
 import java.util.List;
 import java.util.Set;
 

@@ -10,11 +10,15 @@ import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.site.Applications;
-import dev.panopticon.rules.internal.draft.site.Inventory;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.JobFacts;
+import dev.panopticon.rules.internal.draft.site.PackMatches;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
-import dev.panopticon.rules.internal.draft.site.Target.State;
+import dev.panopticon.rules.internal.inventory.Backend;
+import dev.panopticon.rules.internal.inventory.Call;
+import dev.panopticon.rules.internal.inventory.Inventory;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target.State;
+import dev.panopticon.rules.internal.probe.Selectors;
 import dev.panopticon.rules.internal.words.Ids;
 import dev.panopticon.rules.internal.words.Words;
 import java.util.ArrayList;
@@ -26,10 +30,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Asks for the {@link JobFacts} of all jobs.
+ * Asks for the calls, the backends and the {@link JobFacts} of all jobs.
  *
  * @param omissions receives the reason for each search that the server refuses
  */
@@ -37,6 +42,7 @@ record FactSurvey(
     ServerQueries server,
     Catalogue catalogue,
     Inventory inventory,
+    PackMatches matches,
     Applications applications,
     RetiredTargets retired,
     Map<String, String> omissions) {
@@ -48,10 +54,9 @@ record FactSurvey(
     // A node exporter serves the text files that cron jobs write.
     List<Sample> successes =
         lastSuccesses(jobsExcept(pack -> pack.isSystem() && pack.kind() != Kind.MACHINES));
-    CallSurvey calls = new CallSurvey(server, inventory);
-    Map<Job, Set<String>> called = calls.names(open);
+
     List<Pack> found = catalogue.packs().stream().filter(pack -> !jobs(pack).isEmpty()).toList();
-    Map<Job, Set<String>> clients = open.isEmpty() ? Map.of() : calls.clients(found);
+    Map<Job, Set<String>> clients = open.isEmpty() ? Map.of() : clients(found);
     Map<Job, JobFacts> facts = new HashMap<>();
     for (Job job : inventory.jobs()) {
       List<Pack> packs = found.stream().filter(pack -> jobs(pack).contains(job)).toList();
@@ -60,9 +65,7 @@ record FactSurvey(
           new JobFacts(
               Optional.ofNullable(connections.get(job)),
               metrics(job, successes),
-              called.getOrDefault(job, Set.of()),
               clients.getOrDefault(job, Set.of()),
-              calls.backends(job, withAdditions(packs)),
               conditions(job, packs),
               lists(job, packs),
               retired.instances(job, inventory.targets(List.of(job))),
@@ -71,18 +74,77 @@ record FactSurvey(
     return facts;
   }
 
-  /** Returns the jobs that a pack may get as its main job. */
-  private Set<Job> jobs(Pack pack) {
-    Set<Job> jobs = new HashSet<>(inventory.jobs(pack.hints().single()));
-    pack.selectors().stream()
-        .limit(pack.isSystem() ? 1 : 0)
-        .map(inventory::jobs)
-        .forEach(jobs::addAll);
-    return jobs;
+  /** Returns the calls of the jobs that are no known system. */
+  List<Call> calls() throws RefusalException {
+    List<Job> jobs = jobsExcept(Pack::isSystem);
+    if (jobs.isEmpty()) {
+      return List.of();
+    }
+    String by = String.join(", ", Call.LABELS);
+    String only = Job.among(Job.labels(jobs));
+    String query =
+        Call.METRICS.stream()
+            .map(metric -> MatcherInserter.insert(only, metric))
+            .map(
+                series ->
+                    "count by (job, instance, %s) (last_over_time(%s[5m]))".formatted(by, series))
+            .collect(Collectors.joining(" or "));
+    List<Call> calls = new ArrayList<>();
+    for (Sample one : server.ask(query)) {
+      inventory
+          .jobOf(one.labels())
+          .filter(jobs::contains)
+          .map(job -> Call.in(one.labels(), job, inventory.targets(List.of(job))))
+          .ifPresent(calls::addAll);
+    }
+    return calls;
   }
 
-  private List<Pack> withAdditions(List<Pack> bases) {
-    return bases.stream().flatMap(base -> catalogue.withAdditions(base).stream()).toList();
+  /**
+   * Returns the backends by the name of their pack. Those of unknown proxies are under that for any
+   * service.
+   */
+  Map<String, List<Backend>> backends() throws RefusalException {
+    Map<String, List<Backend>> all = new HashMap<>();
+    all.put(
+        Shapes.PACK,
+        inventory.jobs().stream().flatMap(job -> applications.backends(job).stream()).toList());
+    for (Pack pack : catalogue.packs().stream().filter(one -> !one.backends().isEmpty()).toList()) {
+      Set<Job> jobs = new TreeSet<>(jobs(pack));
+      pack.base(catalogue.packs()).map(this::jobs).ifPresent(jobs::addAll);
+      List<Backend> found = new ArrayList<>();
+      for (String job : Job.labels(jobs)) {
+        server
+            .ask(MatcherInserter.insert(Job.among(List.of(job)), pack.backends()))
+            .forEach(one -> found.add(Backend.in(one.labels(), pack.backendLabels(), inventory)));
+      }
+      all.put(pack.name(), Backend.merged(found));
+    }
+    return all;
+  }
+
+  /** Returns for each job the packs that know it as a client of their store. */
+  private Map<Job, Set<String>> clients(List<Pack> packs) throws RefusalException {
+    Map<Job, Set<String>> stores = new HashMap<>();
+    for (Pack pack : packs.stream().filter(one -> !one.hints().clients().isEmpty()).toList()) {
+      String recent = Selectors.wrapEach(pack.hints().clients(), "last_over_time(%s[1h])");
+      for (Sample sample : server.ask("group by (job, instance) (%s)".formatted(recent))) {
+        inventory
+            .jobOf(sample.labels())
+            .ifPresent(job -> stores.computeIfAbsent(job, key -> new TreeSet<>()).add(pack.name()));
+      }
+    }
+    return stores;
+  }
+
+  /** Returns the jobs that a pack may get as its main job. */
+  private Set<Job> jobs(Pack pack) {
+    Set<Job> jobs = new HashSet<>(matches.jobs(pack.hints().single()));
+    pack.selectors().stream()
+        .limit(pack.isSystem() ? 1 : 0)
+        .map(matches::jobs)
+        .forEach(jobs::addAll);
+    return jobs;
   }
 
   private List<Job> jobsExcept(Predicate<Pack> packs) {
@@ -92,8 +154,7 @@ record FactSurvey(
             .flatMap(pack -> pack.selectors().stream().limit(1))
             .toList();
     return inventory.jobs().stream()
-        .filter(
-            job -> !inventory.leftOut().contains(job.label()) && !inventory.hasAny(job, selectors))
+        .filter(job -> !matches.leftOut().contains(job.label()) && !matches.hasAny(job, selectors))
         .toList();
   }
 

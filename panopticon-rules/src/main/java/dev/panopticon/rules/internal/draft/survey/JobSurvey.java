@@ -2,12 +2,13 @@ package dev.panopticon.rules.internal.draft.survey;
 
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
-import dev.panopticon.rules.internal.draft.site.Inventory;
-import dev.panopticon.rules.internal.draft.site.Job;
+import dev.panopticon.rules.internal.draft.site.PackMatches;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
-import dev.panopticon.rules.internal.draft.site.Target;
-import dev.panopticon.rules.internal.draft.site.Target.State;
 import dev.panopticon.rules.internal.draft.survey.PackSelectors.Found;
+import dev.panopticon.rules.internal.inventory.Inventory;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
+import dev.panopticon.rules.internal.inventory.Target.State;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -131,7 +132,11 @@ final class JobSurvey {
   }
 
   private Inventory inventory() {
-    return new Inventory(
-        reader.machineLabel(), targets, vanished, owners, found, knownFromThePast, leftOut);
+    return new Inventory(targets, vanished, owners);
+  }
+
+  /** Returns which packs know the jobs that {@link #run} has found. */
+  PackMatches matches() {
+    return new PackMatches(found, knownFromThePast, leftOut);
   }
 }

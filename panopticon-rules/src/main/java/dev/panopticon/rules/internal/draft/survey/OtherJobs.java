@@ -3,7 +3,7 @@ package dev.panopticon.rules.internal.draft.survey;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.StoreLimits;
 import dev.panopticon.core.internal.text.Names;
-import dev.panopticon.rules.internal.draft.site.Job;
+import dev.panopticon.rules.internal.inventory.Job;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package dev.panopticon.rules.internal.draft.survey;
 
 import dev.panopticon.core.sample.Sample;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
+import dev.panopticon.rules.internal.inventory.Job;
 import dev.panopticon.rules.internal.probe.Selectors;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.draft.survey;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,15 +11,16 @@ import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.site.Applications;
-import dev.panopticon.rules.internal.draft.site.Inventory;
-import dev.panopticon.rules.internal.draft.site.Job;
-import dev.panopticon.rules.internal.draft.site.JobFacts;
 import dev.panopticon.rules.internal.draft.site.Members;
+import dev.panopticon.rules.internal.draft.site.PackMatches;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
 import dev.panopticon.rules.internal.draft.site.Scrapes;
 import dev.panopticon.rules.internal.draft.site.Site;
-import dev.panopticon.rules.internal.draft.site.Target;
 import dev.panopticon.rules.internal.draft.survey.PackSelectors.Found;
+import dev.panopticon.rules.internal.inventory.Inventory;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Owners;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.loader.InitHints;
 import dev.panopticon.rules.internal.probe.Selectors;
 import java.util.Collections;
@@ -154,22 +155,26 @@ public final class Survey {
   public Site site(Scrapes scrapes, List<Target> split) throws RefusalException {
     Map<String, String> omissions = new TreeMap<>();
     catalogue.skipped().forEach((name, why) -> omissions.put("the pack " + name, why));
-    Inventory inventory =
-        new JobSurvey(reader, catalogue, omissions).run(scrapes.targets(), split, now);
+    JobSurvey jobs = new JobSurvey(reader, catalogue, omissions);
+    Inventory inventory = jobs.run(scrapes.targets(), split, now);
+    PackMatches matches = jobs.matches();
     List<Members> families = WorkloadSurvey.families(server, catalogue);
     if (inventory.jobs().isEmpty() && families.stream().noneMatch(Members::areCalled)) {
       throw noTargets(omissions);
     }
-    Applications applications = applications(inventory, omissions);
-    Map<Job, JobFacts> facts =
-        new FactSurvey(server, catalogue, inventory, applications, retired, omissions).run();
+    Applications applications = applications(inventory, matches, omissions);
+    FactSurvey facts =
+        new FactSurvey(server, catalogue, inventory, matches, applications, retired, omissions);
+    Owners owners = WorkloadSurvey.owners(server);
     return new Site(
         server.where(),
         catalogue,
-        inventory,
+        inventory.withOwners(owners).withBackends(facts.backends()).withCalls(facts.calls()),
+        reader.machineLabel(),
+        matches,
         applications,
-        facts,
-        WorkloadSurvey.workloads(server, inventory),
+        facts.run(),
+        WorkloadSurvey.facts(server, owners),
         families,
         omissions,
         RarePushes.warnings(server, inventory.jobs()));
@@ -187,15 +192,16 @@ public final class Survey {
             "Its page /targets shows what it scrapes. Try again after the first scrapes or pushes.");
   }
 
-  private Applications applications(Inventory inventory, Map<String, String> omissions) {
+  private Applications applications(
+      Inventory inventory, PackMatches matches, Map<String, String> omissions) {
     Optional<Pack> pack = catalogue.named(Shapes.PACK);
     Optional<Shapes> shapes = pack.flatMap(unused -> Shapes.read());
     if (shapes.isEmpty()) {
       return Applications.NONE;
     }
     Set<Job> jobs = inventory.jobs();
-    jobs.removeIf(job -> inventory.leftOut().contains(job.label()));
-    catalogue.ofSystems().stream().map(inventory::jobs).forEach(jobs::removeAll);
+    jobs.removeIf(job -> matches.leftOut().contains(job.label()));
+    catalogue.ofSystems().stream().map(matches::jobs).forEach(jobs::removeAll);
     try {
       Map<Job, List<Metric>> metrics =
           new MetricSearch(server, inventory, shapes.get(), jobs).run();

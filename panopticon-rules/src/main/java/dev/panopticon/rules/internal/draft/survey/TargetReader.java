@@ -2,10 +2,10 @@ package dev.panopticon.rules.internal.draft.survey;
 
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
-import dev.panopticon.rules.internal.draft.site.Job;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
-import dev.panopticon.rules.internal.draft.site.Target;
-import dev.panopticon.rules.internal.draft.site.Target.State;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
+import dev.panopticon.rules.internal.inventory.Target.State;
 import dev.panopticon.rules.internal.probe.Selectors;
 import java.util.ArrayList;
 import java.util.Comparator;

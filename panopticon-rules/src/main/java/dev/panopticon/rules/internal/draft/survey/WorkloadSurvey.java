@@ -4,16 +4,13 @@ import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
 import dev.panopticon.rules.internal.draft.pack.Pack;
-import dev.panopticon.rules.internal.draft.site.Inventory;
-import dev.panopticon.rules.internal.draft.site.KnownWorkloads;
 import dev.panopticon.rules.internal.draft.site.Members;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
-import dev.panopticon.rules.internal.draft.site.Target;
+import dev.panopticon.rules.internal.draft.site.WorkloadFacts;
 import dev.panopticon.rules.internal.inventory.Owners;
+import dev.panopticon.rules.internal.inventory.Target;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,29 +33,32 @@ final class WorkloadSurvey {
 
   private WorkloadSurvey() {}
 
-  static KnownWorkloads workloads(ServerQueries server, Inventory inventory)
-      throws RefusalException {
-    Map<Workload, String> descriptions = new LinkedHashMap<>();
+  static Owners owners(ServerQueries server) throws RefusalException {
+    return new Owners(
+        server.ask(WORKLOADS).stream()
+            .flatMap(one -> Workload.describedBy(one.labels()).stream())
+            .distinct()
+            .toList());
+  }
+
+  static WorkloadFacts facts(ServerQueries server, Owners owners) throws RefusalException {
+    Map<Workload, String> images = new HashMap<>();
     Map<List<String>, String> servers = new HashMap<>();
-    Map<String, List<Sample>> answers = server.askAll(List.of(WORKLOADS, IMAGES, SERVERS));
+    Map<String, List<Sample>> answers = server.askAll(List.of(IMAGES, SERVERS));
     answers
         .getOrDefault(SERVERS, List.of())
         .forEach(one -> servers.put(Target.key(one.labels()), one.labels().value("server")));
-    for (Sample sample : answers.getOrDefault(WORKLOADS, List.of())) {
-      Workload.describedBy(sample.labels()).ifPresent(one -> descriptions.put(one, one.name()));
-    }
-    Owners owners = new Owners(descriptions.keySet());
+
     for (Sample sample : answers.getOrDefault(IMAGES, List.of())) {
       String image =
           sample.labels().value("image").replaceFirst(".*/", "").replaceFirst("[:@].*", "");
       owners
           .of(sample.labels())
-          .ifPresent(one -> descriptions.computeIfPresent(one, (same, text) -> text + "-" + image));
+          .ifPresent(one -> images.merge(one, image, (all, next) -> all + "-" + next));
     }
-    Set<Workload> scraped = new HashSet<>();
-    inventory.targets().forEach(one -> owners.of(one.labels()).ifPresent(scraped::add));
+
     boolean hasNodes = !server.inAllNamespaces().ask(NODES).isEmpty();
-    return new KnownWorkloads(hasNodes, descriptions, scraped, servers);
+    return new WorkloadFacts(hasNodes, Map.copyOf(images), Map.copyOf(servers));
   }
 
   /** Returns the members that each family would have, the largest family first. */

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.draft.site;
+package dev.panopticon.rules.internal.inventory;
 
 import java.util.Collection;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.draft.site;
+package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.LabelMatcher;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * @param presence the selectors, joined by {@code or}, of which each running instance has series
  */
 public record Job(String label, String name, Map<String, List<String>> where, String presence)
-    implements Comparable<Job> {
+    implements Comparable<Job>, Call.Caller {
   public static final String UP = "up";
   public static final String TARGET_INFO = "target_info";
   public static final String PUSH_TIME = "push_time_seconds";
@@ -49,7 +49,7 @@ public record Job(String label, String name, Map<String, List<String>> where, St
           .thenComparing(Job::presence);
 
   public Job {
-    where = Collections.unmodifiableMap(new LinkedHashMap<>(where));
+    where = where.isEmpty() ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(where));
   }
 
   /** Returns a job that is not split. */

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.draft.site;
+package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Workload;
@@ -6,6 +6,7 @@ import dev.panopticon.core.internal.machine.MachineNames;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.words.Words;
 import java.util.Collection;
 import java.util.List;
@@ -33,6 +34,29 @@ public record Target(Job job, Labels labels, String host, State state) {
     SILENT,
     /** It was removed, or its samples stopped earlier. */
     GONE
+  }
+
+  /**
+   * Returns the target of a current sample of {@code up}, or of another metric that shows its
+   * presence.
+   */
+  public static Target of(Sample sample) {
+    String metric = sample.labels().metric();
+    return new Target(
+        Job.whole(sample.labels().value("job"), metric.isEmpty() ? Job.UP : metric),
+        sample.labels(),
+        "",
+        sample.value() > 0 ? State.UP : State.DOWN);
+  }
+
+  /** Returns whether a label has this value. */
+  boolean has(String label, String value) {
+    return labels.value(label).equals(value);
+  }
+
+  /** Returns its label {@code instance} without the scheme and the path of a URL. */
+  public Address address() {
+    return Address.of(instance());
   }
 
   /** Returns a copy in another part of its job. */

@@ -1,28 +1,17 @@
-package dev.panopticon.rules.internal.draft.part;
+package dev.panopticon.rules.internal.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.sample.Labels;
-import dev.panopticon.rules.internal.draft.pack.Catalogue;
-import dev.panopticon.rules.internal.draft.site.Applications;
-import dev.panopticon.rules.internal.draft.site.Inventory;
-import dev.panopticon.rules.internal.draft.site.Job;
-import dev.panopticon.rules.internal.draft.site.KnownWorkloads;
-import dev.panopticon.rules.internal.draft.site.Site;
-import dev.panopticon.rules.internal.draft.site.Target;
-import dev.panopticon.rules.internal.draft.site.Target.State;
-import dev.panopticon.rules.internal.inventory.Backend;
+import dev.panopticon.rules.internal.inventory.Target.State;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which parts the names in the metrics of clients and proxies stand for. */
-class ResolverTest {
+/** Which jobs the names in the metrics of clients and proxies stand for. */
+class LinkerOfTargetsTest {
   private static final List<Target> TARGETS =
       List.of(
           target("shop", "10.0.0.1:80", "shop"),
@@ -31,12 +20,11 @@ class ResolverTest {
           target("api", "app1:8080", ""),
           target("shipments-api", "app2.corp.example:8080", ""));
 
-  private static final List<Part> PARTS =
-      TARGETS.stream()
-          .map(one -> Part.of(one.job().name(), Kind.SERVICE, List.of(), List.of(one.job())))
-          .toList();
-
-  private final Resolver resolver = new Resolver(site(), PARTS);
+  private final Linker<String> linker =
+      new Linker<>(
+          TARGETS.stream()
+              .map(one -> Candidate.of(one.job().name(), List.of(one.job().name()), List.of(one)))
+              .toList());
 
   private static Target target(String job, String instance, String namespace) {
     return new Target(
@@ -46,30 +34,8 @@ class ResolverTest {
         State.UP);
   }
 
-  private static Site site() {
-    Inventory inventory =
-        new Inventory(
-            Optional.empty(),
-            TARGETS.stream().collect(Collectors.groupingBy(Target::job)),
-            Map.of(),
-            Map.of(),
-            Map.of(),
-            Set.of(),
-            Set.of());
-    return new Site(
-        Map.of(),
-        new Catalogue(List.of(), Map.of()),
-        inventory,
-        Applications.NONE,
-        Map.of(),
-        new KnownWorkloads(false, Map.of(), Set.of(), Map.of()),
-        List.of(),
-        Map.of(),
-        List.of());
-  }
-
-  private static String ids(List<Part> parts) {
-    return parts.stream().map(Part::id).collect(Collectors.joining(" "));
+  private static String ids(Decision<String> owners) {
+    return String.join(" ", owners.found());
   }
 
   @ParameterizedTest(name = "{0}")
@@ -98,7 +64,7 @@ class ResolverTest {
     10.0.0.3,                               cart
     """)
   void host_withDots_isNeverMatchedByOneWord(String host, String expected) {
-    assertThat(ids(resolver.resolve(host, PARTS))).isEqualTo(expected);
+    assertThat(ids(linker.ofHost(host, Linker.ANY_NAMESPACE))).isEqualTo(expected);
   }
 
   @ParameterizedTest(name = "{0}")
@@ -123,9 +89,11 @@ class ResolverTest {
     be_storefront_8080,                             storefront
     """)
   void backend_isMatchedByTheSchemeOfItsProxy(String name, String expected) {
-    Backend backend = new Backend(Map.of("service", name), Set.of(name));
+    Backend backend =
+        new Backend(Job.whole("proxy", Job.UP), Map.of("service", name), Set.of(name));
 
-    assertThat(ids(resolver.resolve(backend, PARTS))).isEqualTo(expected);
+    assertThat(ids(linker.ofBackend(backend, Linker.ANY_NAMESPACE, any -> true)))
+        .isEqualTo(expected);
   }
 
   @ParameterizedTest(name = "{0}")
@@ -133,9 +101,11 @@ class ResolverTest {
   void backend_ofAnIngress_isMatchedByItsServiceAlone(String service, String expected) {
     Backend backend =
         new Backend(
+            Job.whole("proxy", Job.UP),
             Map.of("exported_namespace", "shop", "exported_service", service, "ingress", "shop"),
             Set.of(service, "shop"));
 
-    assertThat(ids(resolver.resolve(backend, PARTS))).isEqualTo(expected);
+    assertThat(ids(linker.ofBackend(backend, Linker.ANY_NAMESPACE, any -> true)))
+        .isEqualTo(expected);
   }
 }
