@@ -1,6 +1,7 @@
 package dev.panopticon.prometheus;
 
 import dev.panopticon.core.internal.plan.QueryAges;
+import dev.panopticon.core.internal.plan.ReplayedStep;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -71,6 +72,12 @@ public final class Replay {
    */
   public Stream<Snapshot> snapshots(Collection<Query> queries) {
     Set<Query> distinct = new LinkedHashSet<>(List.copyOf(queries));
+    if (queries instanceof ReplayedStep.Queries step) {
+      return Stream.of(
+          new Snapshot(
+              step.at(),
+              fetch.merge(at(step.at(), fetch::replayed, distinct), distinct).answers()));
+    }
     return steps.parts(STEPS_A_REQUEST).flatMap(part -> snapshots(part, distinct).stream());
   }
 

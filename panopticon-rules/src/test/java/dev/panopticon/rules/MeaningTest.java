@@ -8,6 +8,8 @@ import dev.panopticon.core.check.Meaning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +28,6 @@ class MeaningTest {
           STATE      | false | means: state, query: kube_resourcequota, by: namespace, healthy: value > 0
           TRAFFIC    | true  | means: traffic, query: 'orders:rate5m', healthy: value > 0
           PROBE      | false | means: probe, symptom: false, query: ping, healthy: value > 0
-          REMOVAL    | false | means: removal, query: seconds_gone
           # The names of queries and the values of labels do not.
           PROBE      | true  | symptom: true, queries: { now: a, usual: b }, healthy: now < usual
           STATE      | false | queries: { quietest: a, usual: b }, healthy: quietest < usual
@@ -52,9 +53,32 @@ class MeaningTest {
           """
           means: pod, query: a, healthy: value > 0 | must be one of state, requests
           means: pods, query: a                    | a check needs 'healthy'
+          means: removal, query: a                 | a component with `each: workload`
+          means: removal, query: a, healthy: value > 0   | a component with `each: workload`
+          means: pods, query: a, healthy: value > 0      | `by: [namespace, deployment]`
+          means: workloads, query: a, healthy: value > 0 | `by: [namespace, deployment]`
+          means: probe, exporter: scrape, query: up, healthy: value > 0 | remove 'exporter'
           """)
   void mistake_isRefused(String keys, String message) {
     assertThatThrownBy(() -> load(keys)).hasMessageContaining(message);
+  }
+
+  @Test
+  void removal_inATemplate_hasNoConditions() {
+    String text =
+        """
+        panopticon: 1
+        cluster: site
+        components:
+          all:
+            each: workload
+            checks:
+              gone: { means: removal, query: seconds_gone, by: [] }
+        """;
+    assertThat(RuleFiles.parse("site", text, Map.of()).discovery()).isPresent();
+    assertThatThrownBy(
+            () -> RuleFiles.parse("site", text.replace("[]", "[], warning: value < 9"), Map.of()))
+        .hasMessageContaining("remove 'warning'");
   }
 
   private Check load(String keys) throws IOException {

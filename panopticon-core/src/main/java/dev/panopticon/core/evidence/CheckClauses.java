@@ -74,7 +74,7 @@ public final class CheckClauses {
     if (check.measured().votes().isEmpty()) {
       return "%s cannot be rated: %s".formatted(which, check.measured().reason());
     }
-    if (Signs.isLiveness(check.check()) && gone(check) > 0) {
+    if (Signs.isLiveness(check.check()) && gone(check) > 0 && !hasFaultOfWholeJob(check)) {
       return noAnswer(check);
     }
     Votes votes = Signs.votes(check);
@@ -96,6 +96,11 @@ public final class CheckClauses {
     }
     String detail = isExact ? counts(check) : Measurement.ofWorst(check.check(), bad, fault);
     return detail.isEmpty() ? fault : "%s (%s)".formatted(fault, detail);
+  }
+
+  /** The usual sentence is about the instances of a component, and does not suit whole jobs. */
+  private boolean hasFaultOfWholeJob(CheckStatus check) {
+    return check.check().voters().by().equals(List.of("job")) && check.fault(name).isPresent();
   }
 
   private static String counts(CheckStatus check) {

@@ -128,7 +128,7 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
   }
 
   private String text(Check check, int failing, String fault) {
-    boolean isNamed = failing == 1 && fault.endsWith(" " + name(voter));
+    boolean isNamed = failing == 1 && (fault + ",").contains(" " + name(voter) + ",");
     String place = isNamed ? "" : place(check, name(voter));
     List<String> parts = new ArrayList<>();
     boolean isFlag = (value == 0 || value == 1) && limit.map(Limit::number).orElse(0.0) <= 1;

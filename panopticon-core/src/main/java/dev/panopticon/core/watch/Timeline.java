@@ -13,13 +13,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -138,7 +134,8 @@ public final class Timeline {
    *
    * @param past returns the snapshots for a set of queries, such as {@code replay::snapshots}. If
    *     the rules generate components, it is called twice: first to find the components, and then
-   *     to rate them
+   *     to rate them. With {@code warn-unrated-jobs: failing}, it is also called for single steps,
+   *     and must pass on the collection that it gets
    * @param atMost the longest time for which the ratings of one snapshot count; normally the
    *     interval between the snapshots
    * @throws IllegalArgumentException if there is no snapshot, or {@code atMost} is not positive
@@ -179,25 +176,10 @@ public final class Timeline {
       Duration atMost,
       UnaryOperator<Round> reviser) {
     TimelineBuilder builder = new TimelineBuilder(rules, atMost, reviser);
-    NavigableMap<Instant, Cluster> since = new TreeMap<>(Map.of(Instant.MIN, rules));
-    Set<Query> queries = new LinkedHashSet<>(rules.queries());
-    rules.discovery().stream()
-        .flatMap(discovery -> past.apply(discovery.queries()))
-        .forEachOrdered(
-            snapshot -> {
-              Cluster previous = since.lastEntry().getValue();
-              Cluster found = rules.discover(asked -> snapshot, previous);
-              if (!found.equals(previous)) {
-                since.put(snapshot.at(), found);
-                queries.addAll(found.queries());
-              }
-            });
-    past.apply(queries)
+    PastClusters clusters = PastClusters.discover(rules, past);
+    past.apply(clusters.queries())
         .sequential()
-        .forEachOrdered(
-            snapshot ->
-                builder.add(
-                    Objects.requireNonNull(since.floorEntry(snapshot.at())).getValue(), snapshot));
+        .forEachOrdered(snapshot -> builder.add(clusters.at(snapshot.at()), snapshot));
     return builder.timeline();
   }
 

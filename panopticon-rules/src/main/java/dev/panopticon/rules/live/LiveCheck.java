@@ -15,7 +15,6 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.loader.UnratedJobs;
-import dev.panopticon.rules.internal.probe.NoData;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node;
@@ -88,7 +87,7 @@ public final class LiveCheck {
   /** Turns "no data" failures into empty answers, so that each query is reported separately. */
   private static Snapshot withEmptyAnswers(Snapshot snapshot) {
     Map<Query, Answer> answers = new LinkedHashMap<>(snapshot.answers());
-    answers.replaceAll((query, answer) -> NoData.asEmpty(answer));
+    answers.replaceAll((query, answer) -> Answers.asEmpty(answer));
     return snapshot.with(answers);
   }
 

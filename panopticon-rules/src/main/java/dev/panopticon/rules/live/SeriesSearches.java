@@ -82,7 +82,7 @@ final class SeriesSearches {
 
   void ask(Stream<Search> searches) {
     Map<Search, Answer> answers =
-        NoData.fetch(
+        Answers.fetch(
             source,
             searches.filter(one -> !one.equals(NO_SEARCH)),
             one -> "group by (%s) (%s)".formatted(Names.labels(one.labels()), one.series()));
@@ -93,7 +93,7 @@ final class SeriesSearches {
           answers.keySet().stream()
               .filter(one -> answers.get(one) instanceof Answer.Failed)
               .filter(one -> Queries.plain(Query.of(one.series())).isPresent());
-      found.putAll(NoData.fetch(source, refused, Search::series));
+      found.putAll(Answers.fetch(source, refused, Search::series));
     }
   }
 

@@ -5,7 +5,6 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.rules.internal.counter.ServiceCounter.Fit;
-import dev.panopticon.rules.internal.probe.NoData;
 import dev.panopticon.rules.internal.promql.Answers;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +25,7 @@ import java.util.stream.Collectors;
 public final class CounterSearch {
   private static final Duration INTERVAL = Duration.ofMinutes(5);
 
-  /** Each search reads most series of a service, so further services wait for their turn. */
+  /** Each search reads most series of a service, so only this many are repeated in an interval. */
   private static final int MAX_SEARCHES = 25;
 
   /**
@@ -40,6 +39,7 @@ public final class CounterSearch {
 
   private final Map<Service, ServiceCounter> found = new HashMap<>();
   private final Map<Service, Instant> searched = new HashMap<>();
+  private Set<Service> known = Set.of();
   private Instant last = Instant.MIN;
 
   /** Returns the best counter of a service, if it has one and its rules read none. */
@@ -48,24 +48,32 @@ public final class CounterSearch {
   }
 
   /**
-   * Searches again, unless the last search is recent.
+   * Searches all new services at once, and the others in turn.
    *
    * @param targets the labels of all targets
    */
   public void refresh(
       List<Service> services, Set<Labels> targets, SampleSource source, Instant now) {
-    if (last.isAfter(now.minus(INTERVAL)) && last.isBefore(now.plus(INTERVAL))) {
-      return;
-    }
-    last = now;
-    searched.keySet().retainAll(Set.copyOf(services));
-    found.keySet().retainAll(searched.keySet());
+    boolean isRecent = last.isAfter(now.minus(INTERVAL)) && last.isBefore(now.plus(INTERVAL));
+    List<Service> candidates =
+        services.stream().filter(one -> !isRecent || !known.contains(one)).toList();
+    known = Set.copyOf(services);
+    searched.keySet().retainAll(known);
+    found.keySet().retainAll(known);
+    List<Service> unrated = unrated(candidates, source);
     List<Service> due =
-        unrated(services, source).stream()
+        unrated.stream()
             .sorted(Comparator.comparing(one -> searched.getOrDefault(one, Instant.MIN)))
-            .limit(MAX_SEARCHES)
+            .limit(
+                Math.max(
+                    MAX_SEARCHES,
+                    unrated.stream().filter(one -> !searched.containsKey(one)).count()))
             .toList();
-    due.forEach(one -> searched.put(one, now));
+    // A service that has just appeared may have had no request yet, so it keeps its turn.
+    if (!isRecent) {
+      last = now;
+      due.forEach(one -> searched.put(one, now));
+    }
     if (!due.isEmpty()) {
       Shapes.read().ifPresent(shapes -> search(due, shapes, targets, source));
     }
@@ -74,7 +82,7 @@ public final class CounterSearch {
   /** Returns the services that lack their named counters, and forgets those that have them. */
   private List<Service> unrated(List<Service> services, SampleSource source) {
     Map<String, Answer> answers =
-        NoData.fetch(
+        Answers.fetch(
             source,
             services.stream().flatMap(one -> one.named().stream()).flatMap(List::stream),
             "group(%s)"::formatted);
@@ -97,19 +105,24 @@ public final class CounterSearch {
   private void search(
       List<Service> services, Shapes shapes, Set<Labels> targets, SampleSource source) {
     String searchedSeries = shapes.searched();
-    NoData.fetch(
+    Answers.fetch(
             source,
             services.stream(),
             one ->
                 "topk by (__name__) (%d, {%s,%s})"
                     .formatted(Metric.MAX_SERIES, searchedSeries, one.matchers()))
         .forEach(
-            (service, answer) ->
-                new CounterFinder(shapes, service.name(), metrics(Answers.samples(answer), targets))
-                    .find().stream()
-                        .filter(one -> one.fit() == Fit.REQUESTS || one.fit() == Fit.WORK)
-                        .findFirst()
-                        .ifPresent(best -> found.put(service, best)));
+            (service, answer) -> {
+              if (answer instanceof Answer.Failed failed
+                  && failed.trouble() == Answer.Trouble.NO_ANSWER) {
+                searched.remove(service);
+              }
+              new CounterFinder(shapes, service.name(), metrics(Answers.samples(answer), targets))
+                  .find().stream()
+                      .filter(one -> one.fit() == Fit.REQUESTS || one.fit() == Fit.WORK)
+                      .findFirst()
+                      .ifPresent(best -> found.put(service, best));
+            });
   }
 
   private static List<Metric> metrics(List<Sample> series, Set<Labels> targets) {

@@ -7,6 +7,7 @@ import dev.panopticon.core.check.Condition;
 import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.RequestCheck;
+import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.internal.promql.MatcherInserter;
 import dev.panopticon.core.internal.text.Text;
@@ -31,10 +32,15 @@ import java.util.Set;
  * @param name a job, a part of one, or a component
  * @param matchers select its series
  * @param ratesScrapes whether it has scraped targets that no other check reads
+ * @param pushes a query that has a sample while it pushes, if it is expected to
  * @param requests its counter, if no other check reads one
  */
 record BasicChecks(
-    String name, String matchers, boolean ratesScrapes, Optional<Requests> requests) {
+    String name,
+    String matchers,
+    boolean ratesScrapes,
+    Optional<String> pushes,
+    Optional<Requests> requests) {
   /** As in {@code service.yaml}, a new target has this long to start. */
   private static final Duration START = Duration.ofMinutes(5);
 
@@ -68,6 +74,7 @@ record BasicChecks(
       if (one.ratesScrapes) {
         checks.add(one.ofScrapes(id + "-up"));
       }
+      one.pushes.ifPresent(presence -> checks.add(one.ofPushes(id + "-pushes", presence)));
       one.requests.ifPresent(counter -> checks.add(one.ofRequests(id + "-requests", counter)));
     }
     return UnratedJobs.withComponent(components, checks);
@@ -90,6 +97,19 @@ record BasicChecks(
         .fault("include %s, which does not answer scrapes".formatted(Text.visible(name)))
         .combine(Combination.worst())
         .holdTimes(holding(START))
+        .build();
+  }
+
+  private Check ofPushes(String id, String presence) {
+    return Check.builder(
+            id,
+            Question.of(Query.of(presence + " or vector(0)")),
+            Voters.wholeCluster(),
+            Bands.healthy(Condition.equalTo(1)).withOtherwise(Rating.WARNING))
+        .about(about("Pushes"))
+        .fault("include %s, which has stopped pushing its metrics".formatted(Text.visible(name)))
+        .combine(Combination.worst())
+        .holdTimes(holding(Duration.ofMinutes(2)))
         .build();
   }
 

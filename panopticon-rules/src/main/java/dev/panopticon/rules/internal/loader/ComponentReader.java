@@ -165,6 +165,7 @@ final class ComponentReader {
             .flatMap(keys -> check(entry.key(), keys, own))
             .ifPresent(
                 read -> {
+                  MeaningConflicts.report(read, mayBeWorkload(), context);
                   component.check(read.check());
                   this.checks.add(read);
                 });
@@ -181,6 +182,11 @@ final class ComponentReader {
     this.checks.stream()
         .filter(check -> check.check().voters().expected() == 0 && !isExporterExpected(check))
         .forEach(check -> requireExporter(check, checks));
+  }
+
+  /** A component file that is read without a cluster may become a part of any template. */
+  private boolean mayBeWorkload() {
+    return isMember || WorkloadTemplate.isOne(source) || context.hasUnknownVoters();
   }
 
   private Optional<LoadedCheck> check(Scalar id, Mapping check, Context ofChecks) {

@@ -1,6 +1,7 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.internal.plan.ReplayedStep;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -8,11 +9,13 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.counter.CounterSearch;
+import dev.panopticon.rules.internal.promql.Answers;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Follows the {@link RuleGaps} of one site from round to round, and chooses their {@link
@@ -21,24 +24,31 @@ import java.util.stream.Collectors;
 final class GapSurvey {
   private final Map<Query, List<Labels>> targets = new HashMap<>();
   private final CounterSearch counters = new CounterSearch();
+  private final PushSurvey pushes = new PushSurvey();
+  private Instant lastRound = Instant.EPOCH;
   private List<Component> lastComponents = List.of();
   private Set<Labels> lastTargets = Set.of();
   private List<RuleGaps.Gap> gaps = List.of();
 
   /** Returns the checks for one more round. */
   synchronized List<BasicChecks> refresh(RuleGaps rules, SampleSource source) {
-    List<Query> queries = rules.scope().queries();
-    Snapshot snapshot = source.fetch(queries);
-    targets.keySet().retainAll(queries);
-    boolean isAnswered = false;
-    for (Query query : queries) {
-      if (snapshot.answer(query) instanceof Answer.Samples all && !all.isPartial()) {
-        targets.put(query, all.samples().stream().map(Sample::labels).toList());
-        isAnswered = true;
-      }
+    boolean isSearchDue = pushes.isDue(lastRound);
+    Snapshot snapshot = listTargets(rules.scope(), isSearchDue, source);
+    lastRound = snapshot.at();
+    boolean isAnswered =
+        snapshot.answers().values().stream()
+            .map(Answers::asEmpty)
+            .anyMatch(Answer.Samples.class::isInstance);
+    Set<Labels> current = new HashSet<>();
+    targets.values().forEach(current::addAll);
+    SampleSource further = source instanceof ReplayedStep step ? step.further() : source;
+    pushes.forgetScraped(current);
+    if (isAnswered && isSearchDue) {
+      pushes.refresh(rules, current, further, snapshot.at());
     }
-    Set<Labels> current =
-        targets.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+    // The labels of a counter are not those of a target, and the search must not ignore them.
+    Set<Labels> listed = Set.copyOf(current);
+    current.addAll(pushes.targets());
     if (!current.equals(lastTargets) || !rules.components().equals(lastComponents)) {
       gaps = rules.in(current);
       lastTargets = current;
@@ -46,20 +56,36 @@ final class GapSurvey {
     }
     if (isAnswered) {
       counters.refresh(
-          gaps.stream().map(RuleGaps.Gap::service).toList(), current, source, snapshot.at());
+          gaps.stream().map(RuleGaps.Gap::service).toList(), listed, further, snapshot.at());
     }
     return gaps.stream()
-        .map(this::checks)
-        .filter(one -> one.ratesScrapes() || one.requests().isPresent())
+        .map(gap -> checks(gap, rules.scope()))
+        .filter(one -> one.ratesScrapes() || one.pushes().isPresent() || one.requests().isPresent())
         .toList();
   }
 
-  private BasicChecks checks(RuleGaps.Gap gap) {
+  /** Beside scraped targets, those that push are listed only when the next search needs them. */
+  private Snapshot listTargets(UnratedJobs.Scope scope, boolean isSearchDue, SampleSource source) {
+    List<Query> both = scope.queries();
+    targets.keySet().retainAll(both);
+    boolean hasScraped = !targets.getOrDefault(both.get(0), List.of()).isEmpty();
+    List<Query> queries = hasScraped && !isSearchDue ? both.subList(0, 1) : both;
+    Snapshot snapshot = source.fetch(queries);
+    for (Query query : queries) {
+      if (snapshot.answer(query) instanceof Answer.Samples all && !all.isPartial()) {
+        targets.put(query, all.samples().stream().map(Sample::labels).toList());
+      }
+    }
+    return snapshot;
+  }
+
+  private BasicChecks checks(RuleGaps.Gap gap, UnratedJobs.Scope scope) {
     CounterSearch.Service service = gap.service();
     return new BasicChecks(
         service.name(),
         service.matchers(),
         gap.lacksScrapes(),
+        pushes.presence(service.name(), scope.where()),
         counters.counter(service).map(BasicChecks.Requests::of));
   }
 }

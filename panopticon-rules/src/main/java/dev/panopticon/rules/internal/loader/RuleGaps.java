@@ -6,6 +6,7 @@ import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.internal.traffic.CounterQueries;
 import dev.panopticon.core.internal.traffic.FailureGuard;
@@ -56,9 +57,23 @@ record RuleGaps(
     return gaps;
   }
 
+  /** Returns the jobs that the file ignores, or whose {@code up} a check selects by name. */
+  Set<String> namedJobs() {
+    return Stream.concat(
+            scope.ignored().stream(),
+            components.stream()
+                .flatMap(one -> one.checks().stream())
+                .filter(Check::isUp)
+                .flatMap(one -> ReadMetrics.jobs(one.queries().get(0).text()).stream()))
+        .collect(Collectors.toSet());
+  }
+
   /** Returns the targets that a status lists as not measured, by the name that it gives them. */
-  private Map<String, List<Labels>> unread(Set<Labels> targets) {
+  Map<String, List<Labels>> unread(Set<Labels> targets) {
     List<Labels> candidates = targets.stream().filter(one -> !isLeftToKubernetes(one)).toList();
+    if (candidates.isEmpty()) {
+      return Map.of();
+    }
     // The members of a large site have too many queries to parse them all.
     List<Coverage.Selection> read =
         Coverage.selections(

@@ -89,7 +89,7 @@ public final class UnratedJobs {
    *     at once
    */
   record Scope(List<LabelMatcher> where, Set<String> ignored, boolean isOnlyFailing) {
-    /** Returns the queries for all targets. */
+    /** Returns the query for the scraped targets, and then that for the pushing ones. */
     List<Query> queries() {
       return targets(where).stream().flatMap(one -> one.queries().stream()).toList();
     }

@@ -17,17 +17,16 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -128,29 +127,10 @@ public final class NoData {
   /** Returns the selectors for which a complete answer shows no series in a period. */
   public static Set<String> unseen(SampleSource source, Stream<String> selectors, String period) {
     Map<String, Answer> answers =
-        fetch(source, selectors, one -> "group(last_over_time(%s[%s]))".formatted(one, period));
+        Answers.fetch(
+            source, selectors, one -> "group(last_over_time(%s[%s]))".formatted(one, period));
     answers.values().removeIf(one -> !isEmpty(one));
     return answers.keySet();
-  }
-
-  /** Sends a query for each subject, all in one fetch. */
-  public static <T> Map<T, Answer> fetch(
-      SampleSource source, Stream<T> subjects, Function<T, String> text) {
-    Map<T, Query> queries = new LinkedHashMap<>();
-    subjects.forEach(one -> queries.put(one, Query.of(text.apply(one))));
-    Map<T, Answer> answers = new LinkedHashMap<>();
-    if (!queries.isEmpty()) {
-      Snapshot found = source.fetch(queries.values().stream().distinct().toList());
-      queries.forEach((one, query) -> answers.put(one, asEmpty(found.answer(query))));
-    }
-    return answers;
-  }
-
-  /** Turns the failure "no data" into an empty answer, and leaves any other answer as it is. */
-  public static Answer asEmpty(Answer answer) {
-    return answer instanceof Answer.Failed failed && failed.trouble() == Answer.Trouble.NO_DATA
-        ? Answer.of()
-        : answer;
   }
 
   /** Returns the inputs that {@link #blinding} may report. */
@@ -240,7 +220,7 @@ public final class NoData {
   }
 
   private static boolean isEmpty(Answer answer) {
-    return asEmpty(answer) instanceof Answer.Samples found
+    return Answers.asEmpty(answer) instanceof Answer.Samples found
         && found.samples().isEmpty()
         && !found.isPartial();
   }

@@ -3,9 +3,13 @@ package dev.panopticon.rules.internal.promql;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -37,6 +41,26 @@ public final class Answers {
   public static Answer edited(Answer answer, UnaryOperator<Stream<Sample>> edit) {
     return answer instanceof Answer.Samples old
         ? old.with(edit.apply(old.samples().stream()).toList())
+        : answer;
+  }
+
+  /** Sends a query for each subject, all in one fetch. */
+  public static <T> Map<T, Answer> fetch(
+      SampleSource source, Stream<T> subjects, Function<T, String> text) {
+    Map<T, Query> queries = new LinkedHashMap<>();
+    subjects.forEach(one -> queries.put(one, Query.of(text.apply(one))));
+    Map<T, Answer> answers = new LinkedHashMap<>();
+    if (!queries.isEmpty()) {
+      Snapshot found = source.fetch(queries.values().stream().distinct().toList());
+      queries.forEach((one, query) -> answers.put(one, asEmpty(found.answer(query))));
+    }
+    return answers;
+  }
+
+  /** Turns the failure "no data" into an empty answer, and leaves any other answer as it is. */
+  public static Answer asEmpty(Answer answer) {
+    return answer instanceof Answer.Failed failed && failed.trouble() == Answer.Trouble.NO_DATA
+        ? Answer.of()
         : answer;
   }
 }

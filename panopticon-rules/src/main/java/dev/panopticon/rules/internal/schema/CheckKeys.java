@@ -104,9 +104,9 @@ final class CheckKeys {
                 + "`requests` are the failures or latency of users' requests, a `probe` tests without them, "
                 + "`traffic` is their number, which a failing caller can lower, and `throughput` is any other steady rate. "
                 + "These four make `symptom: true` the default. `pods` are those of the component's own Kubernetes "
-                + "workloads, and `workloads` are those of any. The query of a `removal` returns the "
+                + "workloads, and `workloads` are those of any; both need a label such as `namespace` in `by`. The query of a `removal` returns the "
                 + "seconds since a workload was removed, and the check fails while that explains "
-                + "symptoms which began with it. Everything else is a `state`."),
+                + "symptoms which began with it. It is only for `each: workload`, and has no conditions. Everything else is a `state`."),
         Key.optional(
             "hover",
             Notation.DURATION,

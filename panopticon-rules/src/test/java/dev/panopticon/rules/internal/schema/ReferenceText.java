@@ -184,6 +184,9 @@ final class ReferenceText {
               ? "Exactly one of %s is required."
               : "At least one of %s is required.")
           .formatted(listed(requires.keys(), "and"));
+    } else if (relation instanceof Relation.RequiresUnless requires) {
+      return "%s is required, except with `%s: %s`."
+          .formatted(listed(requires.keys(), "or"), requires.other(), requires.word());
     } else if (relation instanceof Excludes excludes) {
       return "%s cannot be used with %s."
           .formatted(code(excludes.key()), listed(excludes.others(), "or"));

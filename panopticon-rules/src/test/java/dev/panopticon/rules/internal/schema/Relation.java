@@ -18,6 +18,20 @@ public sealed interface Relation {
   }
 
   /**
+   * Keys of which one is required, unless another key has a certain value.
+   *
+   * @param keys the keys
+   * @param other the other key
+   * @param word its choice
+   */
+  record RequiresUnless(List<String> keys, String other, String word) implements Relation {
+    /** Copies the keys. */
+    public RequiresUnless {
+      keys = List.copyOf(keys);
+    }
+  }
+
+  /**
    * A key that cannot be used together with others.
    *
    * @param key the key
@@ -69,7 +83,7 @@ public sealed interface Relation {
       case CHECK ->
           List.of(
               new Requires(Level.OF_SOURCES, false),
-              new Requires(List.of("healthy", "steady", "means"), false),
+              new RequiresUnless(List.of("healthy", "steady"), "means", "removal"),
               new Excludes("query", List.of("queries"), false),
               new Excludes("requests", Level.OF_FORMULAS, false),
               new Excludes("durations", Level.OF_FORMULAS, false),

@@ -259,6 +259,13 @@ final class SchemaText {
       return map(
           requires.isAlone() ? "oneOf" : "anyOf",
           requires.keys().stream().map(SchemaText::required).toList());
+    } else if (relation instanceof Relation.RequiresUnless requires) {
+      List<Object> any = new ArrayList<>();
+      requires.keys().forEach(key -> any.add(required(key)));
+      Map<String, Object> exception = required(requires.other());
+      exception.put("properties", map(requires.other(), map("enum", List.of(requires.word()))));
+      any.add(exception);
+      return map("anyOf", any);
     } else if (relation instanceof Excludes excludes) {
       Map<String, Object> none = new LinkedHashMap<>();
       Object empty = excludes.unlessEmpty() ? EMPTY : false;

@@ -6,6 +6,7 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
 import dev.panopticon.rules.internal.probe.Selectors;
+import dev.panopticon.rules.internal.promql.OtherJobs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -8,6 +8,7 @@ import dev.panopticon.rules.internal.draft.site.RefusalException;
 import dev.panopticon.rules.internal.draft.survey.PackSelectors.Found;
 import dev.panopticon.rules.internal.inventory.Job;
 import dev.panopticon.rules.internal.inventory.Target;
+import dev.panopticon.rules.internal.promql.OtherJobs;
 import dev.panopticon.rules.internal.words.Words;
 import java.util.ArrayList;
 import java.util.Comparator;

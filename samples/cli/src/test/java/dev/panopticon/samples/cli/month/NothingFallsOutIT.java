@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -214,6 +215,96 @@ class NothingFallsOutIT {
             .as(quiet)
             .noneMatch(cause -> names(cause, dead));
       }
+    }
+  }
+
+  private void serve(String job, boolean fails) {
+    String series = "job=%s,instance=%1$s:80,code=".formatted(job);
+    site.scrapes.counter("till_responses_total", series + 200, fails ? 0.001 : 5);
+    site.scrapes.counter("till_responses_total", series + 500, fails ? 5 : 0.001);
+  }
+
+  private void scrapeOne(String job, boolean isUp, boolean fails) {
+    site.scrapes.gauge("up", "job=%s,instance=%1$s:80".formatted(job), isUp ? 1 : 0);
+    if (isUp) {
+      serve(job, fails);
+    }
+  }
+
+  /** New jobs appear in minute 10, fail their requests from 50 to 60, and fall silent at 70. */
+  private void runNewJobs(int minute, Instant start) {
+    Scrapes out = site.scrapes;
+    boolean fails = minute >= 50 && minute < 60;
+    for (int i = 10; i < 40; i++) {
+      scrapeOne("app" + i, i < 39 || minute < 70 || minute >= 100, i == 39 && fails);
+    }
+    out.gauge(
+        "push_time_seconds",
+        "job=gateway",
+        (double) start.getEpochSecond() + 60 * Math.min(minute, 70));
+    if (minute < 70) {
+      out.gauge("target_info", "job=otlp,instance=otlp:80", 1);
+      serve("otlp", fails);
+      serve("written", fails);
+      scrapeOne("retired", true, false);
+    }
+    if (minute < 30) {
+      out.gauge("target_info", "job=migration,instance=a", 1);
+    }
+    if (minute % 15 < 2) {
+      out.gauge("target_info", "job=cron,instance=run" + minute / 15, 1);
+    }
+  }
+
+  private static List<String> failingChecks(ClusterStatus status) {
+    return status.components().stream()
+        .flatMap(one -> one.checks().stream())
+        .filter(one -> !one.rating().isHealthy())
+        .map(one -> one.check().id())
+        .sorted()
+        .toList();
+  }
+
+  @Test
+  void outagesOfManyNewJobs_scrapedOrPushing_areFoundByAStatusAndAReplay() throws Exception {
+    Instant start = site.scrapes.now();
+    IntFunction<Instant> at = minute -> start.plusSeconds(60L * minute);
+    for (int i = 0; i <= 2 * 150; i++, site.scrapes.next()) {
+      scrapeOne("web", true, false);
+      if (i >= 2 * 10) {
+        runNewJobs(i / 2, start);
+      }
+    }
+    List<String> failing =
+        List.of("job-app39-requests", "job-otlp-requests", "job-written-requests");
+    List<String> silent =
+        List.of("job-app39-up", "job-gateway-pushes", "job-otlp-pushes", "job-written-pushes");
+    Map<Integer, List<String>> expected =
+        Map.of(42, List.of(), 58, failing, 80, silent, 150, List.of());
+    try (SiteServer server = new SiteServer(site, folder)) {
+      String written = server.init(at.apply(9));
+      Map<Instant, List<String>> replayed = new LinkedHashMap<>();
+      server.replay(
+          written,
+          start,
+          at.apply(150),
+          round -> replayed.put(round.status().at(), failingChecks(round.status())));
+      for (int minute : expected.keySet()) {
+        assertThat(failingChecks(server.status(written, at.apply(minute))))
+            .as("in minute %d", minute)
+            .isEqualTo(expected.get(minute))
+            .isEqualTo(replayed.get(at.apply(minute)));
+      }
+      assertThat(replayed.values().stream().flatMap(List::stream))
+          .allMatch(id -> failing.contains(id) || silent.contains(id));
+      String ignoring = written.replace("ignored-jobs: []", "ignored-jobs: [gateway, written]");
+      assertThat(server.status(written, at.apply(72)).summary())
+          .contains("Unrated jobs include app39, which does not answer scrapes.");
+      assertThat(server.status(ignoring, at.apply(80)).rootCauses().get(0).reasons().toString())
+          .contains(
+              "include app39, which does not answer scrapes",
+              "include otlp, which has stopped pushing")
+          .doesNotContain("gateway", "written");
     }
   }
 

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** A real Prometheus with the history of a site, and the commands that a user runs against it. */
 final class SiteServer implements AutoCloseable {
@@ -101,6 +102,13 @@ final class SiteServer implements AutoCloseable {
           return round;
         });
     return rounds;
+  }
+
+  /** Passes a round for each minute to a listener. */
+  void replay(String rules, Instant first, Instant last, Consumer<Round> listener)
+      throws IOException {
+    Duration step = Duration.ofMinutes(1);
+    Timeline.discovering(load(rules), source.range(first, last, step)::snapshots, step, listener);
   }
 
   private static int pages(NotificationCount pager) {

@@ -60,11 +60,15 @@ class PodsIT {
     String removed =
         """
           ads:
-            by: []
-            checks: { removed: { means: removal, query: gone } }
+            by: namespace
+            voters: 1
+            checks:
+              removed: { queries: { since_removal: kube_gone }, healthy: since_removal >= 0 }
         """;
     Path rules = Files.writeString(temp.resolve("site.yaml"), RULES + removed);
-    Path samples = Files.writeString(temp.resolve("site.prom"), SAMPLES + "gone 60\n");
+    Path samples =
+        Files.writeString(
+            temp.resolve("site.prom"), SAMPLES + "kube_gone{namespace=\"shop\"} 60\n");
     try (RunningPage served = LabPage.serve(temp, rules, "--interval=1s", "--samples", samples);
         Visit visit = chromium.visit(served.origin())) {
       assertThat(visit.open("/").at("#others li").last())

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.draft.survey;
+package dev.panopticon.rules.internal.promql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

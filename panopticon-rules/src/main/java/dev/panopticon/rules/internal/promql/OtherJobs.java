@@ -1,9 +1,8 @@
-package dev.panopticon.rules.internal.draft.survey;
+package dev.panopticon.rules.internal.promql;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.StoreLimits;
 import dev.panopticon.core.internal.text.Names;
-import dev.panopticon.rules.internal.inventory.Job;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,7 +15,7 @@ import java.util.regex.Pattern;
  * Selects all jobs except some, even if their names do not fit into one query. It then divides all
  * possible names into ranges, and each range excludes only the names that fall into it.
  */
-final class OtherJobs {
+public final class OtherJobs {
   /** The source may repeat a selector several times. */
   private static final int MAX_BYTES = StoreLimits.MAX_QUERY_BYTES / 10 - 100;
 
@@ -30,9 +29,9 @@ final class OtherJobs {
    * them. So does a given job with a very long name or a control character, which the caller must
    * skip.
    */
-  static List<String> than(Collection<String> labels) {
+  public static List<String> than(Collection<String> labels) {
     return split(
-        Job.ANY, labels.stream().filter(PLAIN.asMatchPredicate()).distinct().sorted().toList());
+        "job!=\"\"", labels.stream().filter(PLAIN.asMatchPredicate()).distinct().sorted().toList());
   }
 
   private static List<String> split(String range, List<String> sorted) {
