@@ -320,9 +320,10 @@ public final class ClusterStatus {
    * #causes()}, it lists each component that a lost node has hit. The list is never empty if the
    * cluster is not healthy.
    *
-   * <p>If the source of samples (such as Prometheus) failed, it comes first. Components whose only
-   * problem is an invalid query come last. Otherwise, the first of these rules that makes a
-   * difference decides:
+   * <p>If the source of samples (such as Prometheus) failed, it comes first. Once it is back after
+   * a gap, and only lacks the samples for longer windows, it follows the critical causes.
+   * Components whose only problem is an invalid query come last. Otherwise, the first of these
+   * rules that makes a difference decides:
    *
    * <ol>
    *   <li>A worse rating comes first.

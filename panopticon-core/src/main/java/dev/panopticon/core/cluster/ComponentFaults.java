@@ -56,6 +56,7 @@ final class ComponentFaults {
     this.clauses = new CheckClauses(name, hurtsOthers);
     this.failing =
         status.troubled().stream()
+            .map(check -> isHeldSinceGap(check, rating) ? check.measured() : check)
             .filter(Signs::isOwn)
             .sorted(
                 Comparator.<CheckStatus, Boolean>comparing(check -> check.rating() != rating)
@@ -70,6 +71,11 @@ final class ComponentFaults {
             .filter(check -> Signs.isLiveness(check.check()) && !check.rating().isHealthy())
             .filter(check -> CheckClauses.gone(check) > 0)
             .max(Comparator.comparingInt(CheckClauses::gone).thenComparing(Signs::provesFault));
+  }
+
+  /** Returns whether new samples show the fault, while a hold time still keeps a check unknown. */
+  private static boolean isHeldSinceGap(CheckStatus check, Rating rating) {
+    return !Signs.isOwn(check) && check.measured().rating() == rating;
   }
 
   /** Damage comes before lost instances, and both before their symptoms. */
@@ -201,7 +207,7 @@ final class ComponentFaults {
           + "; it may only pass on a fault of %s, whose requests are not measured"
               .formatted(Text.list(unseen, MAX_NAMED, " or ", " or "));
     }
-    return needed.isEmpty() || !status.explainedBy().isEmpty()
+    return !unmeasured.mayHideCause(needed) || !status.explainedBy().isEmpty()
         ? where
         : where
             + "; the checks of %s do not explain this, so its cause may not be measured"

@@ -1,6 +1,7 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.evidence.RefillingWindows;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
@@ -190,7 +191,12 @@ final class RootCauseFinder {
           topology.reachedBy(unanswered, this::groupRating).stream()
               .mapToObj(index -> statuses.get(index).component().id())
               .toList();
-      causes.add(0, new RootCause(RootCause.SOURCE, Rating.UNKNOWN, reasons, reached));
+      // A source that is back no longer hides the outages that its new samples show.
+      int place =
+          RefillingWindows.areOnlyFailure(checks)
+              ? (int) causes.stream().takeWhile(one -> one.rating() == Rating.CRITICAL).count()
+              : 0;
+      causes.add(place, new RootCause(RootCause.SOURCE, Rating.UNKNOWN, reasons, reached));
     }
   }
 }

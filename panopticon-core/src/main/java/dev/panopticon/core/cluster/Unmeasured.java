@@ -119,12 +119,19 @@ final class Unmeasured {
 
   /** Returns the services that a component may call, and whose failures nothing would show. */
   List<String> calleesOf(Component caller) {
-
     return status.components().stream()
         .filter(one -> status.cluster().topology().mayUse(caller, one.component()))
         .filter(this::lacksCounter)
         .map(one -> one.component().id())
         .toList();
+  }
+
+  /** Returns whether a service has dependencies, and none of them shows an outage. */
+  boolean mayHideCause(List<String> dependencies) {
+    return !dependencies.isEmpty()
+        && dependencies.stream()
+            .flatMap(id -> status.component(id).stream())
+            .noneMatch(one -> one.role() == Role.ROOT_CAUSE && one.own() == Rating.CRITICAL);
   }
 
   private List<String> unratedJobs() {

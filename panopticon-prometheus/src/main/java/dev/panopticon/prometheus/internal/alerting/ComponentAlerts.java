@@ -401,7 +401,7 @@ final class ComponentAlerts {
       // An alert that begins before its node is known to be lost would stay in a group of its own.
       return name.severity() == Rating.WARNING
           && context.acknowledgements().exceeded(id).isEmpty()
-          && context.nodes().isChanging(component);
+          && (context.nodes().isChanging(component) || context.source().delaysOutage(component));
     }
     if (name.severity() == Rating.WARNING && isReportedByNodes(name)) {
       return true;

@@ -69,6 +69,15 @@ final class SourceState {
         || (check.rating() == Rating.UNKNOWN && !check.measured().isBlind());
   }
 
+  /**
+   * Returns whether the first samples after a gap show that all instances are down, which waits for
+   * its hold time. A warning does not wait then, because it is better than unknown.
+   */
+  boolean delaysOutage(ComponentStatus component) {
+    return component.checks().stream()
+        .anyMatch(check -> !Signs.isOwn(check) && Signs.isAllDown(check.measured()));
+  }
+
   /** Returns whether a check is unhealthy for a reason other than the source. */
   boolean showsFault(CheckStatus check) {
     if (check.rating() != Rating.UNKNOWN) {

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.internal.query;
 
+import dev.panopticon.core.evidence.RefillingWindows;
 import dev.panopticon.core.internal.promql.ExcusedTargets;
 import dev.panopticon.core.internal.promql.RangeDurations;
 import dev.panopticon.core.internal.text.Durations;
@@ -47,8 +48,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
   private static final Duration SCRAPE_TIME = Duration.ofSeconds(15);
 
   private static final String LATE = "samples are late: ";
-  private static final String REFILLING =
-      LATE + "they have resumed after a gap, and are still too few to be rated";
+  private static final String REFILLING = RefillingWindows.CAUSE;
 
   private final Instant now;
   private final Store next;

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * What the score needs to know of one round of a watch.
  *
- * @param causes the root causes, in the order in which users see them
+ * @param causes the root causes, the most important first
  * @param checks the checks that are not healthy, with the rating in effect
  * @param signs the same, with those that wait for a hold time
  * @param aliases the other names of a component: its lost or failing machines, and what else ran on
@@ -89,10 +89,8 @@ record ScoredRound(
         aliases.get(id).addAll(lost.components());
       }
     }
-    List<RootCause> causes =
-        status.causes().stream().flatMap(cause -> cause.roots().stream()).toList();
     return new ScoredRound(
-        status.at().getEpochSecond(), status.rating(), causes, checks, signs, aliases);
+        status.at().getEpochSecond(), status.rating(), status.rootCauses(), checks, signs, aliases);
   }
 
   View whole() {
