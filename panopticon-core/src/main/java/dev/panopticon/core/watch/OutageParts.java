@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -155,7 +156,16 @@ record OutageParts(TrackerState before, ClusterStatus status) {
     return isOfOutage
         && !weight(part).isWorseThan(failed.rating())
         && beganInIt
-        && status.at().isBefore(end.plus(REFILL_TIME));
+        && status.at().isBefore(end.plus(refillTime(part)));
+  }
+
+  /**
+   * Requests that still fail when their range has long left the outage are a fault of their own.
+   */
+  private static Duration refillTime(CheckStatus part) {
+    return isOnlySilent(part)
+        ? REFILL_TIME
+        : Collections.min(List.of(REFILL_TIME, Signs.shortestRange(part.check()).multipliedBy(2)));
   }
 
   private @Nullable Tracked tracked(ComponentStatus component, CheckStatus check) {

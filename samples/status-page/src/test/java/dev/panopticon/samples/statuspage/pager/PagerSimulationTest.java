@@ -92,6 +92,7 @@ class PagerSimulationTest {
           removed before its alert is taken over    | disk low, wait, page down, disk ok, page up, alertmanager unreachable, wait, rules cut-off
           a symptom of a lost node with warnings    | fail db node1, settle, acknowledge web, lose node3
           the same, behind a slow query             | lose node3, fail cache node2, wait, timeout cache
+          a service returns with a bad release      | lose node1, lose node2, settle, repair web node2, release bad, return node1
           a warning outlasts its own incident       | lose node3, release bad, settle, release good, settle, disk full
           a warning begins with a lost node         | lose node3, disk low, settle, return node3
           a warning follows a lost node             | lose node2, settle, acknowledge db, disk low, settle, return node2
