@@ -240,6 +240,12 @@ public final class Incidents {
         .max(Comparator.naturalOrder());
   }
 
+  /** Returns whether the symptoms of a component have ended minutes ago, and their cause lasts. */
+  public boolean hasRecentlyLostSymptoms(ComponentStatus component) {
+    return component.troubled().isEmpty()
+        && any(one -> one.hasRecentlyHit(component.component().id()));
+  }
+
   /** Returns whether two components are root causes of one incident, for the same reason. */
   public boolean haveOneReason(String component, String other) {
     return owner(component).filter(one -> one.hasPeer(component) && one.hasPeer(other)).isPresent();

@@ -68,6 +68,9 @@ public final class TrackedIncident {
   /** The time at which each other component first had a critical symptom. */
   private final Map<String, Instant> firstHits = new HashMap<>();
 
+  /** The last time at which a component had a symptom, for as long as that may well return. */
+  private final Map<String, Instant> lastHits = new HashMap<>();
+
   private IncidentState state = IncidentState.NEW;
   private Instant from;
   private Optional<Instant> to = Optional.empty();
@@ -115,6 +118,8 @@ public final class TrackedIncident {
     // The symptoms that remain would otherwise be taken for the return of its outage.
     next.outages.removeIf(one -> isRepaired(one.component(), status));
     next.firstHits.putAll(firstHits);
+    next.lastHits.putAll(lastHits);
+    next.lastHits.values().removeIf(hit -> !isWithin(Episodes.MAX_PAUSE, hit, at));
     next.to = to;
     next.episodes = episodes;
     next.worst = worst;
@@ -199,6 +204,7 @@ public final class TrackedIncident {
     }
     for (String id : next.components()) {
       for (CheckStatus check : status.component(id).orElseThrow().troubled()) {
+        noteHit(id, check, at);
         if (check.rating() == Rating.CRITICAL && next.rating() == Rating.CRITICAL) {
           outages.add(new CheckId(id, check.check().id()));
           holdTime = Collections.max(List.of(holdTime, check.check().holdTimes().worse()));
@@ -211,11 +217,8 @@ public final class TrackedIncident {
         ComponentStatus other = status.component(id).orElseThrow();
         for (CheckStatus check : other.troubled()) {
           if (other.explainedBy(check).contains(root.id())) {
-            symptoms.add(new CheckId(id, check.check().id()));
+            addSymptom(id, check, at);
             severity = Rating.worst(severity, check.rating());
-            if (check.rating() == Rating.CRITICAL) {
-              firstHits.putIfAbsent(id, at);
-            }
           }
         }
       }
@@ -223,6 +226,20 @@ public final class TrackedIncident {
     rating = Rating.worst(rating, Rating.best(severity, status.rating()));
     cause = cause.or(() -> Optional.of(next));
     findState(status, at);
+  }
+
+  private void addSymptom(String component, CheckStatus check, Instant at) {
+    symptoms.add(new CheckId(component, check.check().id()));
+    if (check.rating() == Rating.CRITICAL) {
+      firstHits.putIfAbsent(component, at);
+    }
+    noteHit(component, check, at);
+  }
+
+  private void noteHit(String component, CheckStatus check, Instant at) {
+    if (check.check().isSymptom()) {
+      lastHits.put(component, at);
+    }
   }
 
   /** Marks it as one that begins in this round. */
@@ -292,6 +309,10 @@ public final class TrackedIncident {
 
   Optional<Instant> firstHit(String component) {
     return Optional.ofNullable(firstHits.get(component));
+  }
+
+  boolean hasRecentlyHit(String component) {
+    return to.isEmpty() && lastHits.containsKey(component);
   }
 
   boolean hasPeer(String component) {

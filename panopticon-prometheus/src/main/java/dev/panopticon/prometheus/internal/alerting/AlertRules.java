@@ -43,7 +43,6 @@ final class AlertRules {
    * @param firing those that were firing before it
    */
   List<Alert> next(Round round, Collection<Alert> firing, Duration betweenRounds, Instant now) {
-
     ClusterStatus status = round.status();
     Incidents incidents = Incidents.of(round.state().faults());
     SourceState source = new SourceState(status);
@@ -115,7 +114,8 @@ final class AlertRules {
                 (ComponentStatus one) ->
                     one.role() != Role.ROOT_CAUSE
                         && (!one.rating().isHealthy() || joined.contains(one.component().id())))
-            .thenComparing(one -> joined.contains(one.component().id())));
+            .thenComparing(one -> joined.contains(one.component().id()))
+            .thenComparing(context.incidents()::hasRecentlyLostSymptoms));
     for (ComponentStatus component : components) {
       String id = component.component().id();
       List<Alert> own = take(open, id);

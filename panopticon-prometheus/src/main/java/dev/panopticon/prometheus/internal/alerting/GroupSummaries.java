@@ -22,7 +22,7 @@ final class GroupSummaries {
   private static final String ALSO = " Also affected: ";
 
   /** The recommended {@code group_interval}, for which a resolved alert waits in its group. */
-  private static final Duration UNREPORTED = Duration.ofMinutes(1);
+  static final Duration UNREPORTED = Duration.ofMinutes(1);
 
   private final Map<String, Sent> withResolved = new HashMap<>();
 
@@ -45,10 +45,13 @@ final class GroupSummaries {
                     one -> one.change() == lastChanges.getOrDefault(one.alert().name().fault(), 0L))
                 .map(ActiveAlerts.Resolved::alert))
         .forEach((group, alerts) -> summaries.put(group, leader(alerts).notes().summary()));
+    Map<String, List<Alert>> resolved =
+        byGroup(notice.resolved().stream().map(ActiveAlerts.Resolved::alert));
     byGroup(notice.firing().stream().sorted(Comparator.comparing(Alert::severity).reversed()))
         .forEach(
             (group, alerts) ->
-                summaries.put(group, steady(group, alerts, lastChanges.containsKey(group), now)));
+                summaries.put(
+                    group, steady(group, alerts, resolved.getOrDefault(group, List.of()), now)));
     return notice
         .withFiring(notice.firing().stream().map(alert -> with(summaries, alert)).toList())
         .withResolved(
@@ -56,36 +59,38 @@ final class GroupSummaries {
                 .map(
                     one ->
                         new ActiveAlerts.Resolved(
-                            isOverForItsTeam(one.alert(), notice.firing())
-                                ? one.alert()
-                                : with(summaries, one.alert()),
-                            one.at(),
-                            one.change()))
+                            with(summaries, one.alert()), one.at(), one.change()))
                 .toList());
   }
 
   /** A resolved alert is sent once, so its group keeps that summary until it has been reported. */
-  private String steady(String group, List<Alert> alerts, boolean hasResolved, Instant now) {
+  private String steady(String group, List<Alert> alerts, List<Alert> resolved, Instant now) {
     Set<Alert.Name> names = alerts.stream().map(Alert::name).collect(Collectors.toSet());
-    if (hasResolved) {
-      withResolved.put(group, new Sent(ofFiring(alerts), names, now));
+    if (!resolved.isEmpty()) {
+      withResolved.put(
+          group, new Sent(overForTheirTeams(resolved, alerts) + ofFiring(alerts), names, now));
     }
     Sent sent = withResolved.get(group);
     return sent != null && sent.firing().equals(names) ? sent.summary() : ofFiring(alerts);
   }
 
   /**
-   * Returns whether only other teams still have alerts in the group. Its team should not read their
-   * summary.
+   * Returns the start of a summary for the teams that have no alert left in a group, or an empty
+   * string. Their receiver may get the resolved alerts alone, or together with those that go on.
    */
-  private static boolean isOverForItsTeam(Alert resolved, List<Alert> firing) {
-    List<Map<String, String>> teams =
-        firing.stream()
+  private static String overForTheirTeams(List<Alert> resolved, List<Alert> firing) {
+    List<Map<String, String>> teams = firing.stream().map(alert -> alert.name().custom()).toList();
+    List<String> ended =
+        resolved.stream()
             .map(Alert::name)
-            .filter(name -> name.fault().equals(resolved.name().fault()))
-            .map(Alert.Name::custom)
+            .filter(name -> !teams.contains(name.custom()))
+            .map(Alert.Name::component)
+            .distinct()
             .toList();
-    return !teams.isEmpty() && !teams.contains(resolved.name().custom());
+    return ended.isEmpty()
+        ? ""
+        : "This incident no longer affects %s, but it goes on. "
+            .formatted(Text.list(ended, MAX_NAMED));
   }
 
   private static Map<String, List<Alert>> byGroup(Stream<Alert> alerts) {

@@ -141,8 +141,11 @@ final class IncidentGroups {
    */
   boolean keeps(Alert.Name alert, ComponentStatus component) {
     String id = alert.component();
+    if (incidents.hasRecentlyLostSymptoms(component) && hasLastingLeader(alert)) {
+      return true;
+    }
     if (!alert.cause().isEmpty()) {
-      // Another team hears that its service works again.
+      // After that, another team hears that its service works again.
       return hasLastingSibling(alert)
           || criticalLeaders(alert.cause())
               .anyMatch(leader -> isOfTeam(leader, id) || !component.troubled().isEmpty());
@@ -151,6 +154,12 @@ final class IncidentGroups {
     return !acknowledgements.hasEnded(id)
         && (incidents.isUnproven(id)
             || (alert.severity() == Rating.CRITICAL && incidents.isPaused(id)));
+  }
+
+  private boolean hasLastingLeader(Alert.Name alert) {
+    return leaders()
+        .filter(leader -> leader.fault().equals(alert.fault()))
+        .anyMatch(leader -> !alert.severity().isWorseThan(leader.severity()));
   }
 
   /**
@@ -206,7 +215,11 @@ final class IncidentGroups {
     return leaders().filter(one -> one.severity() == Rating.CRITICAL && one.fault().equals(group));
   }
 
+  /** The newest comes first, because a new symptom is most likely due to it. */
   private Stream<Alert.Name> leaders() {
-    return after.stream().map(Alert::name).filter(name -> name.cause().isEmpty());
+    return after.stream()
+        .sorted(Comparator.comparing(Alert::startsAt).reversed())
+        .map(Alert::name)
+        .filter(name -> name.cause().isEmpty());
   }
 }

@@ -74,14 +74,19 @@ final class OtherReplicas {
         Stream.concat(firing.keySet().stream(), notice.firing().stream().map(Alert::name))
             .map(Alert.Name::fault)
             .collect(Collectors.toSet());
-    // The last notification of an outage lists all its alerts, with one summary.
+    // The last notification of an outage lists all its alerts, with one summary. In an earlier one,
+    // the resolved alerts that still wait in the group need the new summary too.
     Set<String> stillFiring =
         notice.firing().stream().map(alert -> alert.name().fault()).collect(Collectors.toSet());
     Map<String, Instant> ending = new HashMap<>();
     for (ActiveAlerts.Resolved one : notice.resolved()) {
       String group = one.alert().name().fault();
-      if (one.change() > acceptedChanges && !stillFiring.contains(group)) {
-        ending.put(group, one.alert().startsAt());
+      if (one.change() > acceptedChanges) {
+        ending.put(
+            group,
+            stillFiring.contains(group)
+                ? now.minus(GroupSummaries.UNREPORTED)
+                : one.alert().startsAt());
       }
     }
     return new ActiveAlerts.Notice(

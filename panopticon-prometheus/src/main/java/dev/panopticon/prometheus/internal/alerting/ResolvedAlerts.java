@@ -32,7 +32,7 @@ final class ResolvedAlerts {
             check.rating().isHealthy() ? check.check().id() + " passes again" : check.toString());
       }
     }
-    String summary = summary(id, status);
+    String summary = summary(id, alert.name().nodes(), status);
     Alert.Notes last = alert.notes();
     return alert
         .with(
@@ -45,9 +45,16 @@ final class ResolvedAlerts {
   }
 
   /** An alert also ends when another one replaces it, which must not read like a recovery. */
-  private static String summary(String id, ClusterStatus status) {
+  private static String summary(String id, List<String> nodes, ClusterStatus status) {
     if (id.equals(RootCause.SOURCE)) {
       return "It is over: samples arrive again.";
+    }
+    if (!nodes.isEmpty()
+        && status.nodes().answering().containsAll(nodes)
+        && nodes.stream().noneMatch(status.nodes()::isPartlyDown)
+        && status.component(id).filter(one -> one.rating().isHealthy()).isPresent()) {
+      return "It is over: %s %s back."
+          .formatted(Text.and(nodes), Text.plural(nodes.size(), "is", "are"));
     }
     List<String> causes = status.component(id).map(ComponentStatus::explainedBy).orElse(List.of());
     if (!causes.isEmpty()) {

@@ -77,7 +77,8 @@ class GroupSummariesTest {
   @Test
   void team_whoseAlertsHaveEnded_readsThat() {
     assertThat(summaries(List.of(alert("web", "web fails.")), alert("db", "db is back.")))
-        .containsExactly("web fails.", "db is back.");
+        .hasSize(2)
+        .containsOnly("This incident no longer affects db, but it goes on. web fails.");
   }
 
   @Test

@@ -16,9 +16,8 @@ import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.samples.lab.EventScore.Verdict;
 import dev.panopticon.testing.Generation;
-import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.Recordings;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -178,21 +177,9 @@ class RecordedDaysIT {
 
   private ServerProcess serve(RecordedLane lane) throws IOException, InterruptedException {
     Path prometheus = Generation.CURRENT.prometheus();
-    Path data = Files.createDirectory(folder.resolve("data"));
-    Process tar =
-        new ProcessBuilder(
-                Programs.require("tar").toString(),
-                "--use-compress-program=" + Programs.require("xz", "xz-utils"),
-                "-xf",
-                lane.file().toString(),
-                "-C",
-                data.toString())
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(tar.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(tar.waitFor()).as(output).isZero();
+    Recordings.unpack(lane.file(), folder);
     return ServerProcess.startPrometheus(
-        prometheus, "", folder, ServerProcess.freePort(), "--storage.tsdb.retention.time=100y");
+        prometheus, "", folder, ServerProcess.freePort(), Recordings.RETENTION);
   }
 
   /** Takes the steps of {@code panopticon init}, with the calm moment as the present. */

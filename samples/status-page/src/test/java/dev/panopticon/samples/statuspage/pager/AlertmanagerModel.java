@@ -23,6 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class AlertmanagerModel {
   private final Routing routing;
+  private final Duration groupWait;
   private final Duration groupInterval;
   private final InstantSource clock;
 
@@ -52,6 +53,12 @@ final class AlertmanagerModel {
 
   /** Creates one that uses the same interval for {@code group_wait} and {@code group_interval}. */
   AlertmanagerModel(Routing routing, Duration groupInterval, InstantSource clock) {
+    this(routing, groupInterval, groupInterval, clock);
+  }
+
+  AlertmanagerModel(
+      Routing routing, Duration groupWait, Duration groupInterval, InstantSource clock) {
+    this.groupWait = groupWait;
     this.routing = routing;
     this.groupInterval = groupInterval;
     this.clock = clock;
@@ -83,9 +90,9 @@ final class AlertmanagerModel {
       boolean keepsEnd = old != null && end.isAfter(clock.instant()) && old.end().isAfter(end);
       alerts.put(labels, new Alert(alert, keepsEnd ? old.end() : end));
       // A new group stops waiting for an alert that is as old as group_wait.
-      boolean isOld = !time(alert, "startsAt").plus(groupInterval).isAfter(clock.instant());
+      boolean isOld = !time(alert, "startsAt").plus(groupWait).isAfter(clock.instant());
       Group group = routing.group(labels);
-      if (nextFlush.putIfAbsent(group, clock.instant().plus(groupInterval)) == null) {
+      if (nextFlush.putIfAbsent(group, clock.instant().plus(groupWait)) == null) {
         unflushed.add(group);
       }
       if (isOld && unflushed.contains(group)) {

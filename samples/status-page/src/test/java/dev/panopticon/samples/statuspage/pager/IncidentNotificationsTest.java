@@ -83,6 +83,21 @@ class IncidentNotificationsTest {
         store: jobs store web
         store: -jobs -store -web
 
+      the symptom of another team pauses
+        two-teams store=0 jobs=0 300 jobs=1 180 jobs=0 300 store=1 jobs=1 60
+        store: jobs store
+        store: -jobs -store
+
+      it has been over for five minutes
+        two-teams store=0 jobs=0 300 jobs=1 360
+        store: jobs store
+        store: store -jobs
+
+      that team gets a fault of its own meanwhile
+        two-teams store=0 web=0 900 web=1 60 runs=0 60
+        store: store web
+        web: web
+
       a late symptom of the same team
         proxies-of-team store=0 web=0 120 jobs=0 900 store=1 web=1 jobs=1 60
         store: store web
@@ -180,6 +195,16 @@ class IncidentNotificationsTest {
         store=0 web=0 600 store=1 web=? 300 web=1 60
         store: store web
         store: -store -web
+
+      the outage returns before its end could be seen
+        store=0 web=0 240 store=1 web=? 180 store=0 web=0 600 store=1 web=1 180
+        store: store web
+        store: -store -web
+
+      the same, long after its page and its acknowledgement
+        store=0 web=0 60 acknowledge 540 store=1 web=? 180 store=0 web=0 180
+        store: store web
+        store: store web -store
 
       a repair just after a restart
         store=0 web=0 600 restart 30 store=1 web=1 120
@@ -291,6 +316,12 @@ class IncidentNotificationsTest {
                     Map.of());
         case "services-of-team" -> rules = ofOneTeam("service");
         case "proxies-of-team" -> rules = ofOneTeam("proxy");
+        case "two-teams" ->
+            rules =
+                RuleFiles.parse(
+                    "shop.yaml",
+                    RULES.replace("depends-on:", "labels: { team: shop }\n    depends-on:"),
+                    Map.of());
         case "end" -> page.endMaintenance();
         case "restart" -> {
           page.setRunning(false);
