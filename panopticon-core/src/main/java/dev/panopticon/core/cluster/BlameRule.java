@@ -87,7 +87,7 @@ enum BlameRule {
 
     @Override
     Stream<Trouble> candidates(Trouble fault, Troubles all) {
-      return all.ofKnownDependencies(fault);
+      return all.related().ofKnownDependencies(fault);
     }
   },
 
@@ -105,7 +105,8 @@ enum BlameRule {
 
     @Override
     Stream<Trouble> candidates(Trouble fault, Troubles all) {
-      return all.ofDirectDependencies(fault)
+      return all.related()
+          .ofDirectDependencies(fault)
           .filter(one -> one.component().representsMachines() && one.check() != null)
           .filter(one -> one.isCritical() && !one.showsOnlyAbsence());
     }
@@ -127,7 +128,8 @@ enum BlameRule {
 
     @Override
     Stream<Trouble> candidates(Trouble fault, Troubles all) {
-      return all.ofDirectDependencies(fault)
+      return all.related()
+          .ofDirectDependencies(fault)
           .filter(one -> one.isCritical() && !one.component().representsMachines())
           .filter(one -> !one.isSymptom() || one.means(Meaning.PROBE))
           .filter(one -> all.waitsFor(one, fault));
@@ -154,7 +156,7 @@ enum BlameRule {
     @Override
     Stream<Trouble> candidates(Trouble fault, Troubles all) {
       return all.isUnreached(fault)
-          ? all.ofProxies(fault).filter(Trouble::isSymptom)
+          ? all.related().ofProxies(fault).filter(Trouble::isSymptom)
           : Stream.empty();
     }
 
@@ -178,7 +180,8 @@ enum BlameRule {
 
     @Override
     Stream<Trouble> candidates(Trouble fault, Troubles all) {
-      return all.ofCallers(fault)
+      return all.related()
+          .ofCallers(fault)
           .filter(one -> one.isCritical() && (fault.isCritical() || one.isAllDown()));
     }
 
@@ -201,7 +204,7 @@ enum BlameRule {
 
     @Override
     Stream<Trouble> candidates(Trouble fault, Troubles all) {
-      return all.ofPossibleDependencies(fault);
+      return all.related().ofPossibleDependencies(fault);
     }
   },
 
@@ -221,7 +224,7 @@ enum BlameRule {
 
     @Override
     Stream<Trouble> candidates(Trouble fault, Troubles all) {
-      return all.ofOnlyChangedService(fault).filter(one -> one.isAsBadAs(fault));
+      return all.changes().ofOnlyChangedService(fault).filter(one -> one.isAsBadAs(fault));
     }
 
     /** The change shows which of the two came first. */
@@ -316,7 +319,7 @@ enum BlameRule {
 
     @Override
     Stream<Trouble> candidates(Trouble fault, Troubles all) {
-      return all.ofKnownDependencies(fault);
+      return all.related().ofKnownDependencies(fault);
     }
 
     /** No measured fault has been found. */
@@ -336,7 +339,7 @@ enum BlameRule {
 
     @Override
     Stream<Trouble> candidates(Trouble fault, Troubles all) {
-      return all.ofPossibleDependencies(fault);
+      return all.related().ofPossibleDependencies(fault);
     }
 
     /** No measured fault has been found. */
@@ -476,8 +479,8 @@ enum BlameRule {
     MUTUAL(/* isOnlyForGuesses= */ true) {
       @Override
       boolean rejects(Trouble cause, Trouble fault, Troubles all) {
-        return all.areOnCycle(cause, fault)
-            && (cause.isSymptom() || all.isKnownToNeed(cause, fault));
+        return all.related().areOnCycle(cause, fault)
+            && (cause.isSymptom() || all.related().isKnownToNeed(cause, fault));
       }
     },
 
@@ -490,9 +493,9 @@ enum BlameRule {
     OWN_CHANGE(/* isOnlyForGuesses= */ true) {
       @Override
       boolean rejects(Trouble cause, Trouble fault, Troubles all) {
-        return all.followsOwnRelease(fault)
+        return all.changes().followsOwnRelease(fault)
             || (fault.isSymptom()
-                && all.changeBefore(fault).isPresent()
+                && all.changes().changeBefore(fault).isPresent()
                 && CHANGED_SERVICE.causes(cause, all).stream()
                     .anyMatch(one -> one.component().equals(fault.component())));
       }

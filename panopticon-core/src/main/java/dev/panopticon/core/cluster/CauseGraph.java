@@ -84,7 +84,7 @@ final class CauseGraph {
   private void notePassedOver(Trouble symptom, Troubles all) {
     Set<Veto> waived = EnumSet.of(Veto.UNSEEN, Veto.HARMLESS, Veto.OWN_CHANGE, Veto.DOWN);
     List<Trouble> fitting = BlameRule.GUESSED_DEPENDENCY.causes(symptom, all, waived);
-    if (!all.followsOwnRelease(symptom)
+    if (!all.changes().followsOwnRelease(symptom)
         || all.isDownAlone(symptom)
         || !fitting.stream().allMatch(all::isSilentExporter)
         || !BlameRule.KNOWN_DEPENDENCY.causes(symptom, all, waived).isEmpty()) {

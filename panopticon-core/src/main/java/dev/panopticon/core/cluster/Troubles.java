@@ -2,7 +2,6 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
-import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.lazy.Memoized;
@@ -31,22 +30,12 @@ final class Troubles {
   private final Snapshot snapshot;
   private final Supplier<Nodes> nodes;
   private final Map<String, List<CheckStatus>> checks;
-  private final Function<Fault, Optional<RecentChange>> ownChange;
   private final FaultPlaces places;
-  private final Topology.Search search;
+  private final RelatedTroubles related;
+  private final ChangedServices changes;
 
   private final List<Trouble> troubles = new ArrayList<>();
-  private final Map<Integer, List<Trouble>> byComponent = new HashMap<>();
   private final Map<Fault.Cause, Trouble> endedCauses = new HashMap<>();
-
-  /**
-   * The components that have a trouble, and those among them that have more than symptoms or lost
-   * traffic.
-   */
-  private final BitSet troubled = new BitSet();
-
-  private final BitSet beyondSymptoms = new BitSet();
-  private final BitSet beyondTraffic = new BitSet();
 
   /** The faults of sound services that their proxy cannot reach. */
   private final BitSet unreached = new BitSet();
@@ -54,17 +43,9 @@ final class Troubles {
   /** For each fault that only repeats others, those others. */
   private final Map<Integer, List<Trouble>> repeated = new HashMap<>();
 
-  /** The symptoms of services that were restarted or changed just before. */
-  private final List<Trouble> afterChanges;
-
   private final List<Trouble> ofWorkloadList;
   private final Map<String, Boolean> isSilentExporter = new HashMap<>();
   private final Map<Integer, Boolean> isDownAlone = new HashMap<>();
-
-  /** The results of searches from the component that was last asked about. */
-  private final Map<List<Object>, Map<Integer, Rating>> searches = new HashMap<>();
-
-  private int lastSearched = -1;
 
   private final ProxyBackends backends;
   private final Supplier<SlowServices> slowServices;
@@ -91,10 +72,9 @@ final class Troubles {
     this.checks = checks;
     this.nodes = nodes;
     this.places = new FaultPlaces(cluster, nodes, checks);
-    this.ownChange = ownChange;
-    this.search =
-        topology
-        .new Search(id -> scenario.given().containsKey(id) ? Rating.HEALTHY : ratings.own(id));
+    this.related =
+        new RelatedTroubles(
+            cluster, id -> scenario.given().containsKey(id) ? Rating.HEALTHY : ratings.own(id));
     SameWorkloads workloads = new SameWorkloads(snapshot);
     for (Component component : cluster.components()) {
       List<Trouble> own = new ArrayList<>();
@@ -118,11 +98,7 @@ final class Troubles {
         }
       }
       if (!own.isEmpty()) {
-        troubled.set(topology.index(component));
-        beyondSymptoms.set(topology.index(component), !own.stream().allMatch(Trouble::isSymptom));
-        beyondTraffic.set(
-            topology.index(component), !own.stream().allMatch(Trouble::isLostTraffic));
-        byComponent.put(topology.index(component), own);
+        related.add(component, own);
         workloads.add(component, checks(component.id()), own);
         UnreachedServices.effects(own, checks(component.id()), snapshot)
             .forEach(one -> unreached.set(one.index()));
@@ -134,14 +110,7 @@ final class Troubles {
     innerStacks = new Memoized<>(() -> new InnerStacks(cluster, faults()));
     faults().forEach(fault -> repeated.put(fault.index(), workloads.repeatedBy(fault)));
     ofWorkloadList = faults().stream().filter(one -> one.means(Meaning.DISCOVERY)).toList();
-    afterChanges =
-        faults().stream()
-            .filter(
-                one ->
-                    one.isSymptom()
-                        && one.component().isServiceOfStack()
-                        && changeBefore(one).isPresent())
-            .toList();
+    changes = new ChangedServices(topology, faults(), ownChange);
   }
 
   private Trouble add(
@@ -165,6 +134,14 @@ final class Troubles {
     return cluster;
   }
 
+  RelatedTroubles related() {
+    return related;
+  }
+
+  ChangedServices changes() {
+    return changes;
+  }
+
   ProxyBackends backends() {
     return backends;
   }
@@ -179,7 +156,9 @@ final class Troubles {
 
   /** Returns whether the requests to a trouble's component fail now, as badly as another fault. */
   boolean failsRequests(Trouble cause, Trouble fault) {
-    return of(cause.component()).anyMatch(own -> own.isAsBadAs(fault) && own.showsFailures());
+    return related
+        .of(cause.component())
+        .anyMatch(own -> own.isAsBadAs(fault) && own.showsFailures());
   }
 
   /**
@@ -212,118 +191,6 @@ final class Troubles {
     return troubles.stream().filter(Trouble::isOpen).toList();
   }
 
-  /** Returns the troubles of known dependencies that are bad enough to explain a fault. */
-  Stream<Trouble> ofKnownDependencies(Trouble fault) {
-    Stream<Trouble> passedOn = along(Topology.Edges.RATINGS, fault);
-    return fault.isSymptom()
-        ? Stream.concat(passedOn, along(Topology.Edges.CERTAIN, fault).filter(Trouble::isOpen))
-        : passedOn;
-  }
-
-  /** Returns the faults of all that may be needed, if they are bad enough to explain a symptom. */
-  Stream<Trouble> ofPossibleDependencies(Trouble symptom) {
-    return along(Topology.Edges.POSSIBLE, symptom).filter(Trouble::isOpen);
-  }
-
-  private Stream<Trouble> along(Topology.Edges edges, Trouble fault) {
-    int start = topology.index(fault.component());
-    if (start != lastSearched) {
-      searches.clear();
-      lastSearched = start;
-    }
-    List<Trouble> found = new ArrayList<>();
-    searches
-        .computeIfAbsent(
-            List.of(fault.rating(), edges),
-            key ->
-                search.from(
-                    start,
-                    fault.rating(),
-                    edges,
-                    edges == Topology.Edges.POSSIBLE
-                        ? withoutPeers(fault, beyondSymptoms)
-                        : troubled))
-        .forEach(
-            (component, sufficient) -> {
-              for (Trouble trouble : byComponent.getOrDefault(component, List.of())) {
-                if (!sufficient.isWorseThan(trouble.rating())) {
-                  found.add(trouble);
-                }
-              }
-            });
-    return found.stream();
-  }
-
-  /**
-   * Returns the troubled components except those that both use and are used by that of a fault. The
-   * rules would reject these one by one, which takes too long when all services of a large stack
-   * fail.
-   */
-  private BitSet withoutPeers(Trouble fault, BitSet kept) {
-    BitSet peers = topology.usedBy(fault.component());
-    peers.and(topology.usersOf(fault.component()));
-    peers.andNot(kept);
-    BitSet others = (BitSet) troubled.clone();
-    others.andNot(peers);
-    return others;
-  }
-
-  /**
-   * Returns the troubles of what a fault's component may use directly, unless that may need it in
-   * turn.
-   */
-  Stream<Trouble> ofDirectDependencies(Trouble fault) {
-    BitSet used = topology.usedBy(fault.component());
-    used.and(withoutPeers(fault, new BitSet()));
-    return of(used).filter(one -> !areOnCycle(one, fault));
-  }
-
-  /**
-   * Returns the troubles of what may send requests to a fault's component, except the lost traffic
-   * of its peers.
-   */
-  Stream<Trouble> ofCallers(Trouble fault) {
-    BitSet users = topology.usersOf(fault.component());
-    users.and(withoutPeers(fault, beyondTraffic));
-    return of(users).filter(one -> !one.isLostTraffic() || !areOnCycle(one, fault));
-  }
-
-  /** Returns the faults of the proxies that a service is behind, if they are as bad as its own. */
-  Stream<Trouble> ofProxies(Trouble fault) {
-    return fault.component().position().proxies().stream()
-        .flatMap(proxy -> cluster.component(proxy.id()).stream())
-        .flatMap(this::of)
-        .filter(one -> one.isOpen() && one.isAsBadAs(fault));
-  }
-
-  /**
-   * Returns the symptoms of another service, if it alone was changed among those of the stack that
-   * began to fail with this one.
-   */
-  Stream<Trouble> ofOnlyChangedService(Trouble symptom) {
-    Component own = symptom.component();
-    List<Trouble> together =
-        afterChanges.stream()
-            .filter(
-                one ->
-                    one.component().equals(own)
-                        || (Position.overlap(one.stacks(), symptom.stacks())
-                            && Timing.beganTogether(one, symptom)))
-            .toList();
-    return together.stream().map(Trouble::component).distinct().count() == 1
-        ? together.stream()
-            .filter(one -> !one.component().equals(own) && topology.couldCall(own, one.component()))
-        : Stream.empty();
-  }
-
-  private Stream<Trouble> of(BitSet components) {
-    return topology.components(components).flatMap(this::of);
-  }
-
-  private Stream<Trouble> of(Component component) {
-    return byComponent.getOrDefault(topology.index(component), List.of()).stream();
-  }
-
   /** Returns the fault of the discovery of workloads, if it has one. */
   Stream<Trouble> ofWorkloadList() {
     return ofWorkloadList.stream();
@@ -348,7 +215,7 @@ final class Troubles {
     for (Fault.Cause cause : history.causes()) {
       Instant end = cause.ended().orElse(snapshot.at());
       if (hasEnded(cause)
-          && !(cause.isGuess() && followsOwnRelease(fault))
+          && !(cause.isGuess() && changes.followsOwnRelease(fault))
           && (check.measured().rating().isHealthy()
               || snapshot.at().isBefore(end.plus(Timing.aftermath(check, cluster.together()))))) {
         found.add(
@@ -392,26 +259,14 @@ final class Troubles {
   }
 
   /**
-   * Returns the restart or change of its own component that came just before a fault, unless it was
-   * harmless.
-   */
-  Optional<RecentChange> changeBefore(Trouble fault) {
-    return Optional.ofNullable(fault.history()).flatMap(ownChange);
-  }
-
-  /** Returns whether somebody changed a component just before this fault of it began. */
-  boolean followsOwnRelease(Trouble fault) {
-    return changeBefore(fault).filter(RecentChange::isDeliberate).isPresent();
-  }
-
-  /**
    * Returns whether enough instances are down to account for a symptom, and nothing took them down.
    */
   boolean isDownAlone(Trouble symptom) {
     return isDownAlone.computeIfAbsent(
         symptom.index(),
         key ->
-            of(symptom.component())
+            related
+                .of(symptom.component())
                 .filter(own -> own.isOwn() && own.isOfScrapes() && own.isAsBadAs(symptom))
                 .anyMatch(
                     own ->
@@ -425,7 +280,8 @@ final class Troubles {
    */
   boolean waitsFor(Trouble cause, Trouble fault) {
     Component service = fault.component();
-    return of(service)
+    return related
+            .of(service)
             .filter(Trouble::isOfScrapes)
             .anyMatch(
                 scrapes ->
@@ -433,7 +289,9 @@ final class Troubles {
                         || Timing.followsSoon(cause, scrapes)
                         || (scrapes.isAllDown()
                             && (Timing.followsAtOnce(cause, scrapes)
-                                || of(service).anyMatch(own -> Timing.isKnownCause(cause, own)))))
+                                || related
+                                    .of(service)
+                                    .anyMatch(own -> Timing.isKnownCause(cause, own)))))
         && topology.impact(service, cause.component()).equals(Impact.maybe());
   }
 
@@ -445,19 +303,6 @@ final class Troubles {
         && broken != null
         && effect != null
         && !places.match(cause, broken, fault, effect);
-  }
-
-  boolean areOnCycle(Trouble one, Trouble other) {
-    return topology.areOnCycle(one.component().id(), other.component().id());
-  }
-
-  /** Returns whether the component of one trouble is known to need that of another. */
-  boolean isKnownToNeed(Trouble user, Trouble used) {
-    return topology.isListedAsNeeding(user.component(), used.component())
-        && search
-            .from(
-                topology.index(user.component()), Rating.WARNING, Topology.Edges.CERTAIN, troubled)
-            .containsKey(topology.index(used.component()));
   }
 
   private List<CheckStatus> checks(String component) {
