@@ -9,6 +9,7 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.sample.VisibleText;
 import dev.panopticon.prometheus.PrometheusSource;
@@ -127,11 +128,11 @@ public final class InitCommand implements Callable<Integer> {
           "--update keeps cluster.yaml, and --force overwrites it", "Use only one of them.");
     }
     PrometheusSource source = open();
-    ClusterDraft first =
-        ProgressLine.during(shell, "querying jobs and targets", () -> draft(source));
+    SampleSource once = new RememberingSource(source);
+    ClusterDraft first = ProgressLine.during(shell, "querying jobs and targets", () -> draft(once));
     Cluster loaded = load(first);
     Snapshot snapshot =
-        ProgressLine.during(shell, "fetching samples", () -> source.fetch(loaded.plan()));
+        ProgressLine.during(shell, "fetching samples", () -> once.fetch(loaded.plan()));
     ClusterDraft draft =
         ProgressLine.during(
             shell, "looking for missing metrics", () -> fit(first, loaded, snapshot));
@@ -146,11 +147,7 @@ public final class InitCommand implements Callable<Integer> {
       return ExitCode.HEALTHY.number();
     }
     Cluster written = draft.text().equals(first.text()) ? loaded : load(draft);
-    ClusterStatus status =
-        written.discovery().isPresent()
-                || !snapshot.answers().keySet().containsAll(written.queries())
-            ? written.evaluate(source)
-            : written.evaluate(snapshot);
+    ClusterStatus status = written.evaluate(once);
     shell.out().println(VisibleText.of(source + ":"));
     draft.summary().forEach(line -> shell.out().println("  " + VisibleText.of(line)));
     Files.writeString(file, draft.text(), UTF_8);
@@ -264,7 +261,7 @@ public final class InitCommand implements Callable<Integer> {
     return "wrote cluster.yaml and client.yaml";
   }
 
-  private ClusterDraft draft(PrometheusSource source) {
+  private ClusterDraft draft(SampleSource source) {
     try {
       String id = cluster == null ? new FolderFiles(shell).name() : cluster;
       return ClusterDraft.of(id, source, where);
