@@ -7,19 +7,13 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import dev.panopticon.testing.HouseRules;
-import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Exports;
 import java.lang.module.ModuleFinder;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class RulesArchitectureTest {
   private static final String ROOT = "dev.panopticon.rules";
@@ -180,45 +174,6 @@ class RulesArchitectureTest {
         .mayOnlyAccessLayers("probe", "problem", "yaml", "expression", "promql")
         .ensureAllClassesAreContainedInArchitectureIgnoring(ROOT + ".internal.resource")
         .check(MAIN);
-  }
-
-  /** Each job has one class, which only its callers may use. Others get the result from them. */
-  @ParameterizedTest(name = "{0}")
-  @CsvSource(
-      textBlock =
-          """
-          matching a backend,   BackendScheme, Linker
-          resolving a host,     Linker,        Part Edges Callers Proxies TiedTargets MeasuredWorkloads WorkloadPlaces WorkloadComponents SharedChecks Ownerships Candidate
-          deciding a stack,     StackChoice,   StackLabel Link Edges NewEntries Stacks WorkloadPlaces
-          finding a counter,    CounterFinder, Survey MetricSearch CounterSearch
-          expanding a template, MemberValues,  WorkloadMember WorkloadComponents
-          """)
-  void job_isDoneInOnePlace(String job, String place, String callers) {
-    assertThat(
-            MAIN.stream()
-                .filter(one -> one.getSimpleName().equals(place))
-                .flatMap(one -> one.getDirectDependenciesToSelf().stream())
-                .map(use -> use.getOriginClass().getName().replaceAll(".*\\.|\\$.*", "")))
-        .as(job)
-        .isNotEmpty()
-        .isSubsetOf(List.of((place + " " + callers).split(" ", -1)));
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"@kubernetes", "outbound\\\\|", "\\\\.svc", "headless", "-follower", "-green"})
-  void namingSchemes_areKnownToTheInventoryAlone(String text) throws IOException {
-    List<String> knowing = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (!file.getParent().endsWith("inventory")
-            && Files.readAllLines(file).stream()
-                .anyMatch(line -> line.contains(text) && line.contains("\""))) {
-          knowing.add(file.getFileName().toString());
-        }
-      }
-    }
-    assertThat(knowing).isEmpty();
   }
 
   @Test

@@ -278,6 +278,70 @@ class WorkloadDiscoveryTest {
         .containsPattern("job pods on shop/cart: cart +# fact: Kubernetes names it as the owner");
   }
 
+  @Test
+  void explain_withoutTemplates_showsTheOwnersOfJobsAndBackends() throws IOException {
+    String file =
+        """
+        panopticon: 1
+        cluster: site
+        warn-unrated-jobs: failing
+        ignored-jobs: [toy]
+        components:
+          edge: { extends: [classpath:traefik.yaml, classpath:traefik-trends.yaml], with: { traefik_servers: 1 } }
+          shop: { jobs: apps, voters: 1, where: { app: shop }, behind: { edge: { service: shop@file } } }
+        """;
+    round(
+        0,
+        """
+        up{job='traefik',instance='edge:80'} 1
+        up{job='apps',instance='a:80',app='shop'} 1
+        up{job='apps',instance='b:80',app='blog'} 1
+        up{job='toy',instance='c:80'} 1
+        traefik_service_requests_total{job='traefik',instance='edge:80',service='shop@file'} 1
+        traefik_service_requests_total{job='traefik',instance='edge:80',service='blog@file'} 1
+        """);
+
+    String text =
+        RuleFiles.explain(
+                Files.writeString(folder.resolve("site.yaml"), file),
+                Map.of(),
+                RecordedSamples.read(folder.resolve("now.prom"), now))
+            .text();
+
+    assertThat(text.substring(text.indexOf("owners:")).replaceAll(" +", " "))
+        .contains(
+            "job apps at a:80: shop # fact: its checks select",
+            "job apps at b:80: unrated-jobs # fact: it has no rules",
+            "job toy: ignored # fact: the file says so",
+            "backend shop@file of edge: shop # fact: the file says so",
+            "backend blog@file of edge: edge # fact: no component names it");
+  }
+
+  @Test
+  void labelOfItsOwnTarget_isNoCall() {
+    String calls = ofCart("http_client_requests_total{host='web',client_name='mail'} 1");
+
+    round(0, CART + WEB + deployment("shop", "mail") + ofCart("up{host='web'} 1") + calls);
+
+    assertThat(found.component("cart").orElseThrow().dependencies())
+        .map(Dependency::on)
+        .containsExactly("mail");
+  }
+
+  @Test
+  void backend_isFoundByTheAddressOfItsServer() {
+    rules =
+        load(
+            "  edge: { extends: [classpath:traefik.yaml, classpath:traefik-trends.yaml], with: { traefik_servers: 1 } }\n");
+
+    round(
+        0,
+        CART
+            + "traefik_service_server_up{job='traefik',service='basket@file',url='http://cart.shop.svc:80'} 1\n");
+
+    assertThat(checks("cart")).contains("edge-errors");
+  }
+
   /** A workload with an entry is read on its own. Any other only puts its names into a template. */
   @ParameterizedTest
   @CsvSource({

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.explain;
 
+import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.SampleSource;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,12 +26,11 @@ final class DiscoveredSettings {
    * @param bands the bands of the checks before discovery
    */
   static List<Setting> of(LoadedCluster rules, Map<String, ExactBands> bands, SampleSource source) {
-    LoadedCluster found = rules.discover(source);
-    Optional<Discovery> discovery = found.cluster().discovery();
-    if (discovery.isEmpty()) {
-      return new ClusterSettings(rules, bands).all();
-    }
-    Map<String, List<String>> members = discovery.get().members();
+    Cluster cluster = rules.cluster().discover(source);
+    LoadedCluster found = rules.withMembersOf(cluster);
+    Map<String, List<String>> members =
+        cluster.discovery().map(Discovery::members).orElse(Map.of());
+    List<String> problems = cluster.discovery().map(Discovery::problems).orElse(List.of());
     List<LoadedComponent> templates =
         rules.components().stream()
             .filter(one -> members.containsKey(one.component().id()))
@@ -51,17 +50,19 @@ final class DiscoveredSettings {
     List<Setting> result = new ArrayList<>();
     members.forEach(
         (family, ids) -> result.add(Setting.of(family, Text.count(ids.size(), "member"), "")));
-    if (!discovery.get().problems().isEmpty()) {
-      result.add(Setting.of("problems", String.join("; ", discovery.get().problems()), ""));
+    if (!problems.isEmpty()) {
+      result.add(Setting.of("problems", String.join("; ", problems), ""));
     }
     List<Setting> owners =
-        found.ownerships().stream()
+        found.ownerships(cluster, source).stream()
             .map(one -> Setting.of(one.thing(), one.owner(), one.reason()))
             .toList();
     if (!owners.isEmpty()) {
       result.add(Setting.group("owners", owners));
     }
-    settings.add(Setting.group("discovery", result));
+    if (!result.isEmpty()) {
+      settings.add(Setting.group("discovery", result));
+    }
     return settings;
   }
 

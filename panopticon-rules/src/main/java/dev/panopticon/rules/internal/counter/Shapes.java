@@ -31,6 +31,7 @@ public final class Shapes {
   private final Mapping words;
   private final Map<String, Pattern> patterns = new ConcurrentHashMap<>();
   private final Map<String, List<Shapes>> entries = new ConcurrentHashMap<>();
+  private final Map<String, Shapes> sections = new ConcurrentHashMap<>();
 
   private Shapes(Mapping keys, Mapping words) {
     this.keys = keys;
@@ -107,5 +108,14 @@ public final class Shapes {
                 .flatMap(node -> node.items().stream())
                 .map(item -> new Shapes((Mapping) item, words))
                 .toList());
+  }
+
+  /** Returns the patterns under a key. */
+  Shapes section(String key) {
+    return sections.computeIfAbsent(key, unused -> new Shapes(keys.section(key), words));
+  }
+
+  List<String> keys() {
+    return List.copyOf(keys.keys());
   }
 }

@@ -56,6 +56,16 @@ public record Address(String text) {
     return isDotted() && service().isEmpty();
   }
 
+  /** Returns its host with the domain, in the form in which hosts are compared. */
+  public String fullName() {
+    return MachineNames.host(text);
+  }
+
+  /** Returns its host without the domain. */
+  public String shortName() {
+    return MachineNames.shortName(text);
+  }
+
   /** Returns its port, or an empty string. */
   public String port() {
     return text.replaceFirst(".*:([0-9]+)$|.*", "$1");

@@ -93,6 +93,14 @@ public record Backend(Job job, Map<String, String> labels, Set<String> names) {
     return new Backend(job, labels, other);
   }
 
+  /**
+   * Returns its name and its addresses. Servers are often named after their machines, such as
+   * docker-1.
+   */
+  public List<String> ownNames() {
+    return names.stream().filter(name -> name.contains(":") || labels.containsValue(name)).toList();
+  }
+
   /** Returns whether a value is that of one of its labels or servers. */
   public boolean has(String value) {
     return names.contains(value) || labels.containsValue(value);

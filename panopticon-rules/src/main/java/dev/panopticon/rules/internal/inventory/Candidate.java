@@ -72,18 +72,18 @@ public record Candidate<T>(
    * instance.
    */
   public static Candidate<Target> ofPeer(Target target) {
-    String address = target.address().text();
+    Address address = target.address();
     return new Candidate<>(
         target,
         0,
         Set.of(target.namespace()),
         Map.of(
             Basis.ADDRESS,
-            List.of(address.toLowerCase(Locale.ROOT)),
+            List.of(address.text().toLowerCase(Locale.ROOT)),
             Basis.HOST,
-            List.of(MachineNames.host(address)),
+            List.of(address.fullName()),
             Basis.MACHINE,
-            List.of(MachineNames.shortName(address)),
+            List.of(address.shortName()),
             Basis.NAME,
             List.of(target.pod(), target.workloadName())));
   }

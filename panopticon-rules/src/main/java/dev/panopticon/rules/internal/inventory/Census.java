@@ -1,6 +1,11 @@
 package dev.panopticon.rules.internal.inventory;
 
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.sample.Snapshot;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The inventory of one round of discovery, with what earlier rounds have shown of its workloads.
@@ -30,6 +35,41 @@ public record Census(
   /** The failure if the namespaces of workloads are those of kube-state-metrics. */
   public static final String NO_HONOR_LABELS =
       "kube-state-metrics is scraped without honorLabels, so all workloads seem to be in its namespace; set `honorLabels: true` in its ServiceMonitor, or `honor_labels: true` in its scrape config";
+
+  /**
+   * Asks once for the targets and the backends of a site.
+   *
+   * @param presence the queries that have a sample for each target
+   */
+  public static Census withoutWorkloads(
+      List<Query> presence, Map<String, Backend.Source> proxies, SampleSource source) {
+    List<Query> queries =
+        Stream.concat(presence.stream(), proxies.values().stream().map(Backend.Source::query))
+            .distinct()
+            .toList();
+    Snapshot snapshot = source.fetch(queries);
+    Replies replies = new Replies(source, snapshot);
+    Inventory site =
+        Inventory.of(
+            presence.stream()
+                .flatMap(query -> replies.samples(query).stream())
+                .map(Target::of)
+                .toList());
+    SeenBackends backends = new SeenBackends();
+    backends.read(proxies, replies, site, snapshot.at());
+    String failure =
+        queries.stream()
+            .map(replies::failureOf)
+            .filter(one -> !one.isEmpty())
+            .findFirst()
+            .orElse("");
+    return new Census(
+        site.withBackends(backends.of(proxies.keySet())),
+        List.of(),
+        failure,
+        false,
+        replies.canCompute());
+  }
 
   /** Returns whether a workload that is not listed does not exist. */
   public boolean isComplete() {

@@ -50,7 +50,12 @@ public record Inventory(
   public static Inventory of(List<Target> targets) {
     Map<Job, List<Target>> byJob = targets.stream().collect(Collectors.groupingBy(Target::job));
     Map<List<String>, Job> bySeries = new HashMap<>();
-    byJob.keySet().forEach(job -> bySeries.put(List.of(job.label()), job));
+    byJob
+        .keySet()
+        .forEach(
+            job ->
+                bySeries.merge(
+                    List.of(job.label()), job, (one, other) -> one.pushes() ? other : one));
     return new Inventory(byJob, Map.of(), bySeries);
   }
 

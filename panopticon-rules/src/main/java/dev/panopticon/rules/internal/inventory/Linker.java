@@ -111,9 +111,9 @@ public final class Linker<T> {
    */
   public Decision<T> ofPeer(String peer, Target from, Predicate<T> among) {
     Address address = new Address(peer);
-    String own = MachineNames.host(from.address().text());
-    String domain = own.substring(MachineNames.shortName(from.address().text()).length());
-    String host = address.isLoopback() ? own : MachineNames.host(peer);
+    String own = from.address().fullName();
+    String domain = own.substring(from.address().shortName().length());
+    String host = address.isLoopback() ? own : address.fullName();
     String name = MachineNames.shortName(host);
     String whole = address.port().isEmpty() ? host : host + ":" + address.port();
     BiFunction<Basis, String, Stream<Entry<T>>> find =
@@ -242,7 +242,7 @@ public final class Linker<T> {
   private Stream<Entry<T>> byMachine(Address address, String namespace, Predicate<Entry<T>> among) {
     return Stream.concat(
         address.isDotted()
-            ? at(MachineNames.host(address.text()), Set.of(Basis.HOST), namespace, among)
+            ? at(address.fullName(), Set.of(Basis.HOST), namespace, among)
             : Stream.of(),
         address.machine().stream()
             .flatMap(name -> at(name, Set.of(Basis.MACHINE), namespace, among)));

@@ -5,10 +5,13 @@ import dev.panopticon.core.internal.promql.MatcherInserter;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.counter.Protocol;
+import dev.panopticon.rules.internal.counter.Shapes;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
  * @param signs the series that decide between templates
  * @param decisive those of them that show a counter of requests or a store
  * @param backends the query for the backends of each proxy, by its id
+ * @param shapes the patterns of counters, if they are on the class path
  * @param isIgnored whether a target needs no rules
  * @param isTaken whether a written component rates a target with a pack
  * @param isRead whether a written component rates a target in any way
@@ -30,6 +34,7 @@ public record Questions(
     List<Sign> signs,
     Set<Sign> decisive,
     Map<String, Backend.Source> backends,
+    Optional<Shapes> shapes,
     Predicate<Labels> isIgnored,
     Predicate<Labels> isTaken,
     Predicate<Labels> isRead) {
@@ -67,8 +72,17 @@ public record Questions(
     return query(Controllers.SIZES);
   }
 
-  Query serving(Protocol protocol) {
-    return new Sign(protocol.served()).within(where).grouped(Scrape.LABELS);
+  /** Returns the query for the scrapes that serve each protocol. */
+  Map<Protocol, Query> serving() {
+    Map<Protocol, Query> all = new EnumMap<>(Protocol.class);
+    for (Protocol protocol : Protocol.values()) {
+      shapes
+          .map(protocol::served)
+          .filter(series -> !series.isEmpty())
+          .ifPresent(
+              series -> all.put(protocol, new Sign(series).within(where).grouped(Scrape.LABELS)));
+    }
+    return all;
   }
 
   Query calls() {
@@ -97,7 +111,7 @@ public record Questions(
   Set<Query> occasional() {
     Set<Query> all = new LinkedHashSet<>(created());
     signs.forEach(sign -> all.add(sign.grouped(Scrape.LABELS)));
-    Stream.of(Protocol.values()).map(this::serving).forEach(all::add);
+    all.addAll(serving().values());
     all.add(calls());
     all.add(endpoints());
     all.add(controllers());

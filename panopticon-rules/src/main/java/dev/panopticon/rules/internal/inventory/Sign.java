@@ -2,6 +2,7 @@ package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.promql.Queries;
@@ -34,7 +35,10 @@ public record Sign(List<String> selectors) {
 
   /** Returns the name of the first metric in a query, or an empty string. */
   public static String metric(String query) {
-    return query.substring(0, Math.max(0, query.indexOf('{'))).strip();
+    return Queries.selectors(query).stream()
+        .findFirst()
+        .flatMap(PromqlExpression.Selector::name)
+        .orElse("");
   }
 
   /** Returns the query for the combinations of some labels that its series have now. */

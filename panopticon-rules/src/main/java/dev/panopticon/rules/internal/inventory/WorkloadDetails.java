@@ -84,9 +84,10 @@ final class WorkloadDetails {
       memory(owners.of(sample.labels()))
           .ifPresent(one -> one.addCalls(sample.labels(), byWorkload, now));
     }
-    for (Protocol protocol : Protocol.values()) {
-      for (Sample sample : replies.samples(questions.serving(protocol))) {
-        memory(owners.of(sample.labels())).ifPresent(one -> one.addProtocol(protocol, sample, now));
+    for (Map.Entry<Protocol, Query> served : questions.serving().entrySet()) {
+      for (Sample sample : replies.samples(served.getValue())) {
+        memory(owners.of(sample.labels()))
+            .ifPresent(one -> one.addProtocol(served.getKey(), sample, now));
       }
     }
     canCompute = replies.canCompute();

@@ -352,8 +352,8 @@ final class Expansion {
     return List.copyOf(all);
   }
 
-  List<Ownership> ownerships() {
-    return workloads.map(WorkloadComponents::ownerships).orElse(List.of());
+  Optional<WorkloadOwnerships> ownerships() {
+    return workloads.map(WorkloadComponents::ownerships);
   }
 
   Optional<Set<String>> workloadIds() {

@@ -86,11 +86,17 @@ public record LoadedCluster(
         : Set.of();
   }
 
-  /** Returns who rates each discovered workload, job, backend and call. */
-  public List<Ownership> ownerships() {
-    return cluster.discovery().orElse(null) instanceof FamilyDiscovery discovery
-        ? discovery.expansion().ownerships()
-        : List.of();
+  /**
+   * Returns who rates each workload, job, backend and call of a source.
+   *
+   * @param found the cluster whose members these rules have, with its basic checks
+   */
+  public List<Ownership> ownerships(Cluster found, SampleSource source) {
+    Optional<WorkloadOwnerships> workloads =
+        cluster.discovery().orElse(null) instanceof FamilyDiscovery discovery
+            ? discovery.expansion().ownerships()
+            : Optional.empty();
+    return new Ownerships(this, found, workloads).all(source);
   }
 
   /** Returns these rules with the members that a discovery has already found. */

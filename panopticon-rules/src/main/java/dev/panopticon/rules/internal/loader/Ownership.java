@@ -1,5 +1,7 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.rules.internal.inventory.Basis;
+
 /**
  * Who rates one workload, group of targets or backend, and why.
  *
@@ -7,4 +9,15 @@ package dev.panopticon.rules.internal.loader;
  * @param owner the id of a component, or what is the case if there is none
  * @param reason the fact or guess that decided
  */
-public record Ownership(String thing, String owner, String reason) {}
+public record Ownership(String thing, String owner, String reason) {
+  static final String NONE = "none";
+
+  static Ownership ignored(String thing) {
+    return new Ownership(thing, "ignored", Basis.FILE.reason());
+  }
+
+  /** Returns the same owner and reason for another thing. */
+  Ownership of(String other) {
+    return new Ownership(other, owner, reason);
+  }
+}

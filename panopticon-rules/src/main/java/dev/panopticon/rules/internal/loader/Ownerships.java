@@ -1,142 +1,157 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.rules.internal.inventory.Backend;
 import dev.panopticon.rules.internal.inventory.Basis;
 import dev.panopticon.rules.internal.inventory.Census;
-import dev.panopticon.rules.internal.inventory.Decision;
-import dev.panopticon.rules.internal.inventory.FoundWorkload;
-import dev.panopticon.rules.internal.inventory.Linker;
-import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.inventory.Inventory;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the owner of everything in a census, for {@code explain}. */
+/** Lists the owner of everything on a site, for {@code explain}. */
 final class Ownerships {
-  private static final String IGNORED = "ignored";
+  private static final int MAX_NAMED = 3;
 
-  private final FamilyRules rules;
-  private final WorkloadRules workloads;
-  private final Census census;
-  private final Map<WorkloadName, WorkloadMember> members = new HashMap<>();
+  private final LoadedCluster rules;
+  private final Optional<WorkloadOwnerships> workloads;
+  private final Coverage coverage;
+  private final Map<String, LoadedComponent> components = new LinkedHashMap<>();
 
-  Ownerships(FamilyRules rules, Census census, WorkloadFindings findings) {
+  /** The jobs that each component reads, by its id. Discovered workloads are not among them. */
+  private final Map<String, List<Coverage.Selection>> read = new LinkedHashMap<>();
+
+  /** Takes rules whose members have been discovered. */
+  Ownerships(LoadedCluster rules, Cluster found, Optional<WorkloadOwnerships> workloads) {
     this.rules = rules;
-    this.workloads = rules.workloads().orElseThrow();
-    this.census = census;
-    for (WorkloadMember member : findings.members()) {
-      member.choice().workloads().forEach(one -> members.put(WorkloadName.of(one), member));
+    this.workloads = workloads;
+    this.coverage =
+        new Coverage(List.of(), UnratedJobs.ignored(rules.root()), List.of(), Optional.empty());
+    rules.components().forEach(one -> components.put(one.component().id(), one));
+    Set<String> discovered = rules.workloads().orElse(Set.of());
+    for (Component one : found.components()) {
+      if (!discovered.contains(one.id())) {
+        read.put(
+            one.id(),
+            Coverage.selections(
+                one.checks().stream().filter(check -> !one.position().isOfProxy(check))));
+      }
     }
   }
 
-  List<Ownership> all() {
-    Map<Labels, String> written = new HashMap<>();
-    rules
-        .written()
-        .forEach(
-            (id, one) ->
-                WorkloadRules.targetsOf(one, census.inventory())
-                    .forEach(target -> written.putIfAbsent(target.labels(), id)));
-    Linker<WorkloadName> linker = Linker.of(census.workloads());
-    Comparator<Ownership> order = Comparator.comparing(Ownership::thing);
+  List<Ownership> all(SampleSource source) {
+    List<Query> presence =
+        UnratedJobs.targets(rules.where()).stream().flatMap(one -> one.queries().stream()).toList();
+    Census census = Census.withoutWorkloads(presence, WorkloadRules.backends(components), source);
+    Inventory site = census.inventory();
     return Stream.of(
-            census.workloads().stream().map(this::ofWorkload),
-            census.inventory().targets().stream()
-                .map(one -> ofTarget(one.labels(), written))
-                .sorted(order),
-            census.inventory().backends().entrySet().stream()
+            Stream.of(new Ownership("further jobs and backends", "unknown", census.failure()))
+                .filter(any -> !census.isComplete()),
+            workloads.stream().flatMap(WorkloadOwnerships::ofWorkloads),
+            ofTargets(site.targets()),
+            site.backends().entrySet().stream()
                 .flatMap(
-                    proxy ->
-                        proxy.getValue().stream()
-                            .map(one -> ofBackend(proxy.getKey(), one, linker)))
-                .sorted(order),
-            census.workloads().stream().flatMap(one -> ofCalls(one, linker)))
+                    proxy -> proxy.getValue().stream().map(one -> ofBackend(proxy.getKey(), one))),
+            workloads.stream().flatMap(WorkloadOwnerships::ofCalls))
         .flatMap(some -> some)
         .distinct()
         .toList();
   }
 
-  private Ownership ofWorkload(FoundWorkload found) {
-    String thing = "workload " + path(found.name());
-    WorkloadMember member = members.get(found.name());
-    if (member != null) {
-      WorkloadChoice choice = member.choice();
-      Decision<String> stack = member.placement().stack();
-      String fit =
-          choice.isBasic()
-              ? "no template fits, so it is rated in a basic way"
-              : "the template '%s' fits best".formatted(choice.template());
-      return new Ownership(
-          thing,
-          member.id(),
-          "%s; its stack is %s unless the file says otherwise (%s)"
-              .formatted(fit, stack.found().get(0), stack.reason()));
+  /** Instances are only named if those of one job and workload have different owners. */
+  private Stream<Ownership> ofTargets(List<Target> targets) {
+    Map<Ownership, List<Target>> groups = new HashMap<>();
+    for (Target target : targets) {
+      Ownership written = ofTarget(target);
+      groups
+          .computeIfAbsent(
+              workloads.map(all -> all.ofTarget(target, written)).orElse(written),
+              key -> new ArrayList<>())
+          .add(target);
     }
-    Set<String> naming = workloads.naming(found);
-    if (!naming.isEmpty()) {
-      return new Ownership(thing, String.join(", ", naming), Basis.FILE.reason());
-    }
-    if (isIgnored(found.name())) {
-      return new Ownership(thing, IGNORED, Basis.FILE.reason());
-    }
-    return found.state().isWanted()
-        ? new Ownership(thing, "the checks on all workloads", "no template fits")
-        : new Ownership(thing, "none", "fact: Kubernetes wants no pods of it");
+    Map<String, Long> owners =
+        groups.keySet().stream()
+            .collect(Collectors.groupingBy(Ownership::thing, Collectors.counting()));
+    List<Ownership> all = new ArrayList<>();
+    groups.forEach(
+        (one, own) -> {
+          String names = Text.list(Target.values(own, Target::name), MAX_NAMED);
+          all.add(
+              owners.getOrDefault(one.thing(), 0L) > 1
+                  ? one.of(one.thing() + " at " + names)
+                  : one);
+        });
+    return all.stream().sorted(Comparator.comparing(Ownership::thing));
   }
 
-  private boolean isIgnored(WorkloadName name) {
-    return rules.excludes(name) || workloads.basic(name).isEmpty();
+  /** A check on scrapes says which targets of a job are rated. Without any, other checks count. */
+  private Ownership ofTarget(Target target) {
+    String thing = "job " + target.job().label();
+    Labels job = Labels.of(Job.UP, "job", target.job().label());
+    Labels up = target.labels().with(Labels.NAME, Job.UP);
+    List<String> ids = reading(one -> one.up().stream().anyMatch(own -> own.matches(up)));
+    if (ids.isEmpty() && reading(one -> one.job().matches(job) && !one.up().isEmpty()).isEmpty()) {
+      ids = reading(one -> one.job().matches(job));
+    }
+    if (ids.isEmpty()) {
+      return coverage.ignores(up)
+          ? Ownership.ignored(thing)
+          : new Ownership(thing, Ownership.NONE, "fact: no enabled check selects these targets");
+    }
+    List<String> written = ids.stream().filter(components::containsKey).toList();
+    return written.isEmpty()
+        ? new Ownership(thing, ids.get(0), "fact: it has no rules, so it is rated in a basic way")
+        : new Ownership(
+            thing, Text.list(written, MAX_NAMED), "fact: its checks select these targets");
   }
 
-  private Ownership ofTarget(Labels target, Map<Labels, String> written) {
-    Decision<Workload> workload = census.inventory().owners().decide(target);
-    Optional<WorkloadName> name = workload.only().map(WorkloadName::of);
-    String job = target.value("job");
-    String thing = "job " + job + name.map(one -> " on " + path(one)).orElse("");
-    WorkloadMember member = name.map(members::get).orElse(null);
-    boolean isIgnored = workloads.questions().isIgnored().test(target);
-    if (member != null
-        && member.choice().reads(job)
-        && !isIgnored
-        && !workloads.questions().isTaken().test(target)) {
-      return new Ownership(thing, member.id(), workload.reason());
-    }
-    if (written.containsKey(target)) {
-      return new Ownership(thing, Objects.requireNonNull(written.get(target)), Basis.FILE.reason());
-    }
-    return isIgnored || name.filter(this::isIgnored).isPresent()
-        ? new Ownership(thing, IGNORED, Basis.FILE.reason())
-        : new Ownership(thing, "none", "no template or written component selects these targets");
+  private List<String> reading(Predicate<Coverage.Selection> test) {
+    return read.entrySet().stream()
+        .filter(one -> one.getValue().stream().anyMatch(test))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** The proxy's own checks rate a backend that has no other owner. */
-  private Ownership ofBackend(String proxy, Backend backend, Linker<WorkloadName> linker) {
-    Map<String, String> labels = backend.labels();
+  private Ownership ofBackend(String proxy, Backend backend) {
     String thing =
-        "backend %s of %s".formatted(String.join("/", new LinkedHashSet<>(labels.values())), proxy);
-    return Stream.concat(
-            rules.written().values().stream()
-                .filter(one -> isBehind(one, proxy, labels))
-                .map(one -> new Ownership(thing, one.component().id(), Basis.FILE.reason())),
-            Stream.of(linked(thing, linker.ofBackend(backend), proxy)))
+        "backend %s of %s"
+            .formatted(String.join("/", new LinkedHashSet<>(backend.labels().values())), proxy);
+    Ownership found =
+        workloads
+            .map(all -> all.ofBackend(thing, backend, proxy))
+            .orElseGet(
+                () -> new Ownership(thing, proxy, "fact: no component names it under `behind`"));
+    return components.values().stream()
+        .filter(one -> isBehind(one, proxy, backend))
+        .map(one -> one.component().id())
+        .filter(id -> !id.equals(found.owner()))
         .findFirst()
-        .orElseThrow();
+        .map(id -> new Ownership(thing, id, Basis.FILE.reason()))
+        .orElse(found);
   }
 
-  private static boolean isBehind(
-      LoadedComponent written, String proxy, Map<String, String> backend) {
-    Mapping wanted = written.source().map().section(BackendChecks.BEHIND).section(proxy);
+  private static boolean isBehind(LoadedComponent service, String proxy, Backend backend) {
+    Mapping wanted = service.source().map().section(BackendChecks.BEHIND).section(proxy);
     return !wanted.keys().isEmpty()
         && wanted.stream()
             .allMatch(
@@ -144,36 +159,6 @@ final class Ownerships {
                     label
                         .value()
                         .scalars()
-                        .anyMatch(one -> one.text().equals(backend.get(label.name()))));
-  }
-
-  private Stream<Ownership> ofCalls(FoundWorkload caller, Linker<WorkloadName> linker) {
-    return census.inventory().calledBy(List.of(caller.name())).stream()
-        .map(
-            host ->
-                linked(
-                    "call of %s to %s".formatted(path(caller.name()), host),
-                    linker.ofHost(host, caller.name().namespace()),
-                    rules.written().containsKey(host) ? host : "none"));
-  }
-
-  private Ownership linked(String thing, Decision<WorkloadName> decision, String otherwise) {
-    String found = Text.and(decision.found().stream().map(Ownerships::path).toList());
-    return decision
-        .only()
-        .map(members::get)
-        .map(one -> new Ownership(thing, one.id(), decision.reason()))
-        .orElseGet(
-            () ->
-                new Ownership(
-                    thing,
-                    otherwise,
-                    decision.found().isEmpty()
-                        ? decision.reason()
-                        : "it leads to " + found + ", but not to one component of a template"));
-  }
-
-  private static String path(WorkloadName name) {
-    return name.namespace() + "/" + name.name();
+                        .anyMatch(one -> one.text().equals(backend.labels().get(label.name()))));
   }
 }

@@ -21,6 +21,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.rules.internal.counter.Protocol;
+import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.inventory.Census;
 import dev.panopticon.rules.internal.inventory.Linker;
 import dev.panopticon.rules.internal.inventory.Owners;
@@ -57,7 +58,7 @@ final class WorkloadComponents {
   private final WorkloadRules workloads;
   private final WorkloadFindings findings;
   private final SharedChecks shared;
-  private final Supplier<List<Ownership>> ownerships;
+  private final Supplier<WorkloadOwnerships> ownerships;
   private final Map<WorkloadMember, Member> members = new HashMap<>();
   private final Map<String, LoadedComponent> components = new LinkedHashMap<>();
   private final Map<String, List<WorkloadMember>> byName = new HashMap<>();
@@ -75,7 +76,7 @@ final class WorkloadComponents {
       Optional<WorkloadComponents> previous) {
     this.workloads = rules.workloads().orElseThrow();
     this.findings = findings;
-    this.ownerships = () -> new Ownerships(rules, census, findings).all();
+    this.ownerships = () -> new WorkloadOwnerships(rules, census, findings);
     Owners owners = census.inventory().owners();
     this.shared =
         new SharedChecks(
@@ -227,7 +228,7 @@ final class WorkloadComponents {
   }
 
   /** Returns the owners at the time when these components were built. */
-  List<Ownership> ownerships() {
+  WorkloadOwnerships ownerships() {
     return ownerships.get();
   }
 
@@ -276,7 +277,9 @@ final class WorkloadComponents {
         .filter(
             id -> {
               List<Query> failures = failures(id);
-              return !failures.isEmpty() && failures.stream().noneMatch(protocol::isCountedBy);
+              Shapes shapes = workloads.questions().shapes().orElseThrow();
+              return !failures.isEmpty()
+                  && failures.stream().noneMatch(one -> protocol.isCountedBy(one, shapes));
             })
         .toList();
   }

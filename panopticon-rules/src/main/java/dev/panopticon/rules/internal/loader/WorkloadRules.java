@@ -13,6 +13,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Selector;
+import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.inventory.Backend;
 import dev.panopticon.rules.internal.inventory.FoundWorkload;
 import dev.panopticon.rules.internal.inventory.Inventory;
@@ -126,6 +127,7 @@ record WorkloadRules(
                             .stream())
                 .collect(Collectors.toSet()),
             backends(components),
+            Shapes.read(),
             ignored.isEmpty()
                 ? target -> false
                 : new Coverage(List.of(), ignored, List.of(), Optional.empty())::ignores,

@@ -66,8 +66,8 @@ record Counters(Site site) {
     boolean readsRoutes = ofPack.stream().allMatch(one -> readsRoute(known, one));
     boolean readsDurations =
         site.applications().metrics(job).stream()
-            .map(metric -> metric.name().replaceFirst("_(sum|count)$", "{"))
-            .anyMatch(start -> known.durations().stream().anyMatch(one -> one.startsWith(start)));
+            .map(metric -> metric.name().replaceFirst("_(sum|count)$", ""))
+            .anyMatch(known.durations()::contains);
     return (!best.route().isEmpty() && !readsRoutes)
         || (!best.durations().isEmpty() && !readsDurations);
   }
@@ -76,7 +76,9 @@ record Counters(Site site) {
   private static boolean readsRoute(Pack known, ServiceCounter counter) {
     return !counter.route().isEmpty()
         && known.countersOf(counter.metric().name()).stream()
-            .anyMatch(text -> text.contains("," + counter.route() + "!~"));
+            .flatMap(text -> Queries.selectors(text).stream())
+            .flatMap(one -> one.matchers().stream())
+            .anyMatch(one -> one.label().equals(counter.route()) && one.operator().equals("!~"));
   }
 
   /** Returns whether a job's known counter has had only probes, while another one has had work. */

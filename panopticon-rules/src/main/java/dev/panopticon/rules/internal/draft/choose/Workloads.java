@@ -2,6 +2,7 @@ package dev.panopticon.rules.internal.draft.choose;
 
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.pack.Pack.Parameter;
@@ -162,7 +163,9 @@ final class Workloads {
   /** A node that has died is still listed, and its targets are still scraped. */
   private Part withoutNodeCount(Part part) {
     Optional<String> nodes =
-        part.parameter(one -> one.foundBy().startsWith("count(kube_node_info"))
+        part.parameter(
+                one ->
+                    !one.isJob() && !ReadMetrics.named("kube_node_info", one.foundBy()).isEmpty())
             .map(Parameter::name);
     if (nodes.isPresent()) {
       return part.size().parameters().contains(nodes.get())

@@ -3,14 +3,15 @@ package dev.panopticon.rules.internal.draft.compare;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.PromqlParser;
-import dev.panopticon.core.sample.Selector;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.rules.internal.draft.compare.WrittenPart.JobSelector;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.split.SharedJobs;
 import dev.panopticon.rules.internal.inventory.Job;
 import dev.panopticon.rules.internal.inventory.Target;
+import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.words.Ids;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -110,12 +111,15 @@ final class Counterparts {
   /** Returns the namesake in the same job whose {@code where} no longer selects any target. */
   private Optional<WrittenPart> moved(Part component) {
     Job job = component.job();
-    String start = "{" + Job.whole(job.label(), Job.UP).matchers() + ",";
+    String whole = Job.whole(job.label(), Job.UP).matchers();
     return file.parts().stream()
         .filter(
             one ->
                 isNamesake(one, component) && !job.where().isEmpty() && one.part().jobs().isEmpty())
-        .filter(one -> one.selectors().keySet().stream().anyMatch(text -> text.startsWith(start)))
+        .filter(
+            one ->
+                one.selectors().values().stream()
+                    .anyMatch(own -> own.isOfPart() && own.job().equals(whole)))
         .findFirst();
   }
 
@@ -144,9 +148,8 @@ final class Counterparts {
     return file.parts().stream().filter(one -> one.reads(component.jobs())).toList();
   }
 
-  private boolean matchesAny(Selector selector, Collection<Job> among) {
-    return draft.site().targets(among).stream()
-        .anyMatch(target -> selector.matches(target.labels()));
+  private boolean matchesAny(JobSelector selector, Collection<Job> among) {
+    return draft.site().targets(among).stream().anyMatch(selector::matches);
   }
 
   /** Returns whether a component of the file rates other parts of a shared job as well. */
@@ -186,29 +189,29 @@ final class Counterparts {
   }
 
   boolean hasUnreadTarget(Part component) {
-    List<Selector> read =
+    List<JobSelector> read =
         askingAbout(component).stream().flatMap(one -> one.selectors().values().stream()).toList();
     Job job = component.job();
     return (read.isEmpty() || job.listsInstances() || job.selectsPods())
         && draft.site().targets(component.jobs()).stream()
-            .anyMatch(target -> read.stream().noneMatch(one -> one.matches(target.labels())));
+            .anyMatch(target -> read.stream().noneMatch(one -> one.matches(target)));
   }
 
   /** Returns the jobs of the file that have no targets, as selectors. */
   List<String> gone() {
-    Map<String, Selector> all = new TreeMap<>();
+    Map<String, JobSelector> all = new TreeMap<>();
     file.parts().forEach(one -> all.putAll(one.selectors()));
     counterparts.values().stream()
         .filter(moved -> moved.part().jobs().isEmpty())
         .forEach(moved -> all.keySet().removeAll(moved.selectors().keySet()));
-    all.values().removeIf(selector -> matchesAny(selector, draft.site().jobs()));
-    return all.keySet().stream().filter(this::isNeeded).toList();
+    all.values()
+        .removeIf(
+            selector -> matchesAny(selector, draft.site().jobs()) || !isNeeded(selector.job()));
+    return List.copyOf(all.keySet());
   }
 
   /** Returns whether a check needs targets of a job; a managed Kubernetes has no schedulers. */
-  private boolean isNeeded(String job) {
-    PromqlExpression.Selector selector = (PromqlExpression.Selector) PromqlParser.parse(job);
-    String matcher = job.substring(1, selector.matchers().get(0).end());
+  private boolean isNeeded(String matcher) {
     // A new file would read such a job too, and only switch off the check on its scrapes.
     boolean isOptional = wanted.stream().flatMap(this::absentDefaults).anyMatch(matcher::equals);
     return file.cluster().components().stream()
@@ -217,9 +220,23 @@ final class Counterparts {
             check ->
                 !isOptional
                     || check.queries().stream()
-                        .anyMatch(one -> one.text().startsWith("up{" + matcher)))
+                        .anyMatch(
+                            one -> selecting(matcher, one).anyMatch(Counterparts::isLeadingUp)))
         .map(check -> check.question().inputs().get(0).alternatives())
-        .anyMatch(queries -> queries.stream().allMatch(query -> query.text().contains(matcher)));
+        .anyMatch(
+            queries ->
+                queries.stream()
+                    .allMatch(query -> selecting(matcher, query).findAny().isPresent()));
+  }
+
+  /** Returns the selectors of a query that have a matcher. */
+  private static Stream<PromqlExpression.Selector> selecting(String matcher, Query query) {
+    return Queries.selectors(query.text()).stream()
+        .filter(one -> Queries.matchers(one).contains(matcher));
+  }
+
+  private static boolean isLeadingUp(PromqlExpression.Selector selector) {
+    return selector.start() == 0 && selector.name().equals(Optional.of(Job.UP));
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Selector;
+import dev.panopticon.rules.internal.draft.compare.WrittenPart.JobSelector;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.part.Edge;
 import dev.panopticon.rules.internal.draft.part.Links;
@@ -104,7 +105,7 @@ final class WrittenFileReader {
   private WrittenPart part(LoadedComponent loaded) {
     Component component = loaded.component();
     Mapping keys = loaded.source().map();
-    Map<String, Selector> selectors =
+    Map<String, JobSelector> selectors =
         jobMatchers(file.cluster().component(component.id()).orElse(component));
     List<Job> read =
         jobs.stream()
@@ -113,8 +114,7 @@ final class WrittenFileReader {
                     site.targets(List.of(job)).stream()
                         .anyMatch(
                             target ->
-                                selectors.values().stream()
-                                    .anyMatch(one -> one.matches(target.labels()))))
+                                selectors.values().stream().anyMatch(one -> one.matches(target))))
             .toList();
     Part part =
         Part.of(component.id(), InitHints.read(keys, new Problems()).kind(), packs(loaded), read)
@@ -212,8 +212,8 @@ final class WrittenFileReader {
         .anyMatch(one -> one.byDefault().equals(old.parameters().values().get(one.name())));
   }
 
-  private Map<String, Selector> jobMatchers(Component component) {
-    Map<String, Selector> matchers = new TreeMap<>();
+  private Map<String, JobSelector> jobMatchers(Component component) {
+    Map<String, JobSelector> matchers = new TreeMap<>();
     // `up` says which part of a job is rated. Other checks may also read that of its callers.
     Map<String, String> parts = new HashMap<>();
     component.checks().stream()
@@ -223,7 +223,11 @@ final class WrittenFileReader {
         .forEach(
             query ->
                 jobMatchers(query).forEach(job -> parts.putIfAbsent(job, partMatchers(query))));
-    parts.forEach((job, part) -> matchers.computeIfAbsent("{" + job + part + "}", Selector::parse));
+    parts.forEach(
+        (job, part) ->
+            matchers.computeIfAbsent(
+                "{" + job + part + "}",
+                text -> new JobSelector(job, !part.isEmpty(), Selector.parse(text))));
     return matchers;
   }
 

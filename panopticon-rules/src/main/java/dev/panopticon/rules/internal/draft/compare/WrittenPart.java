@@ -3,6 +3,7 @@ package dev.panopticon.rules.internal.draft.compare;
 import dev.panopticon.core.sample.Selector;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -19,7 +20,11 @@ import java.util.Map;
  * @param at where the file says so
  */
 record WrittenPart(
-    Part part, Map<String, Selector> selectors, Requests requests, boolean hasBackends, Places at) {
+    Part part,
+    Map<String, JobSelector> selectors,
+    Requests requests,
+    boolean hasBackends,
+    Places at) {
   /**
    * How a component rates requests.
    *
@@ -30,6 +35,18 @@ record WrittenPart(
    */
   record Requests(
       List<String> metrics, boolean isTold, boolean lacksCounter, boolean hasSymptoms) {}
+
+  /**
+   * The targets that a component reads in one job.
+   *
+   * @param job the matcher of the job, as PromQL without spaces
+   * @param isOfPart whether further matchers limit it to a part of that job
+   */
+  record JobSelector(String job, boolean isOfPart, Selector selector) {
+    boolean matches(Target target) {
+      return selector.matches(target.labels());
+    }
+  }
 
   /** Places such as {@code cluster.yaml:12}. A key that is missing has that of the component. */
   record Places(String component, String where, String behind, String counter) {}

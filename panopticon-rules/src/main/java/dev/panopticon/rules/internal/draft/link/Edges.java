@@ -260,11 +260,7 @@ final class Edges {
   private void addBackends(Part proxy) {
     Predicate<Part> usual = is(Kind.SERVICE, Kind.UNKNOWN, Kind.STORE);
     for (Backend backend : proxy.backends(site)) {
-      // Servers are often named after their machines, such as docker-1.
-      List<String> names =
-          backend.names().stream()
-              .filter(name -> name.contains(":") || backend.labels().containsValue(name))
-              .toList();
+      List<String> names = backend.ownNames();
       List<Part> found =
           nearest(
               proxy,

@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
  * @param hints the values under its key {@code init}
  * @param selectsJob whether the queries of its checks select a job
  * @param ratesFailures whether one of its checks counts failed requests
- * @param counters the selectors of its check {@code requests}, for series without a job
- * @param durations the histograms of its check {@code latency}
+ * @param counters the selectors of its check {@code requests}, for series without a job, by their
+ *     metric
+ * @param durations the names of the histograms of its check {@code latency}
  * @param memberLabel for a family, the label that names its members; otherwise empty
  * @param findsCalls whether it is a family that finds the calls between its members
  * @param backends for a proxy, the query for its backends; otherwise empty
@@ -37,7 +38,7 @@ public record Pack(
     InitHints hints,
     boolean selectsJob,
     boolean ratesFailures,
-    List<String> counters,
+    Map<String, List<String>> counters,
     List<String> durations,
     String memberLabel,
     boolean findsCalls,
@@ -195,6 +196,6 @@ public record Pack(
 
   /** Returns those of its request counters that select a metric. */
   public List<String> countersOf(String metric) {
-    return counters().stream().filter(text -> text.startsWith(metric + "{")).toList();
+    return counters.getOrDefault(metric, List.of());
   }
 }

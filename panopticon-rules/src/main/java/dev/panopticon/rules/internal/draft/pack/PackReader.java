@@ -1,9 +1,11 @@
 package dev.panopticon.rules.internal.draft.pack;
 
+import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.rules.internal.draft.pack.Pack.Parameter;
 import dev.panopticon.rules.internal.loader.Extensions;
 import dev.panopticon.rules.internal.loader.InitHints;
 import dev.panopticon.rules.internal.loader.source.Packs;
+import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -68,8 +70,8 @@ final class PackReader {
                     InitHints.read(file, problems),
                     file.get("checks").filter(PackReader::selectsJob).isPresent(),
                     !checksWith(file, keys -> keys.get("failed").isPresent()).isEmpty(),
-                    counters(file),
-                    names(file.section("checks").section("latency"), "durations"),
+                    selectors(file, "requests", "requests"),
+                    List.copyOf(selectors(file, "latency", "durations").keySet()),
                     file.section("each").text("label"),
                     file.get("calls").isPresent(),
                     file.section("backends").text("found-by"),
@@ -78,15 +80,26 @@ final class PackReader {
         .filter(pack -> !problems.hasErrors());
   }
 
-  /** Parameters get their defaults, so the job becomes an empty string. */
-  private static List<String> counters(Mapping file) {
-    List<String> counters =
-        new ArrayList<>(names(file.section("checks").section("requests"), "requests"));
+  /**
+   * Returns the selectors under a key of a check, by their metric. Parameters get their defaults,
+   * so the job becomes an empty string.
+   */
+  private static Map<String, List<String>> selectors(Mapping file, String check, String key) {
+    List<String> counters = new ArrayList<>(names(file.section("checks").section(check), key));
     for (String name : file.section("parameters").keys()) {
       List<String> value = names(file.section("parameters").section(name), "default");
       counters.replaceAll(text -> text.replace("${" + name + "}", String.join("|", value)));
     }
-    return counters;
+    Map<String, List<String>> byMetric = new TreeMap<>();
+    for (String text : counters) {
+      Queries.selectors(text).stream()
+          .findFirst()
+          .filter(one -> one.braces().isPresent())
+          .flatMap(PromqlExpression.Selector::name)
+          .ifPresent(
+              metric -> byMetric.computeIfAbsent(metric, first -> new ArrayList<>()).add(text));
+    }
+    return byMetric;
   }
 
   private static Map<String, List<String>> listDefaults(Mapping parameters) {
@@ -102,7 +115,10 @@ final class PackReader {
     }
     return node instanceof Sequence list
         ? list.items().stream().anyMatch(PackReader::selectsJob)
-        : node instanceof Scalar text && text.text().contains("job=");
+        : node instanceof Scalar text
+            && Queries.selectors(text.text()).stream()
+                .flatMap(one -> one.matchers().stream())
+                .anyMatch(one -> one.label().equals("job") && one.operator().startsWith("="));
   }
 
   private static List<String> checksWith(Mapping file, Predicate<Mapping> condition) {

@@ -4,6 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.rules.internal.counter.ServiceCounter;
 import dev.panopticon.rules.internal.draft.site.Site;
 import dev.panopticon.rules.internal.inventory.Target;
@@ -61,7 +62,7 @@ public record Following(
                     checks.stream()
                         .filter(check -> !check.id().equals("callers"))
                         .flatMap(check -> check.queries().stream())
-                        .anyMatch(query -> query.text().contains(metric)));
+                        .anyMatch(query -> !ReadMetrics.named(metric, query.text()).isEmpty()));
   }
 
   /** Returns the counters that a part reads: those in its parameters, and those in its packs. */

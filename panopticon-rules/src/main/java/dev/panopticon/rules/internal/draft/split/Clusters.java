@@ -1,6 +1,5 @@
 package dev.panopticon.rules.internal.draft.split;
 
-import dev.panopticon.core.internal.machine.MachineNames;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.rules.internal.draft.site.Membership;
 import dev.panopticon.rules.internal.draft.split.TiedTargets.Standing;
@@ -97,8 +96,7 @@ public final class Clusters {
             .map(label -> one -> one.targets().get(0).labels().value(label));
     Stream<Function<TiedTargets, String>> byOthers =
         Stream.of(
-            one -> one.targets().get(0).instance().replaceFirst(".*:", ""),
-            one -> Integer.toString(one.size()));
+            one -> one.targets().get(0).address().port(), one -> Integer.toString(one.size()));
     List<Collection<List<TiedTargets>>> ways =
         Stream.concat(byLabel, byOthers).flatMap(key -> divided(rest, key).stream()).toList();
     boolean isOneWay = ways.stream().map(Set::copyOf).distinct().count() == 1;
@@ -132,7 +130,7 @@ public final class Clusters {
   }
 
   private static String host(Target target) {
-    return target.isPod() ? target.pod() : MachineNames.shortName(target.address().text());
+    return target.isPod() ? target.pod() : target.address().shortName();
   }
 
   /** Returns the first host without its number and its role: orders-db for orders-db-replica2. */

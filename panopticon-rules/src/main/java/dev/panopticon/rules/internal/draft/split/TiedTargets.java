@@ -1,6 +1,5 @@
 package dev.panopticon.rules.internal.draft.split;
 
-import dev.panopticon.core.internal.machine.MachineNames;
 import dev.panopticon.rules.internal.draft.site.Membership;
 import dev.panopticon.rules.internal.inventory.Address;
 import dev.panopticon.rules.internal.inventory.Candidate;
@@ -91,7 +90,9 @@ record TiedTargets(List<Target> targets, int size, Standing standing) {
                     one.name().isEmpty() || isName(one.name())
                         ? one
                         : new Membership(
-                            one.name() + " on " + host(target), one.peer(), one.size()))
+                            one.name() + " on " + target.address().fullName(),
+                            one.peer(),
+                            one.size()))
             .toList();
   }
 
@@ -137,10 +138,6 @@ record TiedTargets(List<Target> targets, int size, Standing standing) {
 
   private static String owner(Target target) {
     return target.isPod() ? target.podPattern() : target.instance();
-  }
-
-  private static String host(Target target) {
-    return MachineNames.host(target.address().text());
   }
 
   /** Returns the targets of several groups. */

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
     name = "explain",
     description = {
       "Shows the effective rules, and where each value comes from.",
-      "With a source of samples, it also shows the members of families."
+      "With a source of samples, it also shows the members of families, and who rates what."
     },
     sortOptions = false,
     customSynopsis =
