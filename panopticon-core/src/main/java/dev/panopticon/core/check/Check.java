@@ -3,6 +3,7 @@ package dev.panopticon.core.check;
 import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.internal.machine.NodeSamples;
 import dev.panopticon.core.internal.machine.UnreadyPods;
+import dev.panopticon.core.internal.promql.UpQueries;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;

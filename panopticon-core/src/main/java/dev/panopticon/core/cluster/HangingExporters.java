@@ -1,13 +1,13 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.DoublePredicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -16,7 +16,6 @@ import java.util.stream.Stream;
  */
 final class HangingExporters {
   private static final double MIN_SECONDS = 1;
-  private static final Pattern UP = Pattern.compile("up\\{(?:[^{}\"]++|\"[^\"]*+\")*+}");
 
   private HangingExporters() {}
 
@@ -44,11 +43,12 @@ final class HangingExporters {
                     && !component.position().stacks().isEmpty()
                     && !component.representsMachines())
         .flatMap(check -> check.queries().stream())
-        .filter(query -> UP.matcher(query.text()).matches());
+        .filter(query -> ReadMetrics.only("up", query.text()).isPresent());
   }
 
   private static Query duration(Query up) {
-    return Query.of(up.text().replaceFirst("up", "scrape_duration_seconds"));
+    return Query.of(
+        ReadMetrics.only("up", up.text()).orElseThrow().withName("scrape_duration_seconds"));
   }
 
   private static List<String> instances(Answer answer, DoublePredicate test) {

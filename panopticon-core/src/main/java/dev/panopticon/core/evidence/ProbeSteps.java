@@ -3,6 +3,7 @@ package dev.panopticon.core.evidence;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
@@ -12,18 +13,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Finds the step at which the probes of the blackbox exporter fail. It changes no rating. */
 public final class ProbeSteps {
-  private static final Pattern SUCCESS =
-      Pattern.compile(Conventions.PROBE_SUCCESS + "(\\{[^{}]*})?");
-  private static final String PROTOCOL = Conventions.PROBE_PROTOCOL + "%s";
-  private static final String STATUS = Conventions.PROBE_STATUS + "%s";
 
   private ProbeSteps() {}
 
@@ -32,12 +26,14 @@ public final class ProbeSteps {
     if (!Signs.isProbe(check) || check.queries().size() != 1) {
       return List.of();
     }
-    Matcher selector = SUCCESS.matcher(check.queries().get(0).text());
-    if (!selector.matches() || !check.voters().by().contains("instance")) {
-      return List.of();
-    }
-    String matchers = Objects.requireNonNullElse(selector.group(1), "");
-    return List.of(Query.of(PROTOCOL.formatted(matchers)), Query.of(STATUS.formatted(matchers)));
+    return ReadMetrics.only(Conventions.PROBE_SUCCESS, check.queries().get(0).text())
+        .filter(any -> check.voters().by().contains("instance"))
+        .map(
+            success ->
+                List.of(
+                    Query.of(success.withName(Conventions.PROBE_PROTOCOL)),
+                    Query.of(success.withName(Conventions.PROBE_STATUS))))
+        .orElse(List.of());
   }
 
   /** Says which addresses fail at which step; empty unless the check is that of a failing probe. */

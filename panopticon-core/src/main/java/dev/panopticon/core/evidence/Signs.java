@@ -61,8 +61,7 @@ public final class Signs {
   }
 
   private static boolean startsWithUp(Query query) {
-    return ReadMetrics.named("up", query.text()).stream()
-        .anyMatch(one -> one.start() == 0 && one.name().orElse("").equals("up"));
+    return ReadMetrics.leading("up", query.text()).isPresent();
   }
 
   /** Returns whether a check rates the pods of Kubernetes workloads. */

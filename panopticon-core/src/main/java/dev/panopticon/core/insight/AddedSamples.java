@@ -2,6 +2,7 @@ package dev.panopticon.core.insight;
 
 import dev.panopticon.core.cluster.Change.Scenario;
 import dev.panopticon.core.internal.promql.ExcusedTargets;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Adds samples to the answers of matching queries, or replaces those of the same series. */
 final class AddedSamples {
@@ -43,7 +43,7 @@ final class AddedSamples {
     Optional<Selector> selector = plain(query);
     if (selector.isEmpty()) {
       samples.stream()
-          .filter(sample -> mentions(query, sample.labels().metric()))
+          .filter(sample -> ReadMetrics.reads(sample.labels().metric(), query.text()))
           .forEach(sample -> leave(sample, "computes from", query));
       return answer;
     }
@@ -84,11 +84,5 @@ final class AddedSamples {
     } catch (IllegalArgumentException isPromQl) {
       return Optional.empty();
     }
-  }
-
-  private static boolean mentions(Query query, String metric) {
-    return Pattern.compile("(?<![\\w:])" + Pattern.quote(metric) + "(?![\\w:])")
-        .matcher(query.text())
-        .find();
   }
 }

@@ -2,6 +2,7 @@ package dev.panopticon.rules.alert;
 
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.rules.alert.AlertTranslator.Measure;
+import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.ArrayList;
 import java.util.List;
@@ -184,7 +185,7 @@ record AlertCheck(
                       .map(AlertCheck::yamlLabel)
                       .collect(Collectors.joining(", "))));
     }
-    if (measure.isAbsence() && !measure.query().startsWith("count(")) {
+    if (measure.isAbsence() && !Queries.isCall("count", measure.query())) {
       lines.add("fold: count");
     }
   }

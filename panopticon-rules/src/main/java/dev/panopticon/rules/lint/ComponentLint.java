@@ -3,6 +3,7 @@ package dev.panopticon.rules.lint;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Group;
 import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.rules.internal.loader.Components;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
@@ -124,7 +125,9 @@ record ComponentLint(LintedCluster cluster) {
       if (queriesOf(job, component.checks().stream()).findAny().isPresent()
           && queriesOf(job, component.checks().stream().filter(check -> !check.isRequestCheck()))
               .noneMatch(
-                  query -> query.metric().equals("up") || query.query().text().startsWith("up{"))) {
+                  query ->
+                      query.metric().equals("up")
+                          || ReadMetrics.leading("up", query.query().text()).isPresent())) {
         cluster.report(
             component,
             Code.NO_JOBS,
@@ -138,7 +141,7 @@ record ComponentLint(LintedCluster cluster) {
   private static Stream<QueryLocation> queriesOf(String job, Stream<LoadedCheck> checks) {
     return checks
         .flatMap(check -> QueryLocation.of(check).stream())
-        .filter(query -> query.query().text().contains("job=\"" + job + "\""));
+        .filter(query -> ReadMetrics.jobs(query.query().text()).contains(job));
   }
 
   private static String jobName(Node.Scalar written, LoadedComponent component) {

@@ -3,6 +3,7 @@ package dev.panopticon.rules.lint;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
 import java.util.regex.Pattern;
@@ -26,7 +27,10 @@ final class ExporterLint implements CheckLint {
   @Override
   public void inspect(LintedCheck linted) {
     Check check = linted.check();
-    if (isScrape(check) && check.queries().stream().noneMatch(q -> UP.matcher(q.text()).find())) {
+    if (isScrape(check)
+        && check.queries().stream()
+            .flatMap(query -> ReadMetrics.names(query.text()))
+            .noneMatch(UP.asPredicate())) {
       report(
           linted,
           EXPORTER,

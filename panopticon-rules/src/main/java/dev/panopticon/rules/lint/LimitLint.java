@@ -1,6 +1,7 @@
 package dev.panopticon.rules.lint;
 
 import dev.panopticon.core.check.Condition.Truth;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.rules.lint.Lint.CheckLint;
@@ -170,7 +171,7 @@ final class LimitLint implements CheckLint {
     boolean isZeroHealthy = bands.rating(0).filter(Rating::isHealthy).isPresent();
     if (MetricKind.of(measured.metric()) == MetricKind.FLAG
         && !measured.metric().matches(".*(is_leader|not_).*")
-        && !query.contains("false")) {
+        && !ReadMetrics.hasValue("false", query)) {
       return isZeroHealthy && bands.rating(1).filter(one -> !one.isHealthy()).isPresent();
     }
     if (rated.size() < 2) {

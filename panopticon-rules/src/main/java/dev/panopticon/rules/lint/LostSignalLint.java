@@ -6,8 +6,8 @@ import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
 import dev.panopticon.core.internal.promql.PromqlExpression.Call;
 import dev.panopticon.core.internal.promql.PromqlExpression.Range;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
-import dev.panopticon.core.internal.promql.PromqlExpression.Shifted;
 import dev.panopticon.core.internal.promql.RangeDurations;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.QueryLocation;
@@ -177,7 +177,7 @@ final class LostSignalLint implements CheckLint {
       List<Selector> selectors = Queries.selectors(whole);
       if (selectors.size() == 1
           && metric(whole).matches("node_(filesystem_size|memory_MemTotal)_bytes")
-          && !query.contains("count")
+          && !whole.uses("count", "count_over_time", "count_values")
           && !isHealthy(1)) {
         return "this is the capacity, which stays the same when it is used up; query what is available";
       }
@@ -194,43 +194,36 @@ final class LostSignalLint implements CheckLint {
               && metric(whole).contains("http")
               && siblings()
                   .noneMatch(
-                      other -> other.text().contains(metric(whole)) && other.text().contains("\"5"))
+                      other ->
+                          ReadMetrics.reads(metric(whole), other.text())
+                              && ReadMetrics.matchers(other.text()).stream()
+                                  .anyMatch(one -> one.value().startsWith("5", 1)))
           ? "this misses the status codes 502, 503 and 504; write =~\"5..\""
           : "";
     }
 
     private String ofTime() {
       List<Selector> selectors = Queries.selectors(whole);
-      long shifted =
-          whole.all().stream()
-              .filter(
-                  part ->
-                      part instanceof Shifted
-                          && query
-                              .substring(part.start(), part.end())
-                              .matches("(?s).*offset +\\d+[hdw]"))
-              .count();
-      if (shifted > 0 && shifted == selectors.size()) {
+      if (RangeDurations.endsBefore(LONG_RANGE.minusSeconds(1), query)) {
         return "this rates only the past; remove the offset";
       }
       if (selectors.size() == 1
           && EVENTS.matcher(metric(whole)).matches()
           && !Queries.has(Range.class, whole)
-          && !query.contains("count(")
-          && !query.contains("count by")
+          && !whole.uses("count")
           && !Queries.has(Binary.class, whole)
           && !isHealthy(0)
           && isHealthy(Double.MAX_VALUE)) {
         return "a counter keeps its value when the work stops; apply rate(), or use 'steady'";
       }
       boolean isMean =
-          query.matches("(?s).*\\b(rate|avg_over_time) *\\(.*")
+          whole.uses("rate", "avg_over_time")
               && metric(whole).matches(".*(request|queue).*|up|probe_success");
       return isMean
               && isLong(query)
               && siblings()
                   .map(Query::text)
-                  .filter(other -> other.contains(metric(whole)))
+                  .filter(other -> ReadMetrics.reads(metric(whole), other))
                   .allMatch(Value::isLong)
           ? "a mean over an hour or more hides the start of an outage; use a range such as [5m], here or in a second check"
           : "";

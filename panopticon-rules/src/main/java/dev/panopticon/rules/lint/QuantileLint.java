@@ -1,16 +1,12 @@
 package dev.panopticon.rules.lint;
 
 import dev.panopticon.rules.internal.loader.QueryLocation;
+import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
-import java.util.regex.Pattern;
 
 /** Finds quantiles of histograms that are NaN without traffic, in checks that do not expect it. */
 final class QuantileLint implements CheckLint {
-  private static final Pattern MATCHERS = Pattern.compile("\\{[^{}]*+}");
-  private static final Pattern QUANTILE = Pattern.compile("\\bhistogram_quantile\\s*\\(");
-  private static final Pattern FILTER = Pattern.compile("[<>]|==|\\b(and|unless)\\b");
-  private static final Pattern FALLBACK = Pattern.compile("\\bor\\b");
 
   @Override
   public void inspect(LintedCheck check) {
@@ -30,13 +26,16 @@ final class QuantileLint implements CheckLint {
 
   /** A query that filters NaN out is safe only if its result may be missing. */
   private static boolean failsWithoutTraffic(QueryLocation query, LintedCheck check) {
-    String text = MATCHERS.matcher(query.query().text()).replaceAll("");
+    if (!Queries.uses(query.query(), "histogram_quantile")) {
+      return false;
+    }
     boolean mayBeMissing =
-        FALLBACK.matcher(text).find()
+        Queries.uses(query.query(), "or")
             || query.input().alternatives().size() > 1
             || (query.isFirst()
                 ? check.check().voters().expected() == 0
                 : check.check().question().absent().isPresent());
-    return QUANTILE.matcher(text).find() && !(mayBeMissing && FILTER.matcher(text).find());
+    return !(mayBeMissing
+        && Queries.uses(query.query(), "<", "<=", ">", ">=", "==", "and", "unless"));
   }
 }

@@ -11,6 +11,7 @@ import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
@@ -72,8 +73,7 @@ final class RequestLint implements CheckLint {
     }
     if (rule instanceof LatencyRule
         && !check.origin("healthy").source().equals(check.place("healthy").source())
-        && check.check().queries().stream()
-            .anyMatch(one -> one.text().contains("(unnamed_histogram"))) {
+        && check.check().queries().stream().anyMatch(one -> Queries.isUnnamed(one.text()))) {
       check.report(
           Code.UNUSED_PARAMETER,
           check.origin("healthy"),

@@ -102,7 +102,8 @@ record ValueRange(double min, double max) {
     Selector some = Queries.selectors(part).get(0);
     Selector all = Queries.selectors(whole).get(0);
     if (some.name().equals(all.name())) {
-      return query.startsWith("sum", Queries.bare(part).start())
+      return Queries.bare(part) instanceof Call call
+          && call.name().startsWith("sum")
           && some.matchers().size() > all.matchers().size()
           && Queries.matchers(some).containsAll(Queries.matchers(all));
     }

@@ -8,6 +8,7 @@ import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Range;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.internal.promql.PromqlExpression.Shifted;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.internal.traffic.Window;
@@ -136,7 +137,7 @@ final class WrongQuantityLint implements CheckLint {
                 query ->
                     ShippedPacks.contain(query.place())
                         || (!query.input().name().equals(TrafficRule.TARGETS)
-                            && query.query().text().contains("{name")))
+                            && ReadMetrics.hasValue("{name", query.query().text())))
         && Stream.of("value", "valid", "idle", "healthy")
             .noneMatch(key -> check.map().text(key).contains("name"));
   }

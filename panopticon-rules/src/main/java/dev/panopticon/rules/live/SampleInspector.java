@@ -13,6 +13,7 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.promql.Answers;
+import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -197,8 +198,7 @@ final class SampleInspector {
 
   /** A pack may add a sample with fewer labels by {@code or}, to say that nothing is wrong. */
   private static boolean hasStandIn(QueryLocation location) {
-    return ShippedPacks.contain(location.place())
-        && location.query().text().matches("(?s).*\\sor\\s.*");
+    return ShippedPacks.contain(location.place()) && Queries.uses(location.query(), "or");
   }
 
   /**

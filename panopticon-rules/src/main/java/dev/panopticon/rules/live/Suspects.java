@@ -1,6 +1,9 @@
 package dev.panopticon.rules.live;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.internal.promql.Constants;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
 import dev.panopticon.core.internal.traffic.Window;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
@@ -11,6 +14,7 @@ import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.probe.NoData;
 import dev.panopticon.rules.internal.probe.Selectors;
 import dev.panopticon.rules.internal.promql.Answers;
+import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.live.Suspect.Lack;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -148,7 +152,7 @@ final class Suspects {
 
   /** A metric that a pack was never told is no mistake. */
   private static List<NoData.Dead> named(List<NoData.Dead> dead) {
-    return dead.stream().filter(one -> !one.selector().startsWith("unnamed_")).toList();
+    return dead.stream().filter(one -> !Queries.isUnnamed(one.selector())).toList();
   }
 
   /** Adds the selectors of a query for which the snapshot does not show that they match. */
@@ -174,8 +178,7 @@ final class Suspects {
 
   private boolean mayMatchNothing(LoadedCheck check, QueryLocation at) {
     if (!check.isRequestCheck()) {
-      return isEmpty(at)
-          || at.query().text().matches("(?s).*\\bor\\b.*(vector|\\b0 *\\*|\\* *0\\b).*");
+      return isEmpty(at) || hasDefault(at.query().text());
     }
     boolean isOwnCounter =
         at.input().name().equals(Window.MEDIUM.name(Window.FAILED))
@@ -183,9 +186,27 @@ final class Suspects {
     return isEmpty(at) && (isOfAllRequests(at) || isOwnCounter);
   }
 
+  /** Returns whether {@code or} adds a constant, or a product with 0, for missing series. */
+  private static boolean hasDefault(String query) {
+    return Queries.parse(query).stream()
+        .flatMap(whole -> whole.all().stream())
+        .flatMap(
+            part ->
+                part instanceof Binary or && or.operator().equals("or")
+                    ? or.right().all().stream()
+                    : Stream.empty())
+        .anyMatch(
+            part ->
+                (part instanceof PromqlExpression.Call call && call.name().equals("vector"))
+                    || (part instanceof Binary product
+                        && product.operator().equals("*")
+                        && product.operands().stream()
+                            .anyMatch(one -> Constants.value(one, query).orElse(1) == 0)));
+  }
+
   private boolean isEmpty(QueryLocation at) {
     return at.input().alternatives().stream()
-        .filter(query -> !query.text().startsWith("vector("))
+        .filter(query -> !Queries.isCall("vector", query.text()))
         .allMatch(query -> Answers.isEmpty(snapshot.answer(query)));
   }
 

@@ -12,6 +12,7 @@ import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.probe.Selectors;
 import dev.panopticon.rules.internal.promql.Answers;
+import dev.panopticon.rules.internal.promql.Queries;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -93,7 +94,7 @@ record UntrustedSamples(SampleSource source, Snapshot snapshot, Collection<Query
   /** The source computes {@code up} for a job that pushes, so these samples lack its name. */
   private List<String> pushingJobs() {
     return queries.stream()
-        .filter(query -> query.text().startsWith(UP + "{") && isSelector(query))
+        .filter(query -> Queries.selects(query, UP))
         .flatMap(query -> Answers.samples(snapshot.answer(query)).stream())
         .map(Sample::labels)
         .filter(labels -> !labels.metric().equals(UP) && !labels.value("job").isEmpty())

@@ -7,6 +7,8 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.Answer;
@@ -142,7 +144,12 @@ final class PackChanges {
 
   /** Returns whether a pack used to select samples of this metric, and if so takes note of it. */
   boolean noteMetric(String metric, Scalar key) {
-    Predicate<String> selects = query -> query.equals(metric) || query.startsWith(metric + "{");
+    Predicate<String> selects =
+        query ->
+            query.equals(metric)
+                || ReadMetrics.leading(metric, query)
+                    .flatMap(PromqlExpression.Selector::braces)
+                    .isPresent();
     return note(
         one ->
             one.released().queries().stream().anyMatch(selects)

@@ -34,6 +34,16 @@ public sealed interface PromqlExpression {
     return all().stream().filter(Selector.class::isInstance).map(Selector.class::cast).toList();
   }
 
+  /** Returns whether this expression has one of these functions, aggregations or operators. */
+  default boolean uses(String... names) {
+    List<String> wanted = List.of(names);
+    return all().stream()
+        .anyMatch(
+            part ->
+                (part instanceof Call call && wanted.contains(call.name().toLowerCase(Locale.ROOT)))
+                    || (part instanceof Binary binary && wanted.contains(binary.operator())));
+  }
+
   /** Returns whether the result is a scalar: one number without labels. */
   default boolean isScalar() {
     return walk(/* isIntoArguments= */ false).stream()
@@ -109,6 +119,24 @@ public sealed interface PromqlExpression {
       }
     }
 
+    /** Returns whether it selects this metric, in any notation. */
+    public boolean isOf(String wanted) {
+      return name().filter(wanted::equals).isPresent();
+    }
+
+    /** Returns its matchers as PromQL without spaces, except those that name the metric. */
+    public List<String> labelMatchers() {
+      return matchers().stream()
+          .filter(one -> !one.isMetricName() && !one.selectsBy("__name__"))
+          .map(Matcher::text)
+          .toList();
+    }
+
+    /** Returns a selector for the series of another metric with the same labels. */
+    public String withName(String other) {
+      return braces.isEmpty() ? other : other + "{" + String.join(",", labelMatchers()) + "}";
+    }
+
     /** Returns the matchers in the braces, or an empty list if there are no braces. */
     public List<Matcher> matchers() {
       return braces.isPresent() ? braces.get().matchers() : List.of();
@@ -157,6 +185,11 @@ public sealed interface PromqlExpression {
      */
     public String unquotedValue() {
       return PromqlLexer.unquote(value, valueStart());
+    }
+
+    /** Returns whether it requires values of this label, with {@code =} or {@code =~}. */
+    public boolean selectsBy(String name) {
+      return operator.startsWith("=") && label.indexOf('\\') < 0 && unquotedLabel().equals(name);
     }
 
     /** Returns the matcher as PromQL without spaces. */

@@ -82,6 +82,24 @@ public final class PromqlParser {
     }
   }
 
+  /** Returns the selector that a query begins with. The rest may be in any dialect. */
+  static Optional<Selector> leadingSelector(String query) {
+    try {
+      PromqlParser parser = new PromqlParser(query, Mode.STRICT);
+      Token first = parser.token;
+      if (first.kind() != Kind.WORD && !first.is("{")) {
+        return Optional.empty();
+      }
+      Optional<String> metric =
+          first.is("{") ? Optional.empty() : Optional.of(parser.take().text());
+      return parser.token.is("(")
+          ? Optional.empty()
+          : Optional.of(parser.selector(first.start(), metric));
+    } catch (PromqlException otherDialect) {
+      return Optional.empty();
+    }
+  }
+
   /**
    * Parses a query that must be a plain selector: a metric name, matchers in braces, or both. Since
    * nothing else can follow, keywords such as {@code on} and {@code inf} are metric names here.

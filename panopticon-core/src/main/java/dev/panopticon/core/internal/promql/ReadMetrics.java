@@ -1,45 +1,115 @@
 package dev.panopticon.core.internal.promql;
 
+import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.PromqlLexer.Kind;
+import dev.panopticon.core.internal.promql.PromqlLexer.Token;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the metrics that a query reads. Label values and comments do not count. */
+/**
+ * Finds the series that a query reads, whatever its notation. Label values and comments do not
+ * count as names.
+ */
 public final class ReadMetrics {
   private ReadMetrics() {}
 
-  /** Returns the selectors of a query whose metric has this text in its name. */
-  public static List<PromqlExpression.Selector> named(String part, String query) {
-    if (!query.contains(part)) {
-      return List.of(); // spares most queries the parser
-    }
-    return selectors(query).stream().filter(selector -> isNamed(part, selector)).toList();
-  }
-
   /** Returns the selectors of a query, or none if it is not PromQL. */
-  public static List<PromqlExpression.Selector> selectors(String query) {
+  public static List<Selector> selectors(String query) {
     return PromqlParser.tryParse(query).map(PromqlExpression::selectors).orElse(List.of());
   }
 
-  /** Returns the matchers of all selectors of a query. */
-  public static Stream<PromqlExpression.Matcher> matchers(String query) {
-    return selectors(query).stream().flatMap(one -> one.matchers().stream());
+  /** Returns the selectors of a query whose metric has this text in its name. */
+  public static List<Selector> named(String part, String query) {
+    if (!query.contains(part)) {
+      return List.of(); // spares most queries the parser
+    }
+    return selectors(query).stream()
+        .filter(selector -> names(selector).anyMatch(name -> name.contains(part)))
+        .toList();
+  }
+
+  /**
+   * Returns the names of the metrics in a query, and its patterns for names. In a template or
+   * another dialect, any word outside of strings may be one.
+   */
+  public static Stream<String> names(String query) {
+    return PromqlParser.tryParse(query)
+        .map(whole -> whole.selectors().stream().flatMap(ReadMetrics::names))
+        .orElseGet(
+            () ->
+                PromqlLexer.lenientTokens(query).stream()
+                    .filter(token -> token.kind() == Kind.WORD)
+                    .map(Token::text));
+  }
+
+  private static Stream<String> names(Selector selector) {
+    return selector
+        .name()
+        .map(Stream::of)
+        .orElseGet(
+            () ->
+                selector.matchers().stream()
+                    .filter(one -> one.selectsBy("__name__"))
+                    .flatMap(ReadMetrics::value));
+  }
+
+  /** Returns whether a query reads a metric. */
+  public static boolean reads(String metric, String query) {
+    return names(query).anyMatch(metric::equals);
+  }
+
+  /** Returns the selector that a query consists of, if it is one of this metric. */
+  public static Optional<Selector> only(String metric, String query) {
+    return leading(metric, query)
+        .filter(one -> PromqlLexer.lenientTokens(query.substring(one.end())).isEmpty());
+  }
+
+  /** Returns the selector that a query begins with, if it is one of this metric. */
+  public static Optional<Selector> leading(String metric, String query) {
+    return query.contains(metric)
+        ? PromqlParser.leadingSelector(query).filter(one -> one.isOf(metric))
+        : Optional.empty();
+  }
+
+  /** Returns the label matchers of a query, which may be a template or in another dialect. */
+  public static List<Matcher> matchers(String query) {
+    List<Token> tokens = PromqlLexer.lenientTokens(query);
+    List<Matcher> matchers = new ArrayList<>();
+    for (int i = 2; i < tokens.size(); i++) {
+      Token label = tokens.get(i - 2);
+      Token operator = tokens.get(i - 1);
+      Token value = tokens.get(i);
+      if (value.kind() == Kind.STRING && operator.isMatchOperator()) {
+        matchers.add(
+            new Matcher(label.start(), value.end(), label.text(), operator.text(), value.text()));
+      }
+    }
+    return matchers;
+  }
+
+  /** Returns whether a query has a matcher with this text in its value. */
+  public static boolean hasValue(String part, String query) {
+    return matchers(query).stream().anyMatch(one -> one.value().contains(part));
   }
 
   /** Returns the jobs that a query selects by their exact names. */
   public static List<String> jobs(String query) {
-    return matchers(query)
-        .filter(one -> one.operator().equals("=") && one.unquotedLabel().equals("job"))
-        .map(PromqlExpression.Matcher::unquotedValue)
+    return matchers(query).stream()
+        .filter(one -> one.selectsBy("job") && one.operator().equals("="))
+        .flatMap(ReadMetrics::value)
         .filter(job -> !job.isEmpty())
         .distinct()
         .toList();
   }
 
-  private static boolean isNamed(String part, PromqlExpression.Selector selector) {
-    return selector.name().orElse("").contains(part)
-        || selector.matchers().stream()
-            .anyMatch(
-                one ->
-                    one.unquotedLabel().equals("__name__") && one.unquotedValue().contains(part));
+  private static Stream<String> value(Matcher matcher) {
+    try {
+      return Stream.of(matcher.unquotedValue());
+    } catch (PromqlException invalidEscape) {
+      return Stream.empty();
+    }
   }
 }

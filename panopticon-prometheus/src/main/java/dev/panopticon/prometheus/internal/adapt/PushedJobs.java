@@ -181,9 +181,7 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
     for (PromqlExpression part : parts(query)) {
       if (part instanceof Shifted || (part instanceof Range range && !range.isSubquery())) {
         needSelector.addAll(part.operands());
-      } else if (part instanceof Selector up
-          && up.metric().equals(Optional.of(UP))
-          && !needSelector.contains(up)) {
+      } else if (part instanceof Selector up && up.isOf(UP) && !needSelector.contains(up)) {
         List<String> matchers = matchers(up);
         Optional<Presence> presence =
             matchers.stream()

@@ -4,6 +4,7 @@ import dev.panopticon.core.internal.plan.QueryAges;
 import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
@@ -130,8 +131,8 @@ public final class DataHistory {
         for (PromqlExpression.Selector selector : PromqlParser.parse(query.text()).selectors()) {
           String text = query.text().substring(selector.start(), selector.end());
           selectors.add(text);
-          if (text.startsWith("up{")) {
-            OF_PUSHED_JOBS.forEach(metric -> selectors.add(metric + text.substring(2)));
+          if (selector.isOf("up") && selector.braces().isPresent()) {
+            OF_PUSHED_JOBS.forEach(metric -> selectors.add(selector.withName(metric)));
           }
         }
       } catch (PromqlException unknown) {
@@ -145,6 +146,6 @@ public final class DataHistory {
   }
 
   private static boolean isUp(String selector) {
-    return selector.equals("up") || selector.startsWith("up{");
+    return ReadMetrics.only("up", selector).isPresent();
   }
 }

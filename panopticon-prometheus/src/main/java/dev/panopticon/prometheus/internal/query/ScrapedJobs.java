@@ -2,10 +2,10 @@ package dev.panopticon.prometheus.internal.query;
 
 import dev.panopticon.core.internal.lazy.WeakCache;
 import dev.panopticon.core.internal.promql.ExcusedTargets;
-import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.internal.promql.RangeDurations;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.sample.Query;
 import java.time.Duration;
 import java.util.Collection;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * The jobs that the queries of one cluster read. A job is identified by the selector of its {@code
@@ -27,7 +26,6 @@ import java.util.regex.Pattern;
  */
 public final class ScrapedJobs {
   static final Duration MAX_WINDOW = Duration.ofMinutes(5);
-  private static final Pattern RATE = Pattern.compile("\\b(rate|increase)\\(");
   private static final WeakCache<String, Optional<Duration>> WINDOWS = new WeakCache<>();
 
   private final Collection<Query> queries;
@@ -52,24 +50,24 @@ public final class ScrapedJobs {
   /** Returns the matchers of a query that lists targets, such as <code>up{job="a"}</code>. */
   public static Optional<List<String>> ofUp(Query query) {
     return mayBeUp(query)
-            && PromqlParser.tryParse(ExcusedTargets.withoutFilter(query.text())).orElse(null)
-                instanceof Selector up
-        ? Optional.of(matchers(up))
+        ? ReadMetrics.only("up", ExcusedTargets.withoutFilter(query.text()))
+            .map(Selector::labelMatchers)
         : Optional.empty();
   }
 
   static boolean mayBeUp(Query query) {
-    return query.text().startsWith("up{");
+    return ReadMetrics.leading("up", query.text()).flatMap(Selector::braces).isPresent();
   }
 
   /** Skips other computed queries, such as those of discovery, which must work on old samples. */
   private void addNamedJobs(Query query) {
-    for (Selector selector : selectors(query)) {
-      String job = job(matchers(selector));
-      if (!job.isEmpty() && (isWhole(selector, query) || RATE.matcher(query.text()).find())) {
-        add(List.of(job));
-      }
-    }
+    PromqlParser.tryParse(query.text())
+        .filter(whole -> whole instanceof Selector || whole.uses("rate", "increase"))
+        .stream()
+        .flatMap(whole -> whole.selectors().stream())
+        .map(selector -> job(matchers(selector)))
+        .filter(job -> !job.isEmpty())
+        .forEach(job -> add(List.of(job)));
   }
 
   private void add(List<String> ofJob) {
@@ -117,10 +115,6 @@ public final class ScrapedJobs {
                 .min(Duration::compareTo));
   }
 
-  private static boolean isWhole(Selector selector, Query query) {
-    return selector.end() - selector.start() == query.text().strip().length();
-  }
-
   /** Returns the matcher on the label {@code job}, or the empty string. */
   public static String job(List<String> matchers) {
     return matchers.stream().filter(matcher -> matcher.startsWith("job=")).findFirst().orElse("");
@@ -128,11 +122,11 @@ public final class ScrapedJobs {
 
   /** Returns the matchers of a selector as PromQL. */
   public static List<String> matchers(Selector selector) {
-    return selector.matchers().stream().map(PromqlExpression.Matcher::text).toList();
+    return selector.labelMatchers();
   }
 
   /** Returns the selectors of a query, or none if it is not PromQL. */
   public static List<Selector> selectors(Query query) {
-    return PromqlParser.tryParse(query.text()).map(PromqlExpression::selectors).orElse(List.of());
+    return ReadMetrics.selectors(query.text());
   }
 }

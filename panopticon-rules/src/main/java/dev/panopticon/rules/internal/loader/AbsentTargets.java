@@ -3,6 +3,8 @@ package dev.panopticon.rules.internal.loader;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Question.Input;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.internal.traffic.SteadyRule;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.sample.Query;
@@ -105,8 +107,7 @@ final class AbsentTargets {
       return check;
     }
     // No request is expected either while the first instance starts.
-    String counted = targets.get().text().replaceFirst("(?s)^count\\((up\\{.*})\\)$", "$1");
-    Query none = Query.of("absent((%s) > 0)".formatted(counted));
+    Query none = Query.of("absent((%s) > 0)".formatted(counted(targets.get().text())));
     return withInputs(
         check,
         input ->
@@ -115,6 +116,21 @@ final class AbsentTargets {
               case SteadyRule.UNLESS -> Input.of(input.name(), none, input.alternatives().get(0));
               default -> input;
             });
+  }
+
+  /** Returns the series of {@code up} that a query counts, or else the query. */
+  private static String counted(String query) {
+    if (Queries.parse(query).orElse(null) instanceof PromqlExpression.Call call
+        && call.name().equals("count")
+        && call.grouping().isEmpty()
+        && call.operands().size() == 1) {
+      String series = query.substring(call.operands().get(0).start(), call.operands().get(0).end());
+      if (ReadMetrics.leading("up", series).isPresent()
+          && !call.uses("==", "!=", "<", "<=", ">", ">=")) {
+        return series;
+      }
+    }
+    return query;
   }
 
   private static Query append(Query query, String tail, Context context) {

@@ -6,6 +6,7 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Group;
 import dev.panopticon.core.cluster.Reason;
 import dev.panopticon.core.evidence.RecentChange;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
@@ -19,7 +20,6 @@ import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Problems;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,8 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads one component: its checks, dependencies and members. */
@@ -38,7 +36,6 @@ final class ComponentReader {
       List.of("voters", "by", "silent", "for", "recover-for", "unknown-grace", "flapping");
 
   private static final String VOTERS = "voters";
-  private static final Pattern JOB = Pattern.compile("\\bjob=\"[^\"]+\"");
 
   private final ComponentSource source;
   private final Mapping cluster;
@@ -237,27 +234,20 @@ final class ComponentReader {
 
   /** Returns whether another check expects samples of the same job. */
   private boolean isExporterExpected(LoadedCheck check) {
-    Set<String> jobs = jobs(check.check());
-    return checks.stream()
-        .filter(other -> !mayBeIdle(other.map()))
-        .map(LoadedCheck::check)
-        .filter(other -> other.voters().expected() > 0 && other.atMost().isEmpty())
-        .anyMatch(other -> !Collections.disjoint(jobs, jobs(other)));
+    List<Check> expecting =
+        checks.stream()
+            .filter(other -> !mayBeIdle(other.map()))
+            .map(LoadedCheck::check)
+            .filter(other -> other.voters().expected() > 0 && other.atMost().isEmpty())
+            .toList();
+    return jobs(check.check())
+        .anyMatch(job -> expecting.stream().anyMatch(other -> jobs(other).anyMatch(job::equals)));
   }
 
-  private static Set<String> jobs(Check check) {
-    Set<String> jobs = new HashSet<>();
-    for (Query query : check.queries()) {
-      String text = query.text();
-      // Much quicker than find(), in the long queries of request checks.
-      Matcher job = JOB.matcher(text).useTransparentBounds(true);
-      for (int at = text.indexOf("job"); at >= 0; at = text.indexOf("job", at + 1)) {
-        if (job.region(at, text.length()).lookingAt()) {
-          jobs.add(job.group());
-        }
-      }
-    }
-    return jobs;
+  private static Stream<String> jobs(Check check) {
+    return check.queries().stream()
+        .flatMap(query -> ReadMetrics.jobs(query.text()).stream())
+        .distinct();
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlLexer;
 import dev.panopticon.core.internal.promql.PromqlLexer.Token;
 import dev.panopticon.core.internal.promql.PromqlParser;
@@ -11,7 +12,6 @@ import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -58,11 +58,22 @@ record HostGroupings(MappingReader check, Context context) {
    * it.
    */
   private static boolean addsLabel(Query query, String label) {
-    return Pattern.compile(
-            "group_(left|right)\\s*\\([\\w,\\s]*\\b%1$s\\b|,\\s*\"%1$s\"\\s*,\\s*\"\\$"
-                .formatted(Pattern.quote(label)))
-        .matcher(query.text())
-        .find();
+    return PromqlParser.tryParse(query.text()).stream()
+        .flatMap(whole -> whole.all().stream())
+        .anyMatch(part -> addsLabel(part, query.text(), label));
+  }
+
+  private static boolean addsLabel(PromqlExpression part, String query, String label) {
+    if (part instanceof PromqlExpression.Call call && call.name().equals("label_replace")) {
+      List<String> texts =
+          call.operands().stream()
+              .filter(PromqlExpression.Text.class::isInstance)
+              .map(text -> query.substring(text.start() + 1, text.end() - 1))
+              .toList();
+      return texts.size() > 1 && texts.get(0).equals(label) && texts.get(1).startsWith("$");
+    }
+    return part instanceof PromqlExpression.Binary join
+        && join.matching().stream().skip(1).anyMatch(group -> group.labels().contains(label));
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
@@ -23,18 +24,19 @@ record OwnPods(Map<String, Object> parameters, List<LabelMatcher> where) {
 
   /** Returns whether a query reads metrics of pods or deployments. */
   static boolean areReadBy(String query) {
-    return METRICS.matcher(query).find();
+    return ReadMetrics.names(query).anyMatch(METRICS.asPredicate());
   }
 
   /** Returns the matchers for one selector. Nodes, claims and Services are joined to the pods. */
   String matchers(Selector selector) {
     String metric = selector.name().orElse("");
-    boolean isOfKubernetes = metric.startsWith("kube_") || areReadBy(metric);
+    boolean isOfPods = METRICS.matcher(metric).find();
+    boolean isOfKubernetes = metric.startsWith("kube_") || isOfPods;
     List<String> all = new ArrayList<>();
     where.stream()
         .filter(one -> !isOfKubernetes || isOfSite(one.label()))
         .forEach(one -> all.add(one.toString()));
-    if (areReadBy(metric)) {
+    if (isOfPods) {
       String label =
           metric.startsWith("kube_deployment_") ? Workload.DEPLOYMENT : Conventions.POD_LABEL;
       List<String> written = selector.matchers().stream().map(Matcher::unquotedLabel).toList();

@@ -3,6 +3,8 @@ package dev.panopticon.rules.internal.loader;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Query;
@@ -10,15 +12,12 @@ import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Adapts {@code where} to the queries of packs that read other targets than those of their
  * component. Such a query is recognized by the parameter with which it names the component.
  */
 final class PackScopes {
-  private static final Pattern HOST_LABEL = Pattern.compile("(\\w+)=~\"[^\"]*\\$\\{service_names}");
   private static final String CLUSTER_DOMAIN = "[.]svc([.].+)?";
 
   private PackScopes() {}
@@ -27,13 +26,17 @@ final class PackScopes {
    * Returns the matchers for a query. kube-state-metrics describes a workload without the labels of
    * its pods.
    */
-  static List<LabelMatcher> ofQuery(Scalar query, List<LabelMatcher> where, Context context) {
+  static List<LabelMatcher> ofQuery(
+      Query built, Scalar query, List<LabelMatcher> where, Context context) {
+    if (where.isEmpty()) {
+      return where;
+    }
     Set<String> declared = context.parameters(query).keySet();
     boolean namesWorkload =
         (uses(query, "deployment") && declared.contains("deployment_job"))
             || (uses(query, "workloads") && declared.contains("workload_namespace"));
-    boolean isOfPods = uses(query, "workload_namespace") && query.text().contains("kube_pod_");
-    if (!(namesWorkload || isOfPods) || !query.text().contains("kube_")) {
+    boolean isOfPods = uses(query, "workload_namespace") && reads(built, "kube_pod_");
+    if (!(namesWorkload || isOfPods) || !reads(built, Conventions.STATE_METRICS)) {
       return where;
     }
     return where.stream()
@@ -65,19 +68,28 @@ final class PackScopes {
   static Query intoNamespace(Query calls, Scalar written, List<LabelMatcher> where) {
     LabelMatcher namespace =
         where.stream().filter(PackScopes::isNamespace).findFirst().orElse(null);
-    Matcher host = HOST_LABEL.matcher(written.text());
-    if (namespace == null || !host.find()) {
+    String host =
+        ReadMetrics.matchers(written.text()).stream()
+            .filter(one -> one.operator().equals("=~") && one.value().contains("${service_names}"))
+            .map(PromqlExpression.Matcher::label)
+            .findFirst()
+            .orElse(null);
+    if (namespace == null || host == null) {
       return calls;
     }
-    String local = "%s,%s!~\".+%s\"".formatted(namespace, host.group(1), CLUSTER_DOMAIN);
+    String local = "%s,%s!~\".+%s\"".formatted(namespace, host, CLUSTER_DOMAIN);
     String qualified =
-        host.group(1)
+        host
             + "=~"
             + Names.quoted("[^.]+[.](%s)(%s)?".formatted(namespace.pattern(), CLUSTER_DOMAIN));
     return Query.of(
         MatcherInserter.insert(local, calls.text())
             + " or "
             + MatcherInserter.insert(qualified, calls.text()));
+  }
+
+  private static boolean reads(Query query, String partOfName) {
+    return ReadMetrics.names(query.text()).anyMatch(name -> name.contains(partOfName));
   }
 
   private static boolean isNamespace(LabelMatcher matcher) {

@@ -132,7 +132,7 @@ record RuleGaps(
             ? component.checks().stream()
                 .filter(one -> !one.id().equals("callers"))
                 .flatMap(one -> counters(one).stream())
-                .allMatch(one -> one.startsWith("unnamed_"))
+                .allMatch(Queries::isUnnamed)
             : !ofFailures.isEmpty();
     if (!isService(component) || !isInDoubt) {
       return Optional.empty();
@@ -140,7 +140,7 @@ record RuleGaps(
     List<List<String>> named =
         ofFailures.stream()
             .map(RuleGaps::counters)
-            .filter(one -> !one.get(0).startsWith("unnamed_"))
+            .filter(one -> !Queries.isUnnamed(one.get(0)))
             .distinct()
             .toList();
     return component.checks().stream()

@@ -155,7 +155,7 @@ record WhereReader(MappingReader fields, Context context) {
 
   /** Returns a query that is limited to these labels, or nothing if it cannot be read. */
   Optional<Query> limit(Query query, List<LabelMatcher> where, Scalar text) {
-    List<LabelMatcher> matchers = PackScopes.ofQuery(text, where, context);
+    List<LabelMatcher> matchers = PackScopes.ofQuery(query, text, where, context);
     if (matchers.isEmpty()) {
       return Optional.of(query);
     }

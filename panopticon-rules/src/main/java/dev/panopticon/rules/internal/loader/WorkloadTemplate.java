@@ -6,6 +6,9 @@ import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.internal.traffic.FailedSeries;
@@ -18,6 +21,7 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.loader.source.ExtendedFile;
+import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.problem.Problems;
 import java.util.ArrayList;
@@ -26,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,9 +52,6 @@ record WorkloadTemplate(
     Optional<Sign> route,
     List<String> namespaces,
     Map<String, Subject> subjects) {
-
-  private static final Pattern JOB_MATCHER =
-      Pattern.compile("\\bjob=~?\"" + WorkloadStandIns.JOB + "\"");
 
   /**
    * The kind of series that a check of a template reads. A workload gets only the checks for what
@@ -132,12 +132,12 @@ record WorkloadTemplate(
 
   static boolean shareMetric(Sign sign, List<Sign> others) {
     return sign.selectors().stream()
-        .map(one -> one.replaceFirst("\\{.*", "{"))
+        .map(Queries::metric)
         .anyMatch(
-            start ->
+            metric ->
                 others.stream()
                     .flatMap(one -> one.selectors().stream())
-                    .anyMatch(one -> one.startsWith(start)));
+                    .anyMatch(one -> Queries.metric(one).equals(metric)));
   }
 
   private static Sign withLabel(Sign sign, String label) {
@@ -196,11 +196,13 @@ record WorkloadTemplate(
                   .requests()
                   .selectors()
               : String.join(" or ", labelled);
-      for (LabelMatcher matcher : own) {
-        all = all.replace("," + matcher, "");
-      }
-      if (!all.startsWith("unnamed_counter")) {
-        Sign sign = Sign.of(JOB_MATCHER.matcher(all).replaceAll("job!=\"\""));
+      if (!Queries.isUnnamed(all)) {
+        Sign sign =
+            new Sign(
+                Queries.selectors(all).stream()
+                    .map(counter -> ofAnyJob(counter, own))
+                    .distinct()
+                    .toList());
         signs.add(own.isEmpty() ? sign : sign.within(ofNamespaces(where)));
       }
     }
@@ -210,9 +212,29 @@ record WorkloadTemplate(
         : List.of();
   }
 
+  private static String ofAnyJob(Selector counter, List<LabelMatcher> namespaces) {
+    return counter.matchers().stream()
+        .filter(one -> namespaces.stream().map(Object::toString).noneMatch(one.text()::equals))
+        .map(one -> isOwnJob(one) ? "job!=\"\"" : one.text())
+        .collect(Collectors.joining(",", counter.metric().orElse("") + "{", "}"));
+  }
+
+  private static boolean isOwnJob(Matcher matcher) {
+    return matcher.selectsBy("job") && matcher.value().matches("." + WorkloadStandIns.JOB + ".");
+  }
+
+  /** Returns whether the first query of a check selects series by a parameter with this value. */
+  private static boolean selectsBy(List<String> standIn, Check check) {
+    return ReadMetrics.matchers(check.queries().get(0).text()).stream()
+        .flatMap(one -> Stream.of(one.value().split("[^A-Z]+", -1)))
+        .anyMatch(standIn::contains);
+  }
+
   /** Returns whether a check of a template reads what the pods themselves export. */
   private static boolean readsJob(Check check) {
-    return check.queries().stream().anyMatch(query -> JOB_MATCHER.matcher(query.text()).find());
+    return check.queries().stream()
+        .flatMap(query -> ReadMetrics.matchers(query.text()).stream())
+        .anyMatch(WorkloadTemplate::isOwnJob);
   }
 
   private static Subject subjectOf(Check check) {
@@ -228,8 +250,7 @@ record WorkloadTemplate(
     if (check.voters().by().contains("owner_name")) {
       return Subject.CONTROLLER;
     }
-    if (readsJob(check)
-        && check.queries().get(0).text().contains(WorkloadStandIns.WORKLOADS.get(0))) {
+    if (readsJob(check) && selectsBy(WorkloadStandIns.WORKLOADS, check)) {
       return Subject.SCRAPED_PODS;
     }
     if (readsJob(check)) {
@@ -237,8 +258,7 @@ record WorkloadTemplate(
           ? Subject.REQUESTS
           : Subject.TARGETS;
     }
-    return check.isSymptom()
-            && check.queries().get(0).text().contains(WorkloadStandIns.HOSTS.get(0))
+    return check.isSymptom() && selectsBy(WorkloadStandIns.HOSTS, check)
         ? Subject.CALLERS
         : Subject.OTHER;
   }

@@ -4,10 +4,12 @@ import dev.panopticon.core.internal.promql.ExcusedTargets;
 import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Selector;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Looks into queries that may be in the dialect of another engine, where that is no error. */
 public final class Queries {
@@ -24,7 +26,7 @@ public final class Queries {
 
   /** Returns the selectors in a query, or none if it is not PromQL. */
   public static List<PromqlExpression.Selector> selectors(String query) {
-    return parse(query).map(Queries::selectors).orElse(List.of());
+    return ReadMetrics.selectors(query);
   }
 
   /** Returns the selectors in an expression, in the order of the text. */
@@ -37,9 +39,29 @@ public final class Queries {
 
   /** Returns whether a query is nothing but a selector of this metric. */
   public static boolean selects(Query query, String metric) {
-    return query.text().contains(metric)
-        && parse(query.text()).orElse(null) instanceof PromqlExpression.Selector selector
-        && selector.name().equals(Optional.of(metric));
+    return ReadMetrics.only(metric, query.text()).isPresent();
+  }
+
+  /** Returns whether a query has one of these functions, aggregations or operators. */
+  public static boolean uses(Query query, String... names) {
+    return parse(query.text()).filter(whole -> whole.uses(names)).isPresent();
+  }
+
+  /** Returns whether the outermost part of a query is this function or aggregation. */
+  public static boolean isCall(String name, String query) {
+    return parse(query).orElse(null) instanceof PromqlExpression.Call call
+        && call.name().equals(name);
+  }
+
+  /** Returns the name of the first metric in a query, or an empty string. */
+  public static String metric(String query) {
+    return ReadMetrics.names(query).findFirst().orElse("");
+  }
+
+  /** Returns whether a query reads the default of a pack for a metric that nobody has named. */
+  public static boolean isUnnamed(String query) {
+    return query.contains("unnamed_")
+        && Stream.of("unnamed_counter", "unnamed_histogram").anyMatch(metric(query)::startsWith);
   }
 
   /** Returns a query as a selector that saved samples can answer, if it is one. */

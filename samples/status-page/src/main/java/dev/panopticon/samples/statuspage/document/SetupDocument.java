@@ -1,6 +1,7 @@
 package dev.panopticon.samples.statuspage.document;
 
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problem;
@@ -15,13 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The state of the source and of the rule files as JSON, for those who repair them. */
 final class SetupDocument {
-  private static final Pattern JOB = Pattern.compile("\\bjob\\s*=\\s*\"([^\"]+)\"");
   private static final int MAX_PROBLEMS = 20;
 
   private SetupDocument() {}
@@ -63,8 +62,7 @@ final class SetupDocument {
   private static Stream<String> jobs(Component component) {
     return component.checks().stream()
         .flatMap(check -> check.queries().stream())
-        .flatMap(query -> JOB.matcher(query.text()).results())
-        .map(job -> job.group(1));
+        .flatMap(query -> ReadMetrics.jobs(query.text()).stream());
   }
 
   private static JsonObject job(String name, List<Sample> targets) {

@@ -1,11 +1,9 @@
-package dev.panopticon.core.check;
+package dev.panopticon.core.internal.promql;
 
-import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.PromqlParser;
 import java.util.List;
 
 /** Recognizes the queries that only show whether instances are there. */
-final class UpQueries {
+public final class UpQueries {
   private UpQueries() {}
 
   /**
@@ -13,7 +11,7 @@ final class UpQueries {
    * by (instance)}, which shows the same for instances that push their samples. What {@code unless}
    * takes away from them does not matter.
    */
-  static boolean isUp(String query) {
+  public static boolean isUp(String query) {
     if (!query.contains("up")) { // "group" contains it too
       return false;
     }
