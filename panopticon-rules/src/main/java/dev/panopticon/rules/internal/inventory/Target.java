@@ -41,9 +41,9 @@ public record Target(Job job, Labels labels, String host, State state) {
    * presence.
    */
   public static Target of(Sample sample) {
-    String metric = sample.labels().metric();
+
     return new Target(
-        Job.whole(sample.labels().value("job"), metric.isEmpty() ? Job.UP : metric),
+        Job.whole(sample.labels().value("job"), sample.labels().metric()),
         sample.labels(),
         "",
         sample.value() > 0 ? State.UP : State.DOWN);

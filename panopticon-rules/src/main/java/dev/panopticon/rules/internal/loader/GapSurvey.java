@@ -5,10 +5,10 @@ import dev.panopticon.core.internal.plan.ReplayedStep;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.counter.CounterSearch;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.promql.Answers;
 import java.time.Instant;
 import java.util.HashMap;
@@ -16,13 +16,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Follows the {@link RuleGaps} of one site from round to round, and chooses their {@link
  * BasicChecks}. A missing answer removes no target. Thread-safe.
  */
 final class GapSurvey {
-  private final Map<Query, List<Labels>> targets = new HashMap<>();
+  private final Map<Query, List<Target>> targets = new HashMap<>();
   private final CounterSearch counters = new CounterSearch();
   private final PushSurvey pushes = new PushSurvey();
   private Instant lastRound = Instant.EPOCH;
@@ -39,7 +40,7 @@ final class GapSurvey {
         snapshot.answers().values().stream()
             .map(Answers::asEmpty)
             .anyMatch(Answer.Samples.class::isInstance);
-    Set<Labels> current = new HashSet<>();
+    Set<Target> current = new HashSet<>();
     targets.values().forEach(current::addAll);
     SampleSource further = source instanceof ReplayedStep step ? step.further() : source;
     pushes.forgetScraped(current);
@@ -47,11 +48,12 @@ final class GapSurvey {
       pushes.refresh(rules, current, further, snapshot.at());
     }
     // The labels of a counter are not those of a target, and the search must not ignore them.
-    Set<Labels> listed = Set.copyOf(current);
+    Set<Labels> listed = labels(current);
     current.addAll(pushes.targets());
-    if (!current.equals(lastTargets) || !rules.components().equals(lastComponents)) {
+    Set<Labels> all = labels(current);
+    if (!all.equals(lastTargets) || !rules.components().equals(lastComponents)) {
       gaps = rules.in(current);
-      lastTargets = current;
+      lastTargets = all;
       lastComponents = rules.components();
     }
     if (isAnswered) {
@@ -64,6 +66,10 @@ final class GapSurvey {
         .toList();
   }
 
+  private static Set<Labels> labels(Set<Target> targets) {
+    return targets.stream().map(Target::labels).collect(Collectors.toSet());
+  }
+
   /** Beside scraped targets, those that push are listed only when the next search needs them. */
   private Snapshot listTargets(UnratedJobs.Scope scope, boolean isSearchDue, SampleSource source) {
     List<Query> both = scope.queries();
@@ -73,7 +79,7 @@ final class GapSurvey {
     Snapshot snapshot = source.fetch(queries);
     for (Query query : queries) {
       if (snapshot.answer(query) instanceof Answer.Samples all && !all.isPartial()) {
-        targets.put(query, all.samples().stream().map(Sample::labels).toList());
+        targets.put(query, all.samples().stream().map(Target::of).toList());
       }
     }
     return snapshot;

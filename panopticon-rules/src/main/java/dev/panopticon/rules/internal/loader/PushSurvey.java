@@ -5,9 +5,9 @@ import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.MatcherInserter;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
-import dev.panopticon.core.sample.Labels;
-import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.rules.internal.inventory.Job;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.promql.OtherJobs;
 import java.time.Duration;
@@ -37,25 +37,24 @@ final class PushSurvey {
   private static final Duration MAX_SILENCE = Duration.ofHours(12);
 
   private static final String JOB = "job";
-  private static final String PUSH_TIME = "push_time_seconds";
 
   /** The metrics that show a running job, the most reliable one last. */
   private static final List<String> SIGNS =
-      List.of("process_start_time_seconds", "target_info", PUSH_TIME, "up");
+      List.of("process_start_time_seconds", Job.TARGET_INFO, Job.PUSH_TIME, Job.UP);
 
   /** A job without any of those is found by its counters. */
   private static final String COUNTERS =
       "\\\\w*(req|response|rpc|call|job|task|message|event|process|handl)\\\\w*_(total|count)";
 
-  /** One series of each job, by the name of the job. */
-  private final Map<String, Labels> jobs = new HashMap<>();
+  /** One target of each job, by the name of the job. */
+  private final Map<String, Target> jobs = new HashMap<>();
 
   private final Map<String, Instant> expectedUntil = new HashMap<>();
   private Instant asked = Instant.EPOCH;
   private Instant answered = Instant.EPOCH;
 
-  /** Returns a series of each job, which stands for its targets. */
-  Collection<Labels> targets() {
+  /** Returns one target of each job. */
+  Collection<Target> targets() {
     return jobs.values();
   }
 
@@ -63,19 +62,19 @@ final class PushSurvey {
   Optional<String> presence(String job, List<LabelMatcher> where) {
     return Optional.ofNullable(jobs.get(job))
         .filter(any -> expectedUntil.containsKey(job))
-        .map(series -> presence(series, where));
+        .map(target -> presence(target, where));
   }
 
-  private static String presence(Labels series, List<LabelMatcher> where) {
-    LabelMatcher job = new LabelMatcher(JOB, List.of(series.value(JOB)));
+  private static String presence(Target target, List<LabelMatcher> where) {
+    LabelMatcher job = new LabelMatcher(JOB, List.of(target.job().label()));
     String selector =
-        SIGNS.contains(series.metric())
-            ? "%s{%s}".formatted(series.metric(), job)
+        SIGNS.contains(target.job().presence())
+            ? "%s{%s}".formatted(target.job().presence(), job)
             : "{__name__=~\"%s\",%s}".formatted(COUNTERS, job);
     // A Pushgateway repeats the last push forever.
     return MatcherInserter.insert(
         where,
-        series.metric().equals(PUSH_TIME)
+        target.job().usesGateway()
             ? "group(time() - %s < 300)".formatted(selector)
             : "group(last_over_time(%s[5m]))".formatted(selector));
   }
@@ -85,7 +84,7 @@ final class PushSurvey {
         || Duration.between(asked, now).abs().compareTo(INTERVAL) >= 0;
   }
 
-  void forgetScraped(Set<Labels> targets) {
+  void forgetScraped(Set<Target> targets) {
     jobs.keySet().removeAll(ofScraped(JOB, targets));
   }
 
@@ -94,22 +93,22 @@ final class PushSurvey {
    *
    * @param targets the current series of {@code up} and {@code target_info}
    */
-  void refresh(RuleGaps rules, Set<Labels> targets, SampleSource source, Instant now) {
+  void refresh(RuleGaps rules, Set<Target> targets, SampleSource source, Instant now) {
     Set<String> scraped = ofScraped(JOB, targets);
     asked = now;
     Collection<Answer> answers = search(rules, targets, source, now);
     // An exporter may set the label "job" on its own series.
     Set<String> exporters = ofScraped("instance", targets);
-    Map<String, Labels> recent = new HashMap<>();
+    Map<String, Target> recent = new HashMap<>();
     Stream.concat(
             targets.stream(),
-            answers.stream().flatMap(one -> Answers.samples(one).stream()).map(Sample::labels))
-        .filter(one -> !scraped.contains(one.value(JOB)))
-        .filter(one -> SIGNS.contains(one.metric()) || !exporters.contains(one.value("instance")))
-        .sorted(Comparator.comparing(one -> SIGNS.indexOf(one.metric())))
-        .forEachOrdered(one -> recent.put(one.value(JOB), one));
+            answers.stream().flatMap(one -> Answers.samples(one).stream()).map(Target::of))
+        .filter(one -> !scraped.contains(one.job().label()))
+        .filter(one -> SIGNS.contains(one.job().presence()) || !exporters.contains(one.instance()))
+        .sorted(Comparator.comparing(one -> SIGNS.indexOf(one.job().presence())))
+        .forEachOrdered(one -> recent.put(one.job().label(), one));
     jobs.putAll(recent);
-    jobs.values().removeIf(one -> one.metric().equals("up")); // it is no longer scraped
+    jobs.values().removeIf(one -> !one.job().pushes()); // it is no longer scraped
     jobs.keySet().retainAll(rules.unread(Set.copyOf(jobs.values())).keySet());
     expectedUntil.keySet().retainAll(jobs.keySet());
     if (renewExpectations(rules.scope().where(), source, now)
@@ -119,18 +118,18 @@ final class PushSurvey {
     }
   }
 
-  private static Set<String> ofScraped(String label, Set<Labels> targets) {
+  private static Set<String> ofScraped(String label, Set<Target> targets) {
     return targets.stream()
-        .filter(one -> one.metric().equals("up"))
-        .map(one -> one.value(label))
+        .filter(one -> !one.job().pushes())
+        .map(one -> one.labels().value(label))
         .collect(Collectors.toSet());
   }
 
   /** Leaves out all known jobs, so that the server usually reads nothing but its index. */
   private Collection<Answer> search(
-      RuleGaps rules, Set<Labels> targets, SampleSource source, Instant now) {
+      RuleGaps rules, Set<Target> targets, SampleSource source, Instant now) {
     Set<String> known = new HashSet<>(rules.namedJobs());
-    targets.forEach(one -> known.add(one.value(JOB)));
+    targets.forEach(one -> known.add(one.job().label()));
     long minutes =
         Math.min(
             MAX_SILENCE.toMinutes(),
@@ -148,21 +147,21 @@ final class PushSurvey {
 
   /** Reads the past of the jobs that are not expected now, and returns whether that succeeded. */
   private boolean renewExpectations(List<LabelMatcher> where, SampleSource source, Instant now) {
-    Map<Labels, Answer> answers =
+    Map<Target, Answer> answers =
         fetch(
             source,
             jobs.values().stream()
-                .filter(one -> !expectedUntil.getOrDefault(one.value(JOB), now).isAfter(now)),
+                .filter(one -> !expectedUntil.getOrDefault(one.job().label(), now).isAfter(now)),
             one -> expectation(presence(one, where)));
     answers.forEach(
-        (series, answer) -> {
+        (target, answer) -> {
           if (isWhole(answer)) {
-            expectedUntil.remove(series.value(JOB));
+            expectedUntil.remove(target.job().label());
           }
           Answers.samples(answer).stream()
               .map(until -> Instant.ofEpochSecond((long) until.value()))
               .filter(now::isBefore)
-              .forEach(until -> expectedUntil.put(series.value(JOB), until));
+              .forEach(until -> expectedUntil.put(target.job().label(), until));
         });
     return answers.values().stream().allMatch(PushSurvey::isWhole);
   }

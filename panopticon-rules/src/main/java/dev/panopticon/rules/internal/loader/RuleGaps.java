@@ -12,11 +12,11 @@ import dev.panopticon.core.internal.traffic.CounterQueries;
 import dev.panopticon.core.internal.traffic.FailureGuard;
 import dev.panopticon.core.internal.traffic.RequestDefinition;
 import dev.panopticon.core.sample.Answer;
-import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.counter.CounterSearch;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ record RuleGaps(
   record Gap(CounterSearch.Service service, boolean lacksScrapes) {}
 
   /** Returns the jobs and parts of jobs that no check reads, and then the services of the rules. */
-  List<Gap> in(Set<Labels> targets) {
+  List<Gap> in(Set<Target> targets) {
     List<Gap> gaps = new ArrayList<>();
     unread(targets)
         .forEach(
@@ -52,7 +52,7 @@ record RuleGaps(
                 gaps.add(
                     new Gap(
                         new CounterSearch.Service(name, matchers(own, targets), List.of()),
-                        own.stream().anyMatch(one -> one.metric().equals("up")))));
+                        own.stream().anyMatch(one -> !one.job().pushes()))));
     components.forEach(one -> service(one).ifPresent(service -> gaps.add(new Gap(service, false))));
     return gaps;
   }
@@ -69,8 +69,8 @@ record RuleGaps(
   }
 
   /** Returns the targets that a status lists as not measured, by the name that it gives them. */
-  Map<String, List<Labels>> unread(Set<Labels> targets) {
-    List<Labels> candidates = targets.stream().filter(one -> !isLeftToKubernetes(one)).toList();
+  Map<String, List<Target>> unread(Set<Target> targets) {
+    List<Target> candidates = targets.stream().filter(one -> !isLeftToKubernetes(one)).toList();
     if (candidates.isEmpty()) {
       return Map.of();
     }
@@ -86,10 +86,11 @@ record RuleGaps(
         new Coverage(
             UnratedJobs.targets(scope.where()), scope.ignored(), List.of(), Optional.empty());
     Query query = coverage.targets().get(0).queries().get(0);
-    Map<String, List<Labels>> byName = new TreeMap<>();
-    for (Labels target : candidates) {
+    Map<String, List<Target>> byName = new TreeMap<>();
+    for (Target target : candidates) {
       Snapshot alone =
-          new Snapshot(Instant.EPOCH, Map.of(query, Answer.of(List.of(Sample.of(target, 1)))));
+          new Snapshot(
+              Instant.EPOCH, Map.of(query, Answer.of(List.of(Sample.of(target.labels(), 1)))));
       for (String name :
           coverage.unrated(alone, read, id -> rules.excludes(id) || members.contains(id))) {
         byName.computeIfAbsent(name, first -> new ArrayList<>()).add(target);
@@ -99,24 +100,24 @@ record RuleGaps(
   }
 
   /** The pods of a cron job are meant to end, and templates rate or ignore those of workloads. */
-  private boolean isLeftToKubernetes(Labels target) {
-    return PodNames.isOfCronJob(Coverage.first(PodNames.LABELS, target))
-        || (rules.workloads().isPresent() && Workload.ofPod(target).isPresent());
+  private boolean isLeftToKubernetes(Target target) {
+    return PodNames.isOfCronJob(target.pod())
+        || (rules.workloads().isPresent() && Workload.ofPod(target.labels()).isPresent());
   }
 
-  private String matchers(List<Labels> own, Set<Labels> all) {
+  private String matchers(List<Target> own, Set<Target> all) {
     List<LabelMatcher> matchers = new ArrayList<>(scope.where());
     LabelMatcher job = matcher("job", own);
     matchers.add(job);
-    if (all.stream().filter(one -> job.allows(one.value("job"))).count() > own.size()) {
+    if (all.stream().filter(one -> job.allows(one.job().label())).count() > own.size()) {
       matchers.add(matcher("instance", own));
     }
     return matchers.stream().map(Object::toString).collect(Collectors.joining(","));
   }
 
-  private static LabelMatcher matcher(String label, List<Labels> targets) {
+  private static LabelMatcher matcher(String label, List<Target> targets) {
     return new LabelMatcher(
-        label, targets.stream().map(one -> one.value(label)).distinct().sorted().toList());
+        label, targets.stream().map(one -> one.labels().value(label)).distinct().sorted().toList());
   }
 
   /**
