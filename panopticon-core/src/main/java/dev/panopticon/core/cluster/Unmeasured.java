@@ -4,7 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
-import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.ReadJobs;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.SwitchedOff;
 import dev.panopticon.core.evidence.UnratedProtocols;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Finds what counts as healthy only because nothing was measured. */
 final class Unmeasured {
   private static final int MAX_NAMED = 8;
-  private static final WeakCache<Cluster, List<Coverage.Selection>> SELECTIONS = new WeakCache<>();
+  private static final WeakCache<Cluster, ReadJobs> SELECTIONS = new WeakCache<>();
 
   private final ClusterStatus status;
 
@@ -139,11 +139,11 @@ final class Unmeasured {
     if (cluster.coverage().targets().isEmpty()) {
       return List.of();
     }
-    List<Coverage.Selection> read =
+    ReadJobs read =
         SELECTIONS.get(
             cluster,
             key ->
-                Coverage.selections(
+                new ReadJobs(
                     key.components().stream()
                         .filter(one -> !one.id().equals(CatchAll.ID))
                         .flatMap(one -> one.checks().stream())));

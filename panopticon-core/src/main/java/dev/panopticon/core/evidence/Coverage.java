@@ -94,7 +94,7 @@ public record Coverage(
         : plain("up{" + String.join(",", jobs) + "}").map(job -> new Selection(job, up));
   }
 
-  private static Stream<Selector> plain(String selector) {
+  static Stream<Selector> plain(String selector) {
     try {
       return Stream.of(Selector.parse(selector));
     } catch (IllegalArgumentException unsupported) {
@@ -107,15 +107,15 @@ public record Coverage(
    *
    * @param isKnown whether the rules account for a job by having a component with its id
    */
-  public List<String> unrated(Snapshot snapshot, List<Selection> read, Predicate<String> isKnown) {
+  public List<String> unrated(Snapshot snapshot, ReadJobs read, Predicate<String> isKnown) {
     Set<String> names = new TreeSet<>();
     Map<String, List<Selection>> byJob = new HashMap<>();
     for (Labels target : targets(snapshot)) {
+      if (read.namesTarget(target) || ignores(target)) {
+        continue;
+      }
       String job = target.value(JOB);
-      Labels bare = Labels.of("up", JOB, job);
-      List<Selection> own =
-          byJob.computeIfAbsent(
-              job, key -> read.stream().filter(one -> one.job().matches(bare)).toList());
+      List<Selection> own = byJob.computeIfAbsent(job, read::selectionsOf);
       List<Selector> parts = own.stream().flatMap(one -> one.up().stream()).toList();
       boolean isRead =
           (parts.isEmpty()
@@ -123,7 +123,7 @@ public record Coverage(
                   || PodNames.isOfCronJob(first(PodNames.LABELS, target)))
               ? !own.isEmpty()
               : parts.stream().anyMatch(one -> one.matches(target));
-      if (!isRead && !ignores(target) && !isKnown.test(id(target, own.isEmpty()))) {
+      if (!isRead && !isKnown.test(id(target, own.isEmpty()))) {
         names.add(own.isEmpty() ? job : part(target));
       }
     }

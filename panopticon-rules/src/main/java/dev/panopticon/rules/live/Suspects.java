@@ -57,7 +57,9 @@ final class Suspects {
     if (isFull && !empty.isEmpty()) {
       empty.forEach(at -> suspects.add(new Suspect(check, at, at.query().text(), Lack.EMPTY)));
     } else if (check.isHealthy() || !otherJobs.lacksTargets(check.owner())) {
-      checks.add(check);
+      if (isFull || !isAllShipped(check.loaded())) {
+        checks.add(check);
+      }
     } else if (check.check().isUp()) {
       // Without targets, the other checks have no samples either.
       QueryLocation.of(check.loaded()).stream()
@@ -202,6 +204,13 @@ final class Suspects {
                         && product.operator().equals("*")
                         && product.operands().stream()
                             .anyMatch(one -> Constants.value(one, query).orElse(1) == 0)));
+  }
+
+  /** Returns whether no query of a check has a text of the user, even through a parameter. */
+  private static boolean isAllShipped(LoadedCheck check) {
+    return check.isShipped()
+        && (!check.isRequestCheck()
+            || QueryLocation.of(check).stream().allMatch(at -> ShippedPacks.contain(at.place())));
   }
 
   private boolean isEmpty(QueryLocation at) {

@@ -20,6 +20,8 @@ public final class RangeDurations {
 
   private static final WeakCache<String, Duration> LEAST_OFFSET = new WeakCache<>();
 
+  private static final WeakCache<String, List<Duration>> BY_SHAPE = new WeakCache<>();
+
   private RangeDurations() {}
 
   /** Returns the longest range or offset of a query, which is a measure of its cost. */
@@ -28,7 +30,7 @@ public final class RangeDurations {
         query,
         text ->
             RANGE_OR_OFFSET
-                .matcher(text)
+                .matcher(QueryShapes.of(text))
                 .results()
                 .flatMap(found -> Durations.parse(found.group(1)).stream())
                 .max(Duration::compareTo)
@@ -66,6 +68,12 @@ public final class RangeDurations {
    * x[5m]} or the {@code 10m} of {@code x[5m * 2]}. Those that are not constant are omitted.
    */
   public static List<Duration> of(String query) {
+    return query.contains("[")
+        ? BY_SHAPE.get(QueryShapes.of(query), RangeDurations::read)
+        : List.of();
+  }
+
+  private static List<Duration> read(String query) {
     List<Duration> ranges = new ArrayList<>();
     int start = -1;
     for (PromqlLexer.Token token : PromqlLexer.lenientTokens(query)) {
@@ -76,7 +84,7 @@ public final class RangeDurations {
         start = -1;
       }
     }
-    return ranges;
+    return List.copyOf(ranges);
   }
 
   private static Optional<Duration> duration(String text) {

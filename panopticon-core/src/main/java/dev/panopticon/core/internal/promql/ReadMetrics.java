@@ -7,6 +7,7 @@ import dev.panopticon.core.internal.promql.PromqlLexer.Token;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +15,9 @@ import java.util.stream.Stream;
  * count as names.
  */
 public final class ReadMetrics {
+  /** With more values to look for, it is quicker to parse a query. */
+  private static final int MAX_SEARCHED = 10;
+
   private ReadMetrics() {}
 
   /** Returns the selectors of a query, or none if it is not PromQL. */
@@ -69,7 +73,8 @@ public final class ReadMetrics {
 
   /** Returns the selector that a query begins with, if it is one of this metric. */
   public static Optional<Selector> leading(String metric, String query) {
-    return query.contains(metric)
+    // Spares the lexer a query that begins with another word.
+    return !query.isEmpty() && (query.startsWith(metric) || !Character.isLetter(query.charAt(0)))
         ? PromqlParser.leadingSelector(query).filter(one -> one.isOf(metric))
         : Optional.empty();
   }
@@ -93,6 +98,12 @@ public final class ReadMetrics {
   /** Returns whether a query has a matcher with this text in its value. */
   public static boolean hasValue(String part, String query) {
     return matchers(query).stream().anyMatch(one -> one.value().contains(part));
+  }
+
+  /** Returns a quick test that spares the parser most queries without any of these matchers. */
+  public static Predicate<String> mayHaveAny(List<String> wanted) {
+    List<String> values = matchers(String.join(",", wanted)).stream().map(Matcher::value).toList();
+    return query -> values.size() > MAX_SEARCHED || values.stream().anyMatch(query::contains);
   }
 
   /** Returns the jobs that a query selects by their exact names. */

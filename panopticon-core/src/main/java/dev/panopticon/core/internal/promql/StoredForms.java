@@ -86,6 +86,20 @@ public final class StoredForms {
    */
   public record Form(Kind kind, String selector) {}
 
+  /**
+   * Returns a text that is equal only for queries with the same forms, such as those of two jobs.
+   */
+  public static String key(String query) {
+    String shape = QueryShapes.of(query);
+    return shape.contains("_bucket")
+        ? shape
+            + ReadMetrics.matchers(query).stream()
+                .filter(one -> one.label().equals(BOUND))
+                .map(Matcher::value)
+                .toList()
+        : shape;
+  }
+
   /** Returns the other forms of the histograms in a query; none if the query cannot be parsed. */
   public static List<Form> of(String query) {
     return readings(query).stream()

@@ -15,6 +15,9 @@ public final class UpQueries {
     if (!query.contains("up")) { // "group" contains it too
       return false;
     }
+    if (ReadMetrics.only("up", ExcusedTargets.withoutAnyExcuse(query)).isPresent()) {
+      return true;
+    }
     PromqlExpression whole = PromqlParser.tryParse(query).orElse(null);
     if (whole == null) {
       return false;

@@ -29,8 +29,8 @@ class QueryTextSearchTest {
               "\\.matcher\\(\\S*" + TEXT + "\\.text\\(\\)",
               "\\.(contains|startsWith|compile)\\(\\s*\"\\W*(up\\\\*\\{|bjob|job=\\\\)"));
 
-  /** These find no meaning: one shortens the key of a cache, and one picks an unused label. */
-  private static final List<String> EXEMPT = List.of("HistogramQueries.java", "Widening.java");
+  /** It only looks for a label that the query does not have yet. */
+  private static final String EXEMPT = "Widening.java";
 
   @ParameterizedTest
   @ValueSource(
@@ -45,7 +45,7 @@ class QueryTextSearchTest {
     List<String> searches = new ArrayList<>();
     try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (!file.getParent().endsWith("promql") && EXEMPT.stream().noneMatch(file::endsWith)) {
+        if (!file.getParent().endsWith("promql") && !file.endsWith(EXEMPT)) {
           SEARCH
               .matcher(Files.readString(file))
               .results()

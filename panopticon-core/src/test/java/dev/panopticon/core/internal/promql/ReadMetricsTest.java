@@ -12,6 +12,27 @@ class ReadMetricsTest {
       quoteCharacter = '`',
       textBlock =
           """
+          a{b="[1h]",c=""}[5m];     a{b="",c=""}[5m]
+          a{b="\\"",c="\\\\"}[5m];  a{b="",c=""}[5m]
+          a{b='"'}[5m] + c{d='"'};  a{b='"'}[5m] + c{d='"'}
+          a{b="c};                  a{b="c}
+          """)
+  void shape_lacksOnlyTheStrings(String query, String shape) {
+    assertThat(QueryShapes.of(query)).isEqualTo(shape);
+    String longer = "f(%1$s, \"x\") + { \"m.n\", \"o.p\" =~ \"q\" } / %1$s".formatted(query);
+    assertThat(new QueryShapes().matchers(longer))
+        .isEqualTo(
+            ReadMetrics.selectors(longer).stream()
+                .map(PromqlExpression.Selector::matchers)
+                .toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '`',
+      textBlock =
+          """
           # query; reads up; begins with it; its matchers on another metric; jobs
           up;                              true;  true;  m;               ``
           up{job="a"};                     true;  true;  m{job="a"};      a

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -98,9 +99,7 @@ public final class FetchSteps {
     List<Step> rest = steps.subList(1, steps.size());
     Function<Set<Query>, Map<Query, Answer>> next = chain(rest, server);
     return switch (steps.get(0)) {
-      case SKIP_UNNEEDED ->
-          queries ->
-              staged.ask(next, answers -> read(new Snapshot(server.time(), answers), queries));
+      case SKIP_UNNEEDED -> queries -> inStages(next, server.time(), queries);
       case REQUIRE_SAMPLES -> {
         Map<Instant, Function<Set<Query>, Map<Query, Answer>>> byTime =
             new HashMap<>(Map.of(server.time(), next));
@@ -124,13 +123,18 @@ public final class FetchSteps {
     };
   }
 
-  /** Turns the result of {@link #live} into a snapshot with an answer for each query. */
-  public Snapshot complete(Snapshot answered, Set<Query> queries) {
-    return staged.complete(read(answered, queries), queries);
+  /** The plan reads only counts of requests, which need no scrape times. */
+  private Map<Query, Answer> inStages(
+      Function<Set<Query>, Map<Query, Answer>> next, Instant time, Set<Query> queries) {
+    Set<Query> all = new HashSet<>(queries);
+    all.addAll(staged.plan().substitutes().values());
+    ReplicaQueries ofReplicas = new ReplicaQueries(replicas, ages());
+    return staged.ask(next, answers -> ofReplicas.merge(new Snapshot(time, answers), all));
   }
 
-  private Snapshot read(Snapshot answered, Set<Query> queries) {
-    return merge(answered, staged.sent(answered, queries));
+  /** Turns the result of {@link #live} into a snapshot with an answer for each query. */
+  public Snapshot complete(Snapshot answered, Set<Query> queries) {
+    return staged.complete(merge(answered, staged.sent(answered, queries)), queries);
   }
 
   /** Joins the answers of all replicas, and adds the scrape times to those of timed queries. */

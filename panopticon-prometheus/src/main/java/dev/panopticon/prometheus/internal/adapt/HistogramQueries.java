@@ -17,8 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -30,8 +28,6 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
 
   /** The label by which a sample of a probe gives the index of its form. */
   private static final String FORM = "stored_form";
-
-  private static final Pattern JOB = Pattern.compile("\\{job=\"[\\w./-]+\"");
 
   private static final WeakCache<String, List<Form>> FORMS = new WeakCache<>();
 
@@ -52,12 +48,14 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
     Map<Query, List<Form>> forms = new LinkedHashMap<>();
     Map<String, List<Form>> byShape = new LinkedHashMap<>();
     for (Query query : queries) {
-      forms.put(
-          query,
+      List<Form> own =
           FORMS.get(
-              query.text(), key -> byShape.computeIfAbsent(withoutJob(key), StoredForms::of)));
+              query.text(),
+              text -> byShape.computeIfAbsent(StoredForms.key(text), key -> StoredForms.of(text)));
+      if (!own.isEmpty()) {
+        forms.put(query, own);
+      }
     }
-    forms.values().removeIf(List::isEmpty);
     if (forms.isEmpty()) {
       return send.apply(queries);
     }
@@ -85,6 +83,9 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
         return answers;
       }
     }
+    if (stored.isEmpty()) {
+      return answers;
+    }
     Map<Query, Query> extended = new HashMap<>();
     for (Query query : forms.keySet()) {
       List<Form> readable = readable(forms.getOrDefault(query, List.of()), stored);
@@ -101,12 +102,6 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
               }
             });
     return answers;
-  }
-
-  /** The forms do not depend on the job, so the queries of all services are parsed only once. */
-  private static String withoutJob(String query) {
-    Matcher job = JOB.matcher(query);
-    return job.find() ? query.replace(job.group(), "{job=\"\"") : query;
   }
 
   /** No engine evaluates both native histograms and ranges, though Prometheus can store both. */

@@ -10,6 +10,7 @@ import dev.panopticon.core.internal.promql.PromqlExpression.Range;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.internal.promql.PromqlExpression.Shifted;
 import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
@@ -107,9 +108,12 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
 
   /** A job stays without {@code up} if this fails, which never makes its rating better. */
   private void findPushed(Map<Query, List<String>> missing, Set<Query> queries) {
+    List<String> jobs = missing.values().stream().map(ScrapedJobs::job).distinct().toList();
     Map<String, List<Selector>> selectors =
         queries.stream()
-            .flatMap(query -> ScrapedJobs.selectors(query).stream())
+            .map(Query::text)
+            .filter(ReadMetrics.mayHaveAny(jobs))
+            .flatMap(query -> ReadMetrics.selectors(query).stream())
             .collect(Collectors.groupingBy(selector -> job(matchers(selector))));
     Map<List<String>, Query> probes = new LinkedHashMap<>();
     Map<String, List<String>> metrics = new HashMap<>();

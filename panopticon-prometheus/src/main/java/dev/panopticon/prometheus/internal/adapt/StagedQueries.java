@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Asks only for the queries that a plan needs, one stage after the other. */
 public record StagedQueries(QueryPlan plan, QueryAges ages) {
@@ -56,9 +57,10 @@ public record StagedQueries(QueryPlan plan, QueryAges ages) {
 
   /** Returns those of the queries, and of the plan's substitutes for them, that have an answer. */
   Set<Query> sent(Snapshot answered, Set<Query> queries) {
-    Set<Query> sent = new LinkedHashSet<>(queries);
-    sent.addAll(plan.substitutes().values());
-    sent.retainAll(answered.answers().keySet());
+    Set<Query> sent = new LinkedHashSet<>();
+    Stream.concat(queries.stream(), plan.substitutes().values().stream())
+        .filter(answered.answers()::containsKey)
+        .forEachOrdered(sent::add);
     return sent;
   }
 
@@ -72,7 +74,9 @@ public record StagedQueries(QueryPlan plan, QueryAges ages) {
           query,
           sent.answers().getOrDefault(substitute, failures.getOrDefault(query, Answer.of())));
     }
-    answers.putAll(plan.withoutUnreadPast(sent.with(answers)));
-    return sent.with(answers);
+    Snapshot complete = sent.with(answers);
+    Map<Query, Answer> standIns = plan.withoutUnreadPast(complete);
+    answers.putAll(standIns);
+    return standIns.isEmpty() ? complete : sent.with(answers);
   }
 }

@@ -3,6 +3,7 @@ package dev.panopticon.prometheus.internal.merge;
 import dev.panopticon.core.internal.lazy.WeakCache;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.QueryShapes;
 import dev.panopticon.core.sample.Query;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,11 +40,13 @@ record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean i
     Map<QueryTemplate, List<Member>> groups = new LinkedHashMap<>();
     Map<QueryTemplate, List<List<Integer>>> variablesByShape = new HashMap<>();
     Map<QueryTemplate, QueryTemplate> templates = new HashMap<>();
+    QueryShapes shapes = new QueryShapes();
     for (Query query : queries) {
       Analysis analysis =
           query.isTimed()
-              ? analyse(query, variablesByShape, templates)
-              : ANALYSES.get(query.text(), key -> analyse(query, variablesByShape, templates));
+              ? analyse(query, shapes, variablesByShape, templates)
+              : ANALYSES.get(
+                  query.text(), key -> analyse(query, shapes, variablesByShape, templates));
       groups
           .computeIfAbsent(analysis.template(), key -> new ArrayList<>())
           .add(new Member(query, analysis.values()));
@@ -57,18 +60,22 @@ record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean i
    */
   private static Analysis analyse(
       Query query,
+      QueryShapes shapes,
       Map<QueryTemplate, List<List<Integer>>> variablesByShape,
       Map<QueryTemplate, QueryTemplate> templates) {
-    Optional<PromqlExpression> whole = parse(query.text());
     Map<Integer, ValueMatcher> matchers = new LinkedHashMap<>();
-    whole.map(ValueMatcher::in).orElse(List.of()).forEach(one -> matchers.put(one.index(), one));
+    ValueMatcher.in(shapes.matchers(query.text())).forEach(one -> matchers.put(one.index(), one));
     // The variables depend on which values are equal, but not on the values themselves.
     QueryTemplate shape = of(query, matchers, sameBy(matchers.values(), ValueMatcher::value));
     List<List<Integer>> variables =
         matchers.isEmpty()
             ? List.of()
             : variablesByShape.computeIfAbsent(
-                shape, key -> variables(query.text(), whole.orElseThrow(), matchers));
+                shape,
+                key ->
+                    parse(query.text())
+                        .map(whole -> variables(query.text(), whole, matchers))
+                        .orElse(List.of()));
     QueryTemplate template =
         variables.equals(shape.variables()) ? shape : of(query, matchers, variables);
     return new Analysis(

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.internal.merge;
 
+import dev.panopticon.core.internal.lazy.WeakCache;
 import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
@@ -33,8 +34,6 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
   /** Escapes that stand for bytes or control characters. */
   private static final Pattern RARE_ESCAPE = Pattern.compile("\\\\[^\\\\\"']");
 
-  private static final Pattern IN_GROUP = Pattern.compile("\\(([^()]*)\\)(.*)");
-
   /** An optional group that starts with a dot. It has no alternatives, flags or escapes. */
   private static final Pattern DOMAIN = Pattern.compile("\\(\\[\\.\\](?![?*{])([^|\\\\]*)\\)\\?");
 
@@ -42,19 +41,25 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
   private static final Pattern INNERMOST =
       Pattern.compile("\\[\\^?[\\w.-]+]|\\((?!\\?)[^()\\[]*\\)");
 
+  private static final WeakCache<String, Boolean> DOMAINS = new WeakCache<>();
+
   /** Returns the matchers of a query that select one value, in the order of the text. */
   static List<ValueMatcher> in(PromqlExpression query) {
+    return in(query.selectors().stream().map(Selector::matchers).toList());
+  }
+
+  static List<ValueMatcher> in(List<List<Matcher>> selectors) {
     List<ValueMatcher> found = new ArrayList<>();
     int index = 0;
-    for (Selector selector : query.selectors()) {
-      for (Matcher matcher : selector.matchers()) {
+    for (List<Matcher> selector : selectors) {
+      for (Matcher matcher : selector) {
         of(index++, matcher, selector).filter(ValueMatcher::isSafe).ifPresent(found::add);
       }
     }
     return found;
   }
 
-  private static Optional<ValueMatcher> of(int index, Matcher matcher, Selector selector) {
+  private static Optional<ValueMatcher> of(int index, Matcher matcher, List<Matcher> selector) {
     if (!matcher.operator().startsWith("=") || hasRareEscape(matcher.value())) {
       return Optional.empty();
     }
@@ -64,11 +69,12 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
       if (matcher.operator().equals("=")) {
         return Optional.of(new ValueMatcher(index, matcher, label, text, ""));
       }
-      java.util.regex.Matcher group = IN_GROUP.matcher(text);
-      boolean isGroup = group.matches();
-      String suffix = isGroup ? group.group(2) : "";
+      int close = text.indexOf(')');
+      boolean isGroup = close > 0 && text.lastIndexOf('(', close) == 0;
+      String suffix = isGroup ? text.substring(close + 1) : "";
       return onlyValue(
-              isGroup ? group.group(1) : text, text.contains("|") && needsName(selector, matcher))
+              isGroup ? text.substring(1, close) : text,
+              text.contains("|") && needsName(selector, matcher))
           .filter(value -> isUnambiguous(value, suffix))
           .map(value -> new ValueMatcher(index, matcher, label, value, suffix));
     } catch (PromqlException invalidEscape) {
@@ -80,8 +86,8 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
    * Returns whether another matcher excludes all that an empty alternative matches, with or without
    * a domain. An empty list parameter leaves such an alternative: {@code (cart|)}.
    */
-  private static boolean needsName(Selector selector, Matcher matcher) {
-    return selector.matchers().stream()
+  private static boolean needsName(List<Matcher> selector, Matcher matcher) {
+    return selector.stream()
         .anyMatch(
             other ->
                 other.label().equals(matcher.label())
@@ -92,7 +98,7 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
   private static boolean isUnambiguous(String value, String suffix) {
     return suffix.isEmpty()
         || PodNames.nameFinder(value, suffix).isPresent()
-        || (isDomain(suffix) && !value.contains("."));
+        || (DOMAINS.get(suffix, ValueMatcher::isDomain) && !value.contains("."));
   }
 
   private static boolean hasRareEscape(String quoted) {
@@ -169,7 +175,11 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
     for (int i = 0; i < value.length(); i++) {
       char c = value.charAt(i);
       // VictoriaMetrics 1.79 takes a final "\$" for an anchor.
-      escaped.append(c == '$' ? "[$]" : isSpecial(c) ? "\\" + c : String.valueOf(c));
+      if (isSpecial(c)) {
+        escaped.append(c == '$' ? "[$]" : "\\" + c);
+      } else {
+        escaped.append(c);
+      }
     }
     return escaped.toString();
   }

@@ -206,15 +206,18 @@ public final class ReplicaQueries {
    * @param queries those that were to be asked
    */
   public Snapshot merge(Snapshot answered, Set<Query> queries) {
+    Answer detected = answered.answers().get(servers);
+    if (detected == null) {
+      return answered;
+    }
     Map<Query, Answer> answers = new LinkedHashMap<>(answered.answers());
-    Answer detected = answers.get(servers);
     if (detected instanceof Answer.Failed && !isStoredOnce(answers, queries)) {
       answers.replaceAll(
           (query, answer) -> isComputed(query) || hasLabel(answer) ? detected : answer);
       return answered.with(answers);
     }
     Found found = find(answers);
-    if (detected == null || found.all().isEmpty()) {
+    if (found.all().isEmpty()) {
       return answered;
     }
     for (Query query : queries) {

@@ -3,6 +3,7 @@ package dev.panopticon.rules.internal.loader;
 import dev.panopticon.core.internal.plan.PlannedQueries;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.StoreLimits;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.SampleSource;
@@ -136,7 +137,7 @@ final class PushSurvey {
             Duration.between(answered, now).abs().plus(INTERVAL).toMinutes());
     return fetch(
             source,
-            OtherJobs.than(known).stream(),
+            OtherJobs.than(known, StoreLimits.MAX_QUERY_BYTES - 2_000).stream(),
             others ->
                 MatcherInserter.insert(
                     rules.scope().where(),

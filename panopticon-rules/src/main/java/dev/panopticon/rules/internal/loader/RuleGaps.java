@@ -4,7 +4,9 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.ReadJobs;
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.internal.promql.ExcusedTargets;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.internal.text.PodNames;
@@ -64,7 +66,11 @@ record RuleGaps(
             components.stream()
                 .flatMap(one -> one.checks().stream())
                 .filter(Check::isUp)
-                .flatMap(one -> ReadMetrics.jobs(one.queries().get(0).text()).stream()))
+                .flatMap(
+                    one ->
+                        ReadMetrics.jobs(
+                            ExcusedTargets.withoutAnyExcuse(one.queries().get(0).text()))
+                            .stream()))
         .collect(Collectors.toSet());
   }
 
@@ -75,8 +81,8 @@ record RuleGaps(
       return Map.of();
     }
     // The members of a large site have too many queries to parse them all.
-    List<Coverage.Selection> read =
-        Coverage.selections(
+    ReadJobs read =
+        new ReadJobs(
             components.stream()
                 .flatMap(
                     one ->
@@ -146,7 +152,10 @@ record RuleGaps(
             .toList();
     return component.checks().stream()
         .filter(Check::isUp)
-        .flatMap(one -> Queries.selectors(one.queries().get(0).text()).stream())
+        .flatMap(
+            one ->
+                Queries.selectors(ExcusedTargets.withoutAnyExcuse(one.queries().get(0).text()))
+                    .stream())
         .findFirst()
         .filter(
             up ->

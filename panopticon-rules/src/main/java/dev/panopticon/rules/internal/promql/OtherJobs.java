@@ -30,21 +30,29 @@ public final class OtherJobs {
    * skip.
    */
   public static List<String> than(Collection<String> labels) {
-    return split(
-        "job!=\"\"", labels.stream().filter(PLAIN.asMatchPredicate()).distinct().sorted().toList());
+    return than(labels, MAX_BYTES);
   }
 
-  private static List<String> split(String range, List<String> sorted) {
+  /** Like {@link #than(Collection)}, with another limit for the names in one selector. */
+  public static List<String> than(Collection<String> labels, int maxBytes) {
+    return split(
+        "job!=\"\"",
+        labels.stream().filter(PLAIN.asMatchPredicate()).distinct().sorted().toList(),
+        maxBytes);
+  }
+
+  private static List<String> split(String range, List<String> sorted, int maxBytes) {
     String whole = sorted.isEmpty() ? "" : "," + new LabelMatcher("job", sorted).negated();
-    if (whole.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES) {
+    if (whole.getBytes(StandardCharsets.UTF_8).length <= maxBytes) {
       return List.of(range + whole);
     }
     String upper = upperHalf(sorted);
     Predicate<String> isUpper = Pattern.compile(upper, Pattern.DOTALL).asMatchPredicate();
     List<String> below = sorted.stream().filter(isUpper.negate()).toList();
     List<String> above = sorted.stream().filter(isUpper).toList();
-    List<String> parts = new ArrayList<>(split(range + ",job!~" + Names.quoted(upper), below));
-    parts.addAll(split(range + ",job=~" + Names.quoted(upper), above));
+    List<String> parts =
+        new ArrayList<>(split(range + ",job!~" + Names.quoted(upper), below, maxBytes));
+    parts.addAll(split(range + ",job=~" + Names.quoted(upper), above, maxBytes));
     return parts;
   }
 
