@@ -15,6 +15,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.RecordedSamples;
+import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.RuleFiles;
 import java.io.IOException;
@@ -315,6 +316,21 @@ class WorkloadDiscoveryTest {
             "job toy: ignored # fact: the file says so",
             "backend shop@file of edge: shop # fact: the file says so",
             "backend blog@file of edge: edge # fact: no component names it");
+  }
+
+  @Test
+  void explain_withoutAnswers_saysThatOwnersAreUnknown() throws IOException {
+    Path file = Files.writeString(folder.resolve("site.yaml"), FILE);
+    SampleSource silent =
+        queries ->
+            new Snapshot(
+                now,
+                queries.stream()
+                    .distinct()
+                    .collect(Collectors.toMap(one -> one, one -> Answer.failed("timed out"))));
+
+    assertThat(RuleFiles.explain(file, Map.of(), silent).text())
+        .containsPattern("further jobs and backends: unknown +# timed out");
   }
 
   @Test

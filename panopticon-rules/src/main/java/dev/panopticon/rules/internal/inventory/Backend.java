@@ -59,8 +59,9 @@ public record Backend(Job job, Map<String, String> labels, Set<String> names) {
         new TreeMap<>(series.without(List.of(Labels.NAME, "job", "instance")).asMap());
     // A proxy that honours labels may run in the namespace of its backend.
     String kept = labels.containsKey("exported_namespace") ? "" : Conventions.NAMESPACE_LABEL;
+    String instance = series.value("instance");
     for (Target target : site.present().getOrDefault(job, List.of())) {
-      if (target.has("instance", series.value("instance"))) {
+      if (instance.isEmpty() || target.instance().equals(instance)) {
         labels
             .keySet()
             .removeIf(label -> !label.equals(kept) && target.has(label, series.value(label)));
