@@ -261,28 +261,28 @@ enum BlameRule {
   },
 
   /**
-   * Requests fail, and a service that the component may need became slow within two minutes of
-   * that. The failures are probably timeouts, although latency alone is only a warning. In a
-   * request check, the mean must be at least twice the limit, or twice that of the last five
-   * minutes. If each of the two may need the other, both must be slow, and the candidate slower,
-   * because a caller that gives up answers sooner than its callee.
+   * Requests fail, and a service that the component may need became slow, or twice as slow as
+   * before, within two minutes of that. The failures are probably timeouts, although latency alone
+   * is only a warning. In a request check, the mean must be at least twice the limit, or twice that
+   * of the last five minutes. If each of the two may need the other, both must have become slower,
+   * and the candidate must be the slower one, because a caller that gives up answers sooner than
+   * its callee. The candidate then also explains the latency of that caller.
    */
   SLOW_DEPENDENCY(Certainty.GUESS, "it is slow, and FAULT may time out while waiting for it") {
     @Override
     boolean isFor(Trouble fault) {
-      CheckStatus check = fault.check();
-      return check != null && Signs.countsFailures(check.check());
+      return fault.countsFailures() || fault.isLatency();
     }
 
     @Override
     Stream<Trouble> candidates(Trouble fault, Troubles all) {
-      return all.slowServices().mayTimeOut(fault);
+      return all.slowServices().awaitedBy(fault);
     }
 
-    /** The latencies show which of the two waits for the other. */
+    /** The latencies show which of the two waits for the other, and since when. */
     @Override
     Set<Veto> waived() {
-      return EnumSet.of(Veto.MUTUAL);
+      return EnumSet.of(Veto.MUTUAL, Veto.TIME);
     }
   },
 
@@ -295,10 +295,7 @@ enum BlameRule {
   INNER_STACK(Certainty.GUESS, "it has no entrance of its own, and FAULT began to fail with it") {
     @Override
     boolean isFor(Trouble fault) {
-      CheckStatus check = fault.check();
-      return check != null
-          && Signs.countsFailures(check.check())
-          && fault.component().isServiceOfStack();
+      return fault.countsFailures() && fault.component().isServiceOfStack();
     }
 
     @Override
@@ -371,9 +368,9 @@ enum BlameRule {
      * for more than {@code together} (10 minutes) while the candidate lasted. So an old fault can
      * still explain a symptom that had no requests before, or was not measured. A component whose
      * own requests fail in this round is never too old for a symptom, unless that has just spread
-     * to another backend or probed target. A cause that was accepted stays accepted, and unknown
-     * starts always fit. Nor is it ever too late for a backend to add to the failures of its proxy,
-     * once it has had no pod for a minute.
+     * to another backend or probed target. A cause that was accepted stays accepted, also if it
+     * pauses, and unknown starts always fit. Nor is it ever too late for a backend to add to the
+     * failures of its proxy, once it has had no pod for a minute.
      */
     TIME(/* isOnlyForGuesses= */ false) {
       @Override

@@ -1,63 +1,103 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.traffic.LatencyRule;
 import dev.panopticon.core.internal.traffic.TrafficRule;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the candidates of {@link BlameRule#SLOW_DEPENDENCY}. */
 final class SlowServices {
   private final Topology topology;
+  private final Map<String, List<CheckStatus>> checks;
+  private final Instant now;
   private final List<Trouble> slow;
+  private final Map<String, List<Trouble>> failing;
 
-  SlowServices(Topology topology, List<Trouble> faults) {
+  SlowServices(
+      Topology topology, List<Trouble> faults, Map<String, List<CheckStatus>> checks, Instant now) {
     this.topology = topology;
+    this.checks = checks;
+    this.now = now;
     this.slow = faults.stream().filter(Trouble::isLatency).toList();
+    this.failing =
+        faults.stream()
+            .filter(Trouble::countsFailures)
+            .collect(Collectors.groupingBy(one -> one.component().id()));
   }
 
-  /** Returns the faults of latency that may make the requests of a component time out. */
-  Stream<Trouble> mayTimeOut(Trouble failures) {
-    Component caller = failures.component();
-    double own =
-        slow.stream()
-            .filter(one -> one.component().equals(caller))
-            .mapToDouble(SlowServices::seconds)
-            .max()
-            .orElse(0);
+  /**
+   * Returns the faults of latency that a component waits for, given its failures or its latency.
+   */
+  Stream<Trouble> awaitedBy(Trouble fault) {
     return slow.stream()
-        .filter(one -> topology.mayNeed(caller, one.component()))
+        .filter(one -> topology.mayNeed(fault.component(), one.component()))
         .filter(
             one ->
-                Timing.isKnownCause(one, failures)
-                    || (isFarTooSlow(one) && Timing.mayHaveBegunTogether(one, failures)))
-        .filter(
-            one ->
-                !topology.areOnCycle(caller.id(), one.component().id())
-                    || (own > 0 && seconds(one) > own));
+                Timing.isKnownCause(one, fault)
+                    || failuresLike(fault)
+                        .anyMatch(own -> Timing.isKnownCause(one, own) || mayTimeOut(one, own)));
   }
 
-  private static double seconds(Trouble latency) {
-    return latency.failingVoters().mapToDouble(voter -> voter.value().orElse(0)).max().orElse(0);
+  /**
+   * The checks of a service see the same requests, although they cross their limits at different
+   * times. Those of a proxy or probe may each be about another backend.
+   */
+  private Stream<Trouble> failuresLike(Trouble fault) {
+    return fault.isOf(Kind.PROXY) || fault.isOf(Kind.PROBE)
+        ? Stream.of(fault).filter(Trouble::countsFailures)
+        : failing.getOrDefault(fault.component().id(), List.of()).stream();
+  }
+
+  private boolean mayTimeOut(Trouble latency, Trouble failures) {
+    boolean fitsInTime =
+        (isFarTooSlow(latency) && Timing.mayHaveBegunTogether(latency, failures))
+            || (latency.failingVoters().anyMatch(SlowServices::hasJustDoubled)
+                && Timing.hasJustBegun(failures, now));
+    return fitsInTime
+        && (!topology.areOnCycle(failures.component().id(), latency.component().id())
+            || givesUpOn(failures.component(), latency));
+  }
+
+  /** A caller that gives up has become slower too, but answers sooner than its callee. */
+  private boolean givesUpOn(Component caller, Trouble latency) {
+    double own =
+        seconds(
+            checks.getOrDefault(caller.id(), List.of()).stream()
+                .filter(check -> Signs.isLatency(check.check()))
+                .flatMap(check -> check.measured().voters().stream())
+                .filter(voter -> voter.provesFault() || hasJustDoubled(voter)));
+    return own > 0 && seconds(latency.failingVoters()) > own;
+  }
+
+  private static double seconds(Stream<VoterStatus> voters) {
+    return voters.mapToDouble(voter -> voter.value().orElse(0)).max().orElse(0);
+  }
+
+  private static boolean hasJustDoubled(VoterStatus voter) {
+    return LatencyRule.hasJustDoubled(voter.value().orElse(0), voter.values());
   }
 
   /** The limits of a check with conditions are not known, so any fault of it counts. */
   private static boolean isFarTooSlow(Trouble latency) {
-    CheckStatus check = latency.check();
     TrafficRule rule =
-        check == null
-            ? null
-            : check
-                .check()
-                .question()
-                .value()
-                .flatMap(value -> TrafficRule.of(value.formula()))
-                .orElse(null);
+        Optional.ofNullable(latency.check())
+            .flatMap(status -> status.check().question().value())
+            .flatMap(value -> TrafficRule.of(value.formula()))
+            .orElse(null);
     return latency
         .failingVoters()
         .anyMatch(
             voter ->
                 !(rule instanceof LatencyRule ofLatency)
-                    || ofLatency.hasMultiplied(voter.value().orElse(0), voter.values()));
+                    || voter.value().orElse(0) >= 2 * ofLatency.limits().healthy()
+                    || hasJustDoubled(voter));
   }
 }

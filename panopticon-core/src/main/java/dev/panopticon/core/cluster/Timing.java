@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** The rules about when one fault can explain another. */
 final class Timing {
@@ -25,6 +26,7 @@ final class Timing {
 
   /**
    * Returns whether a trouble started at the right time, or is already known as the fault's cause.
+   * That includes one that has returned before the fault could end.
    *
    * @param failsRequests whether the requests to the trouble's own component fail in this round
    */
@@ -36,7 +38,7 @@ final class Timing {
         || effect == null
         || !trouble.isOpen()
         || (cause.isFirstSeen() && effect.isFirstSeen())
-        || isKnownCause(trouble, fault)) {
+        || remembered(trouble, fault).findAny().isPresent()) {
       return true;
     }
     Duration lead = Duration.between(cause.since(), effect.since());
@@ -81,6 +83,12 @@ final class Timing {
         || beganTogether(trouble, fault);
   }
 
+  /** Returns whether a fault was seen to begin in the last two minutes. */
+  static boolean hasJustBegun(Trouble fault, Instant now) {
+    return !fault.isFirstSeen()
+        && fault.since().filter(start -> followsAtOnce(start, now)).isPresent();
+  }
+
   /** Returns whether a fault was seen to begin within about a scrape of another, or soon after. */
   static boolean followsAtOnce(Trouble trouble, Trouble fault) {
     Fault cause = trouble.history();
@@ -117,15 +125,18 @@ final class Timing {
 
   /** Returns whether a trouble was a root cause of a fault in the last round. */
   static boolean isKnownCause(Trouble trouble, Trouble fault) {
+    return remembered(trouble, fault).anyMatch(known -> known.ended().isEmpty());
+  }
+
+  private static Stream<Fault.Cause> remembered(Trouble trouble, Trouble fault) {
     Fault cause = trouble.history();
     Fault effect = fault.history();
-    return cause != null
-        && effect != null
-        && effect.causes().stream()
-            .anyMatch(
+    return cause == null || effect == null
+        ? Stream.empty()
+        : effect.causes().stream()
+            .filter(
                 known ->
-                    known.ended().isEmpty()
-                        && known.component().equals(cause.component())
+                    known.component().equals(cause.component())
                         && known.check().equals(cause.check()));
   }
 

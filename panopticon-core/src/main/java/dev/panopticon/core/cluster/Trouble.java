@@ -109,9 +109,11 @@ record Trouble(
 
   /** Returns whether requests or probes fail in this round. */
   boolean showsFailures() {
-    return check != null
-        && Signs.countsFailures(check.check())
-        && failingVoters().findAny().isPresent();
+    return countsFailures() && failingVoters().findAny().isPresent();
+  }
+
+  boolean countsFailures() {
+    return check != null && Signs.countsFailures(check.check());
   }
 
   boolean isLatency() {

@@ -106,7 +106,8 @@ final class Troubles {
     }
 
     backends = new ProxyBackends(cluster, checks);
-    slowServices = new Memoized<>(() -> new SlowServices(topology, faults()));
+    slowServices =
+        new Memoized<>(() -> new SlowServices(topology, faults(), checks, snapshot.at()));
     innerStacks = new Memoized<>(() -> new InnerStacks(cluster, faults()));
     faults().forEach(fault -> repeated.put(fault.index(), workloads.repeatedBy(fault)));
     ofWorkloadList = faults().stream().filter(one -> one.means(Meaning.DISCOVERY)).toList();

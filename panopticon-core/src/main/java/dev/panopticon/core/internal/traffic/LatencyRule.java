@@ -50,14 +50,14 @@ public record LatencyRule(Duration window, Limits limits, double outliers) imple
   }
 
   /**
-   * Returns whether a mean is at least twice the limit, or twice that of the last five minutes.
+   * Returns whether a mean is at least twice that of the last five minutes.
    *
    * @param values the results of a voter's queries, by name
    */
-  public boolean hasMultiplied(double mean, Map<String, Double> values) {
+  public static boolean hasJustDoubled(double mean, Map<String, Double> values) {
     double requests = values.getOrDefault(MEDIUM.name(Window.REQUESTS), 0.0);
     double seconds = values.getOrDefault(MEDIUM.name(Window.SECONDS), 0.0);
-    return mean >= 2 * limits.healthy() || (seconds > 0 && mean * requests >= 2 * seconds);
+    return seconds > 0 && mean * requests >= 2 * seconds;
   }
 
   /** Returns the largest of the usual bounds of buckets that is within a limit. */

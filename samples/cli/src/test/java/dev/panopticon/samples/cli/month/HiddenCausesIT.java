@@ -25,12 +25,22 @@ class HiddenCausesIT {
         Program.SPRING.expose(out, target, alone);
       };
 
+  private static void whileTimingOut(Workload caller, double meanSeconds, Runnable fault) {
+    double usual = caller.latencySeconds;
+    caller.latencySeconds = meanSeconds;
+    caller.errorShare = 0.6;
+    fault.run();
+    caller.errorShare = 0;
+    caller.latencySeconds = usual;
+  }
+
   @TestFactory
   Stream<DynamicTest> events(@TempDir Path folder) throws Exception {
     Site site = new Site();
     Workload prices = site.deploy("prices", "prices", Program.HTTP);
     Workload stock = site.deploy("shop", "stock", WITHOUT_CALLS);
-    Workload web = site.deploy("shop", "web", WITHOUT_CALLS).needs(stock, prices);
+    Workload basket = site.deploy("shop", "basket", WITHOUT_CALLS);
+    Workload web = site.deploy("shop", "web", WITHOUT_CALLS).needs(stock, basket, prices);
     Workload admin = site.deploy("office", "admin", Program.HTTP).replicas(1).rate(0.05);
     Workload wiki = site.deploy("office", "wiki", Program.HTTP);
     Workload docs = site.deploy("blog", "docs", Program.WITHOUT_METRICS).rate(0.5);
@@ -62,6 +72,24 @@ class HiddenCausesIT {
           site.slowDown(stock, 6);
           web.errorShare = 0;
         });
+    month.event(
+        "its caller is a service like itself, and gives up within its limit",
+        causesAfter(4, "stock"),
+        () -> whileTimingOut(basket, 0.8, () -> site.slowDown(stock, 4)));
+    month.event(
+        "it has been slow for long, and the timeouts begin when it gets slower",
+        causesAfter(16, "stock"),
+        () -> {
+          double usual = stock.latencySeconds;
+          stock.latencySeconds = 1.5;
+          site.run(12);
+          whileTimingOut(basket, 2, () -> site.slowDown(stock, 4));
+          stock.latencySeconds = usual;
+        });
+    month.event(
+        "a service that fails at once has not waited for a slow one",
+        causesAfter(4, "basket", "stock"),
+        () -> whileTimingOut(basket, basket.latencySeconds, () -> site.slowDown(stock, 4)));
     month.event(
         "a backend outside the cluster fails during another outage",
         after(
