@@ -24,8 +24,22 @@ record SeenComponent(Rating rating, Set<String> causes, Map<String, SeenCheck> c
   boolean hasNewFault(ComponentStatus now, ClusterStatus status) {
     return now.troubled().stream()
         .filter(check -> Signs.isOwn(check) && isFresh(check) && !isBreakdown(check, now))
+        .filter(check -> !isFurtherSymptom(check, now))
         .anyMatch(
             check -> check.rating().isWorseThan(seen(check).rating()) || hasSpread(check, status));
+  }
+
+  /**
+   * Returns whether a component that was a critical symptom shows one more, which has a cause too.
+   * If that is a new one, it has an incident of its own.
+   */
+  private boolean isFurtherSymptom(CheckStatus check, ComponentStatus now) {
+    return !causes.isEmpty()
+        && check.check().isSymptom()
+        && seen(check).rating().isHealthy()
+        && !now.explainedBy(check).isEmpty()
+        && effects(now)
+            .anyMatch(one -> seen(one).rating() == Rating.CRITICAL && one.check().isSymptom());
   }
 
   /** Further instances count only once a worse rating has passed its hold time. */
@@ -45,7 +59,6 @@ record SeenComponent(Rating rating, Set<String> causes, Map<String, SeenCheck> c
   private boolean isBreakdown(CheckStatus part, ComponentStatus component) {
     for (CheckStatus whole : component.checks()) {
       boolean isOfOutage = !whole.rating().isHealthy() || !component.explainedBy(part).isEmpty();
-
       if (isOfOutage
           && seen(whole).rating() == Rating.CRITICAL
           && SameOutage.isBreakdown(part.check(), whole.check())) {

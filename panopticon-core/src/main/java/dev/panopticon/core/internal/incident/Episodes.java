@@ -36,8 +36,8 @@ record Episodes(Instant latest, int returns, Duration longestPause) {
 
   /**
    * Returns how long to wait for the fault after an episode. A fault that ends before anybody could
-   * have repaired it gets one and a half hold times, and one that has returned twice gets two of
-   * its pauses.
+   * have repaired it gets one and a half hold times, and one that has returned twice, or once for
+   * minutes, gets two of its pauses.
    *
    * @param holdTime the {@code for} of the checks that have failed
    */
@@ -47,7 +47,10 @@ record Episodes(Instant latest, int returns, Duration longestPause) {
         Duration.between(latest, end).compareTo(hold.multipliedBy(HOLD_TIMES_OF_A_BRIEF_FAULT))
             <= 0;
     Duration least = isBrief || returns > 0 ? hold.plus(hold.dividedBy(2)) : Duration.ZERO;
-    Duration learned = keepsReturning() ? longestPause.multipliedBy(2) : Duration.ZERO;
+    // A check without a hold time is meant to follow each sample.
+    boolean isShort = !hold.isZero() && Duration.between(latest, end).compareTo(MAX_PAUSE) <= 0;
+    Duration learned =
+        keepsReturning() || (returns > 0 && isShort) ? longestPause.multipliedBy(2) : Duration.ZERO;
     return Collections.min(List.of(Collections.max(List.of(least, learned)), MAX_PAUSE));
   }
 }

@@ -263,7 +263,7 @@ public final class Incidents {
 
   /** Returns whether the outage of a component has ended, but is likely to return. */
   public boolean isPaused(String component) {
-    return any(one -> one.state() == IncidentState.PAUSED && one.hasBlamed(component));
+    return any(one -> one.isPaused() && one.hasBlamed(component));
   }
 
   /** Returns when the fault of a component last returned; empty if it has not. */

@@ -4,6 +4,7 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.Role;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Signs;
@@ -90,6 +91,12 @@ public final class TrackedIncident {
   private Rating rating = Rating.HEALTHY;
   private boolean hasNewCause;
 
+  /** Whether an outage that has returned before is milder at the moment. */
+  private boolean isBetweenOutages;
+
+  /** Since when the checks of its outage pass, while symptoms or milder faults keep it open. */
+  private Optional<Instant> passingSince = Optional.empty();
+
   TrackedIncident(List<Integer> numbers, Instant from, Collection<String> faults) {
     this.from = from;
     this.faults.addAll(faults);
@@ -127,8 +134,24 @@ public final class TrackedIncident {
     boolean isHidden = checks(status, blamed).noneMatch(check -> Signs.isOwn(check.measured()));
     next.unrepairedAt = isHidden && !blamed.contains(Cause.NODES) ? at : unrepairedAt;
     next.state = state;
+    if (to.isEmpty() && state != IncidentState.UNPROVEN) {
+      next.noteReturn(passingSince, status, at);
+    }
     next.findState(status, at);
     return next;
+  }
+
+  /** An outage can return before the symptoms of the last one have ended. */
+  private void noteReturn(Optional<Instant> repair, ClusterStatus status, Instant at) {
+    List<Rating> ratings =
+        outages.stream().flatMap(one -> one.in(status)).map(CheckStatus::rating).toList();
+    if (ratings.contains(Rating.CRITICAL)) {
+      repair
+          .filter(end -> isWithin(Episodes.MAX_PAUSE, end, at))
+          .ifPresent(end -> episodes = episodes.returned(end, at));
+    } else if (!ratings.isEmpty() && ratings.stream().allMatch(Rating::isHealthy)) {
+      passingSince = repair.or(() -> Optional.of(at));
+    }
   }
 
   /** Lost nodes cannot be seen while the source has a gap. A healthy cluster has no incident. */
@@ -160,6 +183,12 @@ public final class TrackedIncident {
   }
 
   void findState(ClusterStatus status, Instant at) {
+    isBetweenOutages =
+        to.isEmpty()
+            && episodes.returns() > 0
+            && !outages.isEmpty()
+            && unrepairedAt.isBefore(at)
+            && isWithin(episodes.patience(unrepairedAt, holdTime), unrepairedAt, at);
     if (to.isPresent()) {
       state = mayReturn(status, at) ? IncidentState.PAUSED : IncidentState.CLOSED;
     } else if (unrepairedAt.isBefore(at) && hasUnseenSymptom(status, at)) {
@@ -211,13 +240,15 @@ public final class TrackedIncident {
         }
       }
     }
+    noteFirstHits(next, status, at);
     Rating severity = next.rating();
     for (RootCause root : next.isSource() ? List.<RootCause>of() : next.roots()) {
       for (String id : root.takesDown()) {
         ComponentStatus other = status.component(id).orElseThrow();
         for (CheckStatus check : other.troubled()) {
           if (other.explainedBy(check).contains(root.id())) {
-            addSymptom(id, check, at);
+            symptoms.add(new CheckId(id, check.check().id()));
+            noteHit(id, check, at);
             severity = Rating.worst(severity, check.rating());
           }
         }
@@ -228,12 +259,14 @@ public final class TrackedIncident {
     findState(status, at);
   }
 
-  private void addSymptom(String component, CheckStatus check, Instant at) {
-    symptoms.add(new CheckId(component, check.check().id()));
-    if (check.rating() == Rating.CRITICAL) {
-      firstHits.putIfAbsent(component, at);
-    }
-    noteHit(component, check, at);
+  /** A symptom that still waits for its hold time counts too, as it does in an acknowledgement. */
+  private void noteFirstHits(Cause next, ClusterStatus status, Instant at) {
+    List<String> roots = next.roots().stream().map(RootCause::id).toList();
+    status.faults().stream()
+        .filter(fault -> fault.rating() == Rating.CRITICAL)
+        .filter(
+            fault -> fault.causes().stream().map(Fault.Cause::component).anyMatch(roots::contains))
+        .forEach(fault -> firstHits.putIfAbsent(fault.component(), at));
   }
 
   private void noteHit(String component, CheckStatus check, Instant at) {
@@ -245,7 +278,9 @@ public final class TrackedIncident {
   /** Marks it as one that begins in this round. */
   void begin(Optional<TrackedIncident> earlier) {
     hasNewCause = true;
-    earlier.ifPresent(one -> episodes = one.episodes.returned(one.to.orElseThrow(), from));
+    earlier
+        .filter(one -> one.worst == Rating.CRITICAL)
+        .ifPresent(one -> episodes = one.episodes.returned(one.to.orElseThrow(), from));
   }
 
   /** Gives it the rating of the cluster, because its cause is the worst. */
@@ -293,6 +328,10 @@ public final class TrackedIncident {
 
   IncidentState state() {
     return state;
+  }
+
+  boolean isPaused() {
+    return state == IncidentState.PAUSED || isBetweenOutages;
   }
 
   Rating worst() {

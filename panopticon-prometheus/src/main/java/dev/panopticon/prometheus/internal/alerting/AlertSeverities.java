@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -189,7 +190,7 @@ final class AlertSeverities {
   /** Returns whether a component is still blamed for a repaired fault of at least this severity. */
   boolean isRecovering(ComponentStatus component, Rating severity) {
     RootCause cause = causes.get(component.component().id());
-    if (cause == null || cause.rating().isWorseThan(severity)) {
+    if (cause == null || cause.rating().isWorseThan(severity) || isSuperseded(cause)) {
       return false;
     }
     // After a partial repair, the cause keeps a rating that its checks no longer have.
@@ -198,6 +199,25 @@ final class AlertSeverities {
             && faults.values().stream()
                 .flatMap(fault -> fault.causes().stream())
                 .anyMatch(one -> one.component().equals(cause.id()) && one.ended().isPresent()));
+  }
+
+  /** Returns whether a symptom has outlasted its cause, and accounts for all other symptoms. */
+  private boolean isSuperseded(RootCause repaired) {
+    return repaired.takesDown().stream()
+        .flatMap(id -> Stream.ofNullable(causes.get(id)))
+        .filter(
+            heir ->
+                repaired.takesDown().stream()
+                    .allMatch(id -> id.equals(heir.id()) || heir.takesDown().contains(id)))
+        .flatMap(heir -> round.status().component(heir.id()).stream())
+        .anyMatch(
+            heir ->
+                heir.troubled().stream()
+                    .anyMatch(
+                        check ->
+                            check.check().isSymptom()
+                                && check.freshFault() == Rating.CRITICAL
+                                && heir.explainedBy(check).isEmpty()));
   }
 
   /** Returns whether a fault was first shown, or spread, after its cause was acknowledged. */

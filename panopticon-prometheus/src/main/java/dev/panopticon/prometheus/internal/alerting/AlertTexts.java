@@ -110,7 +110,7 @@ final class AlertTexts {
             ? ""
             : String.join(", ", gone) + Text.plural(gone.size(), " is gone. ", " are gone. ");
     return notes(
-        lost + summary(component, rating),
+        lost + summary(component, rating, MAX_SUMMARY - lost.length()),
         reasons,
         own.flatMap(cause -> CauseRunbooks.insteadOf(runbook, cause)).orElse(runbook),
         links(component.component(), start));
@@ -161,7 +161,7 @@ final class AlertTexts {
   }
 
   /** Returns the fault, what changed and the effects, worded as in the status text. */
-  private String summary(ComponentStatus component, Rating rating) {
+  private String summary(ComponentStatus component, Rating rating, int maxLength) {
     String id = component.component().id();
     Optional<RootCause> cause = rootCause(component).filter(root -> root.rating() == rating);
     if (cause.isPresent()) {
@@ -169,7 +169,7 @@ final class AlertTexts {
       String fault = (summary.fault(root) + " " + summary.change(root)).strip();
       String withEffects = (fault + " " + summary.effects(root)).strip();
       // The explanation lists the effects too, so they are left out rather than cut off.
-      return withEffects.length() > MAX_SUMMARY ? fault : withEffects;
+      return withEffects.length() > maxLength ? fault : withEffects;
     }
     List<String> causes = component.explainedBy();
     String guess = "";

@@ -406,6 +406,11 @@ final class ComponentAlerts {
     if (name.severity() == Rating.WARNING && isReportedByNodes(name)) {
       return true;
     }
+    if (findings.stream()
+        .anyMatch(
+            one -> one.name().fault().equals(name.fault()) && one.after() == Rating.CRITICAL)) {
+      return true; // its symptoms have an alert in that group already
+    }
     // A further node that changes no severity waits for hold times and for maintenance to end.
     return !name.severity().isWorseThan(worst())
         && (isInMaintenance()

@@ -70,7 +70,7 @@ final class IncidentGroups {
     String id = component.component().id();
     Optional<String> current = joined.map(alert -> alert.name().cause());
     List<String> causes = component.explainedBy();
-    List<String> critical = joined.isPresent() ? causes : severities.guessedCauses(component);
+    List<String> critical = joined.isPresent() ? causes : causesToShare(component);
     Stream<String> led =
         leaders()
             .filter(
@@ -92,6 +92,19 @@ final class IncidentGroups {
             .filter(group -> !group.equals(id));
     List<String> groups = Stream.concat(Stream.concat(led, shared), unled).toList();
     return current.filter(groups::contains).or(() -> groups.stream().findFirst());
+  }
+
+  /**
+   * A known cause usually reports its symptoms itself. One that exceeds an acknowledgement still
+   * has an alert, which belongs to the new cause.
+   */
+  private List<String> causesToShare(ComponentStatus component) {
+    boolean isExceeded = acknowledgements.exceeded(component.component().id()).isPresent();
+    return Stream.concat(
+            severities.guessedCauses(component).stream(),
+            component.explainedBy().stream()
+                .filter(cause -> isExceeded && acknowledgements.at(cause).isEmpty()))
+        .toList();
   }
 
   /** Returns the critical group of the lost nodes that explain a cause without an alert. */
@@ -141,7 +154,8 @@ final class IncidentGroups {
    */
   boolean keeps(Alert.Name alert, ComponentStatus component) {
     String id = alert.component();
-    if (incidents.hasRecentlyLostSymptoms(component) && hasLastingLeader(alert)) {
+    if ((incidents.hasRecentlyLostSymptoms(component) && hasLastingLeader(alert))
+        || (component.troubled().isEmpty() && isAboutToEnd(alert.fault()))) {
       return true;
     }
     if (!alert.cause().isEmpty()) {
@@ -154,6 +168,14 @@ final class IncidentGroups {
     return !acknowledgements.hasEnded(id)
         && (incidents.isUnproven(id)
             || (alert.severity() == Rating.CRITICAL && incidents.isPaused(id)));
+  }
+
+  /** Returns whether the cause of a group is repaired, and only waits for the last symptoms. */
+  private boolean isAboutToEnd(String group) {
+    return leaders()
+        .filter(leader -> leader.fault().equals(group))
+        .flatMap(leader -> round.status().component(leader.component()).stream())
+        .anyMatch(ComponentStatus::isRecovering);
   }
 
   private boolean hasLastingLeader(Alert.Name alert) {
@@ -178,7 +200,8 @@ final class IncidentGroups {
 
   /**
    * Returns whether the late alert of a proxy or probe would only repeat the page that its team has
-   * got for this incident. Without labels, it is not known that both go to one receiver. A service
+   * got for this incident. Without labels, it is not known that both go to one receiver. A proxy
+   * needs none either if a service behind it has paged, as when that is the cause itself. A service
    * always has its alert, because it may be routed by its name.
    */
   boolean wouldRepeat(Alert.Name symptom, ComponentStatus component, Instant now) {
@@ -194,10 +217,26 @@ final class IncidentGroups {
         .filter(
             page ->
                 page.severity() == Rating.CRITICAL && page.name().fault().equals(symptom.cause()))
-        .filter(page -> page.hasNotified(now) && page.startsAt().isAfter(earliest))
+        .filter(
+            page ->
+                page.hasNotified(now) && (page.startsAt().isAfter(earliest) || hasSymptom(page)))
         .map(Alert::name)
-        .filter(page -> !page.custom().isEmpty() && isOfTeam(page, id))
+        .filter(page -> (!page.custom().isEmpty() && isOfTeam(page, id)) || isBehind(page, id))
         .anyMatch(page -> acknowledgements.at(page.component()).filter(hit::isAfter).isEmpty());
+  }
+
+  /** Returns whether a page already says that users are hurt, so that this is no news later on. */
+  private boolean hasSymptom(Alert page) {
+    return round.status().component(page.name().component()).stream()
+        .flatMap(one -> one.troubled().stream())
+        .filter(page.evidence()::has)
+        .anyMatch(check -> check.rating() == Rating.CRITICAL && check.check().isSymptom());
+  }
+
+  private boolean isBehind(Alert.Name page, String proxy) {
+    return round.status().cluster().component(page.component()).stream()
+        .flatMap(service -> service.position().proxies().stream())
+        .anyMatch(one -> one.id().equals(proxy));
   }
 
   /** Returns whether an alert may leave its own group for the incident that has taken it in. */

@@ -38,7 +38,7 @@ public final class ComponentText {
 
   /** Returns its fault, or else its rating with the check that decides it. */
   public static String headline(ComponentStatus status) {
-    if (status.isRecovering()) {
+    if (status.isRecovering() || onlyLacksNewSamples(status)) {
       return title(status) + " is recovering";
     }
     if (isQuietlyRemoved(status)) {
@@ -61,6 +61,14 @@ public final class ComponentText {
                         .or(() -> unreachable(status, check))
                         .orElseGet(() -> rated + " (" + CheckText.title(check) + ")"))
         .orElse(rated);
+  }
+
+  /** Returns whether an outage is over, and the ranges of some checks have yet to fill again. */
+  private static boolean onlyLacksNewSamples(ComponentStatus status) {
+    return status.own() == Rating.UNKNOWN
+        && status.checks().stream().anyMatch(check -> check.check().isUp())
+        && !status.troubled().isEmpty()
+        && status.troubled().stream().allMatch(CheckStatus::isPartOfOutage);
   }
 
   /** A check that passes at the moment has no sample that shows its fault. */

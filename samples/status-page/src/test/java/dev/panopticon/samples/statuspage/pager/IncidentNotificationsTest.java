@@ -48,6 +48,7 @@ class IncidentNotificationsTest {
               checks:
                 runs: { query: runs, healthy: value == 1, warning: value == 2 }
                 errors: { query: 'rate(web[5m])', healthy: value == 1, symptom: true }
+                traffic: { query: traffic, healthy: value == 1, symptom: true }
             jobs:
               depends-on: { store: maybe }
               checks:
@@ -129,6 +130,17 @@ class IncidentNotificationsTest {
         web: web
         web: -web
         store: -jobs -store
+
+      a further symptom of an acknowledged one
+        store=0 web=0 60 acknowledge 120 traffic=0 300 store=1 web=1 traffic=1 120
+        store: store web
+        store: -store -web
+
+      it pages if it outlasts their cause
+        store=0 web=0 60 acknowledge 120 traffic=0 300 store=1 web=1 120
+        store: store web
+        store: -store -web
+        web: web
 
       a late symptom that outlasts its cause
         proxies-of-team store=0 web=0 120 jobs=0 600 store=1 web=1 900
@@ -221,7 +233,24 @@ class IncidentNotificationsTest {
         store: store web
         store: -store -web
 
-      the same, acknowledged
+      its first pause is too long to tell it from a repair
+        SLOWLY SLOWLY SLOWLY SLOWLY 300
+        store: store web
+        store: -store -web
+        store: store web
+        store: -store -web
+
+      it returns before its symptoms have ended
+        web=0 QUICKLY QUICKLY QUICKLY QUICKLY QUICKLY QUICKLY web=1 300
+        store: store web
+        store: -store -web
+
+      it is milder in between
+        FLAP store=0 120 store=2 60 store=0 120 store=1 300
+        store: store web
+        store: -store -web
+
+      a fault that keeps returning, acknowledged
         FLAP FLAP store=0 web=0 45 acknowledge 60 store=1 web=1 75 FLAP FLAP 300
         store: store web
         store: -store -web
@@ -237,7 +266,9 @@ class IncidentNotificationsTest {
         store: -store -web
         store: store web
       """
-          .replace("FLAP", "store=0 web=0 105 store=1 web=1 75");
+          .replace("FLAP", "store=0 web=0 105 store=1 web=1 75")
+          .replace("SLOWLY", "store=0 web=0 120 store=1 web=1 210")
+          .replace("QUICKLY", "store=0 120 store=1 60");
 
   private Cluster rules = RuleFiles.parse("shop.yaml", RULES, Map.of());
   private Instant now = Instant.parse("2026-01-01T12:00:00Z");

@@ -17,8 +17,8 @@ import java.util.TreeSet;
 
 /**
  * Plays one of the {@linkplain Outage.Kind#isScripted scripted outages} to a page. Each round must
- * have the right causes, and each fault must be one incident at the pager, which notifies again
- * only if it gets worse.
+ * have the right causes, and each fault must be one incident at the pager, with one page and one
+ * resolution.
  */
 final class IncidentStory {
   /** The hold time of a minute, and the scrapes before it. */
@@ -40,7 +40,6 @@ final class IncidentStory {
   private final List<String> opened = new ArrayList<>();
   private final Set<Set<String>> wrong = new HashSet<>();
   private final Set<String> open = new HashSet<>();
-  private boolean hasReportedWorsening;
 
   IncidentStory(RecordedSite site, Outage outage) {
     this.site = site;
@@ -101,10 +100,6 @@ final class IncidentStory {
       open.remove(group);
     } else if (open.add(group)) {
       opened.add(group);
-    } else if (outage.kind() == Outage.Kind.WORSENING_REQUESTS
-        && outage.isLateAt(second)
-        && !hasReportedWorsening) {
-      hasReportedWorsening = true;
     } else {
       mistakes.add("a repetition after %d s: %s".formatted(second - outage.start(), notification));
     }
