@@ -6,6 +6,7 @@ import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.RecentChange;
+import dev.panopticon.core.internal.lazy.MappedList;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ public final class Component {
     representsMachines = builder.representsMachines;
     position = builder.position;
     changes = Collections.unmodifiableMap(new EnumMap<>(builder.changes));
-    reasons = List.copyOf(builder.reasons.values());
+    reasons = builder.reasons;
   }
 
   /**
@@ -191,7 +192,7 @@ public final class Component {
     private final List<Check> checks = new ArrayList<>();
     private final List<Dependency> dependencies = new ArrayList<>();
     private final Map<RecentChange.Kind, Query> changes = new EnumMap<>(RecentChange.Kind.class);
-    private final Map<String, Reason> reasons = new LinkedHashMap<>();
+    private List<Reason> reasons = List.of();
     private About about = About.nothing();
     private String displayGroup = "";
     private Map<String, String> labels = Map.of();
@@ -307,7 +308,14 @@ public final class Component {
 
     /** Adds possible reasons for its faults, except those whose ids it already has. */
     public Builder reasons(List<Reason> possible) {
-      possible.forEach(reason -> reasons.putIfAbsent(reason.id(), reason));
+      if (reasons.isEmpty() && possible instanceof MappedList) {
+        reasons = possible; // those of a template, whose ids are distinct
+      } else if (!possible.isEmpty()) {
+        Map<String, Reason> byId = new LinkedHashMap<>();
+        reasons.forEach(reason -> byId.put(reason.id(), reason));
+        possible.forEach(reason -> byId.putIfAbsent(reason.id(), reason));
+        reasons = List.copyOf(byId.values());
+      }
       return this;
     }
 

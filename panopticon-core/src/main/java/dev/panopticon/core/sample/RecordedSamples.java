@@ -29,6 +29,9 @@ import java.util.stream.Collectors;
  * query finds a series, the queries fail with "no data" ({@link Answer.Trouble#NO_DATA}).
  */
 public final class RecordedSamples implements SampleSource {
+  private static final String NOT_PLAIN = "recorded samples answer plain selectors only: ";
+  private static final Answer COMPUTED = Answer.rejected(NOT_PLAIN + ComputedQueries.REASON);
+
   private static final Set<String> TARGET_METRICS =
       Set.of("up", "scrape_duration_seconds", "scrape_samples_scraped");
 
@@ -247,9 +250,8 @@ public final class RecordedSamples implements SampleSource {
     } catch (LabelPattern.CostlyException costly) {
       return Answer.failed(String.valueOf(costly.getMessage()));
     } catch (IllegalArgumentException notPlain) {
-      return Answer.rejected(
-          "recorded samples answer plain selectors only: "
-              + ComputedQueries.reason(query.text(), notPlain));
+      String reason = ComputedQueries.reason(query.text(), notPlain);
+      return reason.equals(ComputedQueries.REASON) ? COMPUTED : Answer.rejected(NOT_PLAIN + reason);
     }
   }
 

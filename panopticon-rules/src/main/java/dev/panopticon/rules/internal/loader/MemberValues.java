@@ -10,6 +10,7 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Reason;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.RecentChange;
+import dev.panopticon.core.internal.lazy.MappedList;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.sample.Query;
@@ -189,9 +190,17 @@ final class MemberValues {
         texts(about.links()));
   }
 
-  private Reason reason(Reason old) {
-    return new Reason(
-        old.id(), query(old.query()), old.checks(), text(old.fault()), text(old.runbook()));
+  /** Only a cause needs its reasons, whose queries would take much of a large site's memory. */
+  private static List<Reason> reasons(List<Reason> templates, List<String> values) {
+    return new MappedList<>(
+        templates,
+        old ->
+            new Reason(
+                old.id(),
+                Query.of(filled(old.query().text(), values)),
+                old.checks(),
+                filled(old.fault(), values),
+                filled(old.runbook(), values)));
   }
 
   private Check check(Check template) {
@@ -242,7 +251,7 @@ final class MemberValues {
             .displayGroup(text(old.displayGroup()))
             .labels(texts(old.labels()))
             .changes(changes)
-            .reasons(old.reasons().stream().map(this::reason).toList())
+            .reasons(reasons(old.reasons(), values))
             .position(new Position(texts(old.position().stacks()), proxies));
     old.checks().forEach(one -> filled.check(known.computeIfAbsent(one.id(), id -> check(one))));
     old.dependencies().forEach(edge -> filled.dependsOn(text(edge.on()), edge.impact()));
