@@ -118,6 +118,31 @@ class WorkloadDiscoveryTest {
     assertThat(checks("web")).contains("pods").doesNotContain("up");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          lag{job="${service_job}"}                    | false
+          lag{ job = "${service_job}" }                | false
+          {__name__="lag","job"="${service_job}"}      | false
+          lag{cronjob="${name}",note=`job="JOB"`}      | true
+          """)
+  void workloadWithoutTargets_lacksOnlyTheChecksOfItsJob(String query, boolean hasCheck) {
+    rules =
+        RuleFiles.parse(
+            "site.yaml",
+            FILE.replace(
+                "classpath:service.yaml, classpath:workload.yaml] }",
+                "classpath:service.yaml, classpath:workload.yaml], checks: { lag: { query: '%s', healthy: value < 9 } } }"
+                    .formatted(query)),
+            Map.of());
+    round(0, CART + WEB + ofCart("up{} 1"));
+
+    assertThat(checks("cart")).contains("lag");
+    assertThat(checks("web").contains("lag")).isEqualTo(hasCheck);
+  }
+
   private static String owner(String owned, String kind, String name) {
     return "kube_%s_owner{namespace='shop',%s,owner_kind='%s',owner_name='%s'} 1\n"
         .formatted(owned.replaceFirst("=.*", ""), owned, kind, name);
