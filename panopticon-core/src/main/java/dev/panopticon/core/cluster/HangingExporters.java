@@ -48,7 +48,9 @@ final class HangingExporters {
 
   private static Query duration(Query up) {
     return Query.of(
-        ReadMetrics.only("up", up.text()).orElseThrow().withName("scrape_duration_seconds"));
+        ReadMetrics.only("up", up.text())
+            .orElseThrow()
+            .withName("scrape_duration_seconds", up.text()));
   }
 
   private static List<String> instances(Answer answer, DoublePredicate test) {

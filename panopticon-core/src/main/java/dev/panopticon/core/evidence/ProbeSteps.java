@@ -26,13 +26,14 @@ public final class ProbeSteps {
     if (!Signs.isProbe(check) || check.queries().size() != 1) {
       return List.of();
     }
-    return ReadMetrics.only(Conventions.PROBE_SUCCESS, check.queries().get(0).text())
+    String text = check.queries().get(0).text();
+    return ReadMetrics.only(Conventions.PROBE_SUCCESS, text)
         .filter(any -> check.voters().by().contains("instance"))
         .map(
             success ->
                 List.of(
-                    Query.of(success.withName(Conventions.PROBE_PROTOCOL)),
-                    Query.of(success.withName(Conventions.PROBE_STATUS))))
+                    Query.of(success.withName(Conventions.PROBE_PROTOCOL, text)),
+                    Query.of(success.withName(Conventions.PROBE_STATUS, text))))
         .orElse(List.of());
   }
 

@@ -132,9 +132,15 @@ public sealed interface PromqlExpression {
           .toList();
     }
 
-    /** Returns a selector for the series of another metric with the same labels. */
-    public String withName(String other) {
-      return braces.isEmpty() ? other : other + "{" + String.join(",", labelMatchers()) + "}";
+    /**
+     * Returns a selector for the series of another metric with the same labels. It keeps the
+     * spelling of its query, because recordings hold answers by their text.
+     */
+    public String withName(String other, String query) {
+      return other
+          + metric
+              .map(own -> query.substring(start + own.length(), end))
+              .orElseGet(() -> "{" + String.join(",", labelMatchers()) + "}");
     }
 
     /** Returns the matchers in the braces, or an empty list if there are no braces. */

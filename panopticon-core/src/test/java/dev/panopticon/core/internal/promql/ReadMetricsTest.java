@@ -36,7 +36,7 @@ class ReadMetricsTest {
           # query; reads up; begins with it; its matchers on another metric; jobs
           up;                              true;  true;  m;               ``
           up{job="a"};                     true;  true;  m{job="a"};      a
-          ` up { job = 'a' } # all`;       true;  true;  m{job='a'};      a
+          ` up { job = 'a' } # all`;       true;  true;  m { job = 'a' }; a
           {__name__="up",job="a"};         true;  true;  m{job="a"};      a
           {"up","job"="a"};                true;  true;  m{"job"="a"};    a
           up{job="a} + b"};                true;  true;  m{job="a} + b"}; a} + b
@@ -53,7 +53,7 @@ class ReadMetricsTest {
       String query, boolean reads, boolean leads, String renamed, String jobs) {
     assertThat(ReadMetrics.reads("up", query)).isEqualTo(reads);
     assertThat(ReadMetrics.leading("up", query).isPresent()).isEqualTo(leads);
-    assertThat(ReadMetrics.only("up", query).map(one -> one.withName("m")).orElse(null))
+    assertThat(ReadMetrics.only("up", query).map(one -> one.withName("m", query)).orElse(null))
         .isEqualTo(renamed);
     assertThat(String.join(",", ReadMetrics.jobs(query))).isEqualTo(jobs);
   }

@@ -132,7 +132,8 @@ public final class DataHistory {
           String text = query.text().substring(selector.start(), selector.end());
           selectors.add(text);
           if (selector.isOf("up") && selector.braces().isPresent()) {
-            OF_PUSHED_JOBS.forEach(metric -> selectors.add(selector.withName(metric)));
+            OF_PUSHED_JOBS.forEach(
+                metric -> selectors.add(selector.withName(metric, query.text())));
           }
         }
       } catch (PromqlException unknown) {

@@ -1,12 +1,15 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.internal.plan.PlannedQueries;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.MatcherInserter;
 import dev.panopticon.core.internal.promql.StoreLimits;
+import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.inventory.Job;
 import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.promql.Answers;
@@ -22,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,8 +48,8 @@ final class PushSurvey {
       List.of("process_start_time_seconds", Job.TARGET_INFO, Job.PUSH_TIME, Job.UP);
 
   /** A job without any of those is found by its counters. */
-  private static final String COUNTERS =
-      "\\\\w*(req|response|rpc|call|job|task|message|event|process|handl)\\\\w*_(total|count)";
+  private final Supplier<String> counters =
+      new Memoized<>(() -> Shapes.read().map(shapes -> shapes.text("pushed")).orElse(""));
 
   /** One target of each job, by the name of the job. */
   private final Map<String, Target> jobs = new HashMap<>();
@@ -66,12 +70,12 @@ final class PushSurvey {
         .map(target -> presence(target, where));
   }
 
-  private static String presence(Target target, List<LabelMatcher> where) {
+  private String presence(Target target, List<LabelMatcher> where) {
     LabelMatcher job = new LabelMatcher(JOB, List.of(target.job().label()));
     String selector =
         SIGNS.contains(target.job().presence())
             ? "%s{%s}".formatted(target.job().presence(), job)
-            : "{__name__=~\"%s\",%s}".formatted(COUNTERS, job);
+            : "{__name__=~%s,%s}".formatted(Names.quoted(counters.get()), job);
     // A Pushgateway repeats the last push forever.
     return MatcherInserter.insert(
         where,
@@ -141,8 +145,11 @@ final class PushSurvey {
             others ->
                 MatcherInserter.insert(
                     rules.scope().where(),
-                    "topk by (job, __name__) (1, last_over_time({__name__=~\"%s|%s\",%s}[%dm]))"
-                        .formatted(String.join("|", SIGNS), COUNTERS, others, minutes)))
+                    "topk by (job, __name__) (1, last_over_time({__name__=~%s,%s}[%dm]))"
+                        .formatted(
+                            Names.quoted(String.join("|", SIGNS) + "|" + counters.get()),
+                            others,
+                            minutes)))
         .values();
   }
 
