@@ -4,7 +4,6 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
-import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.Role;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Signs;
@@ -14,10 +13,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -66,11 +63,7 @@ public final class TrackedIncident {
   /** The failing checks of other components that its cause has explained. */
   private final Set<CheckId> symptoms = new HashSet<>();
 
-  /** The time at which each other component first had a critical symptom. */
-  private final Map<String, Instant> firstHits = new HashMap<>();
-
-  /** The last time at which a component had a symptom, for as long as that may well return. */
-  private final Map<String, Instant> lastHits = new HashMap<>();
+  private final SymptomTimes symptomTimes = new SymptomTimes();
 
   private IncidentState state = IncidentState.NEW;
   private Instant from;
@@ -124,9 +117,7 @@ public final class TrackedIncident {
     outages.stream().filter(one -> one.in(status).findAny().isPresent()).forEach(next.outages::add);
     // The symptoms that remain would otherwise be taken for the return of its outage.
     next.outages.removeIf(one -> isRepaired(one.component(), status));
-    next.firstHits.putAll(firstHits);
-    next.lastHits.putAll(lastHits);
-    next.lastHits.values().removeIf(hit -> !isWithin(Episodes.MAX_PAUSE, hit, at));
+    next.symptomTimes.continueFrom(symptomTimes, at);
     next.to = to;
     next.episodes = episodes;
     next.worst = worst;
@@ -222,6 +213,7 @@ public final class TrackedIncident {
   void follow(Cause next, ClusterStatus status, Instant at) {
     to.ifPresent(end -> episodes = episodes.returned(end, at));
     to = Optional.empty();
+    symptomTimes.noteCritical(next, status, /* isFirstRound= */ worst.isHealthy());
     faults.add(next.id());
     blamed.add(next.id());
     if (!next.isNodes() && next.roots().size() > 1) {
@@ -233,14 +225,13 @@ public final class TrackedIncident {
     }
     for (String id : next.components()) {
       for (CheckStatus check : status.component(id).orElseThrow().troubled()) {
-        noteHit(id, check, at);
+        symptomTimes.noteFailing(id, check, at);
         if (check.rating() == Rating.CRITICAL && next.rating() == Rating.CRITICAL) {
           outages.add(new CheckId(id, check.check().id()));
           holdTime = Collections.max(List.of(holdTime, check.check().holdTimes().worse()));
         }
       }
     }
-    noteFirstHits(next, status, at);
     Rating severity = next.rating();
     for (RootCause root : next.isSource() ? List.<RootCause>of() : next.roots()) {
       for (String id : root.takesDown()) {
@@ -248,7 +239,7 @@ public final class TrackedIncident {
         for (CheckStatus check : other.troubled()) {
           if (other.explainedBy(check).contains(root.id())) {
             symptoms.add(new CheckId(id, check.check().id()));
-            noteHit(id, check, at);
+            symptomTimes.noteFailing(id, check, at);
             severity = Rating.worst(severity, check.rating());
           }
         }
@@ -257,22 +248,6 @@ public final class TrackedIncident {
     rating = Rating.worst(rating, Rating.best(severity, status.rating()));
     cause = cause.or(() -> Optional.of(next));
     findState(status, at);
-  }
-
-  /** A symptom that still waits for its hold time counts too, as it does in an acknowledgement. */
-  private void noteFirstHits(Cause next, ClusterStatus status, Instant at) {
-    List<String> roots = next.roots().stream().map(RootCause::id).toList();
-    status.faults().stream()
-        .filter(fault -> fault.rating() == Rating.CRITICAL)
-        .filter(
-            fault -> fault.causes().stream().map(Fault.Cause::component).anyMatch(roots::contains))
-        .forEach(fault -> firstHits.putIfAbsent(fault.component(), at));
-  }
-
-  private void noteHit(String component, CheckStatus check, Instant at) {
-    if (check.check().isSymptom()) {
-      lastHits.put(component, at);
-    }
   }
 
   /** Marks it as one that begins in this round. */
@@ -347,11 +322,11 @@ public final class TrackedIncident {
   }
 
   Optional<Instant> firstHit(String component) {
-    return Optional.ofNullable(firstHits.get(component));
+    return symptomTimes.firstCritical(component);
   }
 
   boolean hasRecentlyHit(String component) {
-    return to.isEmpty() && lastHits.containsKey(component);
+    return to.isEmpty() && symptomTimes.isRecent(component);
   }
 
   boolean hasPeer(String component) {

@@ -119,6 +119,12 @@ class IncidentNotificationsTest {
         store: store web
         store: jobs store web
 
+      a restart does not make it new to an acknowledgement
+        proxies-of-team store=0 jobs=0 60 web=0 60 acknowledge 900 runs=0 180 runs=1 120 restart 120
+        store: jobs store
+        web: web
+        web: -web
+
       a late symptom after an acknowledgement
         proxies-of-team store=0 web=0 60 acknowledge 60 jobs=0 300
         store: store web
