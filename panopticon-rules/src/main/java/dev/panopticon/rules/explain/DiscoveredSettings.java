@@ -21,7 +21,7 @@ final class DiscoveredSettings {
 
   /**
    * Returns the settings of the templates, the members and the written components, followed by the
-   * result of the discovery.
+   * result of the discovery and by the owners.
    *
    * @param bands the bands of the checks before discovery
    */
@@ -53,15 +53,15 @@ final class DiscoveredSettings {
     if (!problems.isEmpty()) {
       result.add(Setting.of("problems", String.join("; ", problems), ""));
     }
+    if (!result.isEmpty()) {
+      settings.add(Setting.group("discovery", result));
+    }
     List<Setting> owners =
         found.ownerships(cluster, source).stream()
             .map(one -> Setting.of(one.thing(), one.owner(), one.reason()))
             .toList();
     if (!owners.isEmpty()) {
-      result.add(Setting.group("owners", owners));
-    }
-    if (!result.isEmpty()) {
-      settings.add(Setting.group("discovery", result));
+      settings.add(Setting.group("owners", owners));
     }
     return settings;
   }

@@ -2,7 +2,11 @@ package dev.panopticon.samples.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -75,6 +79,19 @@ class ExplainCommandTest {
                 "panopticon explain: --only: "
                     + message
                     + "\n  For example: --only host\n  See 'panopticon explain --help'.\n"));
+  }
+
+  @Test
+  void explain_onlyOwners_needsASource_andLeavesOutTheRules(@TempDir Path folder)
+      throws IOException {
+    Path samples =
+        Files.writeString(folder.resolve("now.prom"), "up{job=\"toy\",instance=\"a:80\"} 1\n");
+
+    CommandRun ran =
+        CommandRun.panopticon("explain", PAIR, "--only", "owners", "--samples", samples.toString());
+
+    assertThat(ran.out()).contains("\nowners:\n  job toy:").doesNotContain("components:");
+    assertThat(CommandRun.panopticon("explain", PAIR, "--only", "owners").exitCode()).isEqualTo(64);
   }
 
   @Test

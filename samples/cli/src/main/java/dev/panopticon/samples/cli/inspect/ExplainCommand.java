@@ -40,9 +40,12 @@ import picocli.CommandLine.Option;
     footerHeading = "%nExamples, in the folder of 'panopticon init':%n",
     footer = {
       "  panopticon explain",
+      "  panopticon explain --only owners --prometheus http://localhost:9090",
       "  panopticon explain --only linux-host/memory --set hosts=5"
     })
 public final class ExplainCommand implements Callable<Integer> {
+  private static final String OWNERS = "owners";
+
   private final Shell shell;
 
   @Mixin private RuleOptions rules = new RuleOptions();
@@ -51,7 +54,7 @@ public final class ExplainCommand implements Callable<Integer> {
   @Option(
       names = "--only",
       paramLabel = "PATH",
-      description = "Shows only this COMPONENT or COMPONENT/CHECK; repeatable.")
+      description = "Shows only this COMPONENT or COMPONENT/CHECK, or the owners; repeatable.")
   private List<String> paths = new ArrayList<>();
 
   public ExplainCommand(Shell shell) {
@@ -62,8 +65,14 @@ public final class ExplainCommand implements Callable<Integer> {
   public Integer call() {
     List<EffectiveRules> all = ProgressLine.during(shell, "reading rules", this::explain);
     List<String> known = all.stream().flatMap(one -> one.paths().stream()).distinct().toList();
+    boolean showsOwners = paths.contains(OWNERS) && !known.contains(OWNERS);
+    if (showsOwners && !source.isGiven()) {
+      throw CommandException.usage(
+          "--only owners needs a source of samples",
+          "Name one with --prometheus, --client or --samples.");
+    }
     for (String path : paths) {
-      if (!known.contains(path)) {
+      if (!known.contains(path) && !path.equals(OWNERS)) {
         throw unknown(
             path,
             known,
@@ -72,11 +81,19 @@ public final class ExplainCommand implements Callable<Integer> {
     }
     List<String> texts =
         all.stream()
-            .map(one -> paths.isEmpty() ? one : one.only(paths))
+            .map(one -> paths.isEmpty() ? one : showsOwners ? withOwners(one) : one.only(paths))
             .map(EffectiveRules::text)
             .toList();
     shell.out().print(String.join("\n", texts));
     return ExitCode.HEALTHY.number();
+  }
+
+  /** Returns the selected components, if there are any, followed by the owners. */
+  private EffectiveRules withOwners(EffectiveRules all) {
+    List<Setting> shown = new ArrayList<>(all.only(paths).settings());
+    shown.removeIf(one -> one.key().equals("components") && one.parts().isEmpty());
+    all.settings().stream().filter(one -> one.key().equals(OWNERS)).forEach(shown::add);
+    return new EffectiveRules(all.cluster(), shown);
   }
 
   private List<EffectiveRules> explain() {
