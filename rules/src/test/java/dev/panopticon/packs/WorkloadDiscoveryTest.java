@@ -358,6 +358,39 @@ class WorkloadDiscoveryTest {
         .containsPattern("further jobs and backends: unknown +# timed out");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "postgres, postgres",
+    "shop-postgresql, shop-postgresql",
+    "orders, PostgreSQL orders"
+  })
+  void titleOfAStore_namesItsSystemOnce(String name, String title) {
+    rules =
+        load(
+            "  databases: { extends: [classpath:postgres-exporter.yaml, classpath:workload.yaml] }\n");
+
+    round(
+        0,
+        (CART + ofCart("up{} 1") + ofCart("pg_exporter_last_scrape_error{} 1"))
+            .replace("cart", name));
+
+    assertThat(checks(name)).doesNotContain("restarts");
+    assertThat(found.component(name).orElseThrow().about().title()).isEqualTo(title);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"web, mail-deployment", "mail, mail"})
+  void nameWithItsKind_isTheLastGuessForAService(String other, String called) {
+    String calls =
+        ofCart("up{} 1") + ofCart("http_client_requests_total{client_name='mail-service'} 1");
+
+    round(0, CART + deployment("shop", other) + deployment("shop", "mail-deployment") + calls);
+
+    assertThat(found.component("cart").orElseThrow().dependencies())
+        .map(Dependency::on)
+        .containsExactly(called);
+  }
+
   @Test
   void labelOfItsOwnTarget_isNoCall() {
     String calls = ofCart("http_client_requests_total{host='web',client_name='mail'} 1");

@@ -10,6 +10,7 @@ public enum Basis {
   POD_NAME("guess: the pods are named after it"),
   NAME("guess: it has that name"),
   SCRAPED_SERVICE("guess: it is scraped through that Service"),
+  SHORT_NAME("guess: it has that name, followed by its kind"),
   HOST("guess: it has a target on that host"),
   MACHINE("guess: it has a target on a machine of that name"),
   WORDS("guess: one of the names has all words of the other");

@@ -36,7 +36,9 @@ public record Candidate<T>(
                     Stream.of(name.name()), found.wanted().keySet().stream().map(Workload::name))
                 .toList(),
             Basis.SCRAPED_SERVICE,
-            found.scrapes().keySet().stream().map(Scrape::service).toList()));
+            found.scrapes().keySet().stream().map(Scrape::service).toList(),
+            Basis.SHORT_NAME,
+            Stream.of(name.name()).filter(Ending.KIND::ends).map(Ending.KIND::strip).toList()));
   }
 
   /** Returns the candidate for something that has these names and targets. */

@@ -7,6 +7,8 @@ import java.util.regex.Pattern;
 public enum Ending {
   /** Of workloads that replace each other in a release. */
   VARIANT(String.join("|", PodNames.VARIANTS)),
+  /** Of a workload, as in the examples of Kubernetes. Its Service lacks it. */
+  KIND("-deployment|-deploy|-statefulset|-sts|-rollout"),
   /** Of the workloads or Services that get a new version first. */
   TRIAL("-canary|-preview"),
   /**

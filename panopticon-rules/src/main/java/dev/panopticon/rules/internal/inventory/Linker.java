@@ -32,7 +32,12 @@ public final class Linker<T> {
 
   /** The kinds of names that a Service has. Only whole names match. */
   private static final Set<Basis> OF_SERVICE =
-      Set.of(Basis.OWN_ENDPOINTS, Basis.ENDPOINTS, Basis.NAME, Basis.SCRAPED_SERVICE);
+      Set.of(
+          Basis.OWN_ENDPOINTS,
+          Basis.ENDPOINTS,
+          Basis.NAME,
+          Basis.SCRAPED_SERVICE,
+          Basis.SHORT_NAME);
 
   /** Returns what one kind of match finds for an address. */
   private interface Rule<T> {

@@ -20,6 +20,8 @@ import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.rules.internal.words.Ids;
+import dev.panopticon.rules.internal.words.Words;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -95,7 +97,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
         .orElseGet(() -> read(rules));
   }
 
-  private boolean hasOwnRules(FamilyRules rules) {
+  boolean hasOwnRules(FamilyRules rules) {
     return !choice.canaries().isEmpty()
         || names().stream()
             .anyMatch(
@@ -106,8 +108,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
   private List<String> replaceable(FamilyRules rules) {
     WorkloadRules workloads = rules.workloads().orElseThrow();
     WorkloadName name = choice.name();
-    String system =
-        workloads.template(choice).loaded().component().about().title().toLowerCase(Locale.ROOT);
+    String system = workloads.template(choice).loaded().component().about().title();
     List<String> all = new ArrayList<>();
     WorkloadMember unused =
         with(
@@ -121,7 +122,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
         .forEach(telling::add);
     if (isNamedAfterSystem(workloads.template(choice))) {
       Stream.of(name.name(), name.namespace())
-          .filter(one -> one.contains(system))
+          .filter(one -> mentions(one, system))
           .forEach(telling::add);
     }
     if (workloads.tests().contain(name.namespace())) {
@@ -281,9 +282,13 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
     WorkloadName name = choice.name();
     String own = id.equals(name.id()) ? name.name() : name.name() + " in " + name.namespace();
     String system = template.loaded().component().about().title();
-    return isNamedAfterSystem(template) && !own.contains(system.toLowerCase(Locale.ROOT))
-        ? system + " " + own
-        : own;
+    return isNamedAfterSystem(template) && !mentions(own, system) ? system + " " + own : own;
+  }
+
+  /** Returns whether a name has the usual word for a system, as "postgres" is for PostgreSQL. */
+  private static boolean mentions(String name, String systemTitle) {
+    String word = Ids.words(systemTitle).get(0);
+    return name.contains(Words.SYSTEM_NAMES.getOrDefault(word, word));
   }
 
   private boolean isNamedAfterSystem(WorkloadTemplate template) {
