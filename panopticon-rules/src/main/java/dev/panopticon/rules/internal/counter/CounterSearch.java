@@ -38,6 +38,7 @@ public final class CounterSearch {
   public record Service(String name, String matchers, List<List<String>> named) {}
 
   private final Map<Service, ServiceCounter> found = new HashMap<>();
+  private final Map<Service, String> connections = new HashMap<>();
   private final Map<Service, Instant> searched = new HashMap<>();
   private Set<Service> known = Set.of();
   private Instant last = Instant.MIN;
@@ -45,6 +46,11 @@ public final class CounterSearch {
   /** Returns the best counter of a service, if it has one and its rules read none. */
   public Optional<ServiceCounter> counter(Service service) {
     return Optional.ofNullable(found.get(service));
+  }
+
+  /** Returns a metric such as {@code redis_up}, if the search has shown that it is an exporter. */
+  public Optional<String> connection(Service service) {
+    return Optional.ofNullable(connections.get(service));
   }
 
   /**
@@ -60,6 +66,7 @@ public final class CounterSearch {
     known = Set.copyOf(services);
     searched.keySet().retainAll(known);
     found.keySet().retainAll(known);
+    connections.keySet().retainAll(known);
     List<Service> unrated = unrated(candidates, source);
     List<Service> due =
         unrated.stream()
@@ -104,7 +111,7 @@ public final class CounterSearch {
 
   private void search(
       List<Service> services, Shapes shapes, Set<Labels> targets, SampleSource source) {
-    String searchedSeries = shapes.searched();
+    String searchedSeries = shapes.searchedWithConnections();
     Answers.fetch(
             source,
             services.stream(),
@@ -117,6 +124,11 @@ public final class CounterSearch {
                   && failed.trouble() == Answer.Trouble.NO_ANSWER) {
                 searched.remove(service);
               }
+              Answers.samples(answer).stream()
+                  .map(one -> one.labels().metric())
+                  .filter(metric -> shapes.matches("connections", metric))
+                  .min(Comparator.naturalOrder())
+                  .ifPresent(metric -> connections.put(service, metric));
               new CounterFinder(shapes, service.name(), metrics(Answers.samples(answer), targets))
                   .find().stream()
                       .filter(one -> one.fit() == Fit.REQUESTS || one.fit() == Fit.WORK)

@@ -56,8 +56,17 @@ public final class Shapes {
 
   /** Returns the matchers for the series among which counters are looked for. */
   public String searched() {
+    return matchersFor(text("searched"));
+  }
+
+  /** Returns the same, with the metrics by which exporters say whether their system answers. */
+  String searchedWithConnections() {
+    return matchersFor(text("searched") + "|" + text("connections"));
+  }
+
+  private String matchersFor(String metrics) {
     return "__name__=~%s,__name__!~%s,le=\"\",quantile=\"\""
-        .formatted(Names.quoted("(?i)" + text("searched")), Names.quoted(text("skipped")));
+        .formatted(Names.quoted("(?i)" + metrics), Names.quoted(text("skipped")));
   }
 
   /** Returns whether a key is set. */

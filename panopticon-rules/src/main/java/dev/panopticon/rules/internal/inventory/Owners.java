@@ -75,6 +75,13 @@ public final class Owners {
     return all;
   }
 
+  /** Returns whether a target is a pod of no listed workload, and no run of a cron job. */
+  public boolean isUnowned(Target target) {
+    return !target.pod().isEmpty()
+        && of(target.labels()).isEmpty()
+        && !PodNames.isOfCronJob(target.pod());
+  }
+
   /** Returns the workload of a series. */
   public Optional<Workload> of(Labels series) {
     return decide(series).only();

@@ -31,14 +31,16 @@ import java.util.Set;
  *
  * @param name a job, a part of one, or a component
  * @param matchers select its series
- * @param ratesScrapes whether it has scraped targets that no other check reads
+ * @param scrapes the query for its scraped targets, if no other check reads them
+ * @param connection a metric such as {@code redis_up}, if it is an exporter
  * @param pushes a query that has a sample while it pushes, if it is expected to
  * @param requests its counter, if no other check reads one
  */
 record BasicChecks(
     String name,
     String matchers,
-    boolean ratesScrapes,
+    Optional<String> scrapes,
+    Optional<String> connection,
     Optional<String> pushes,
     Optional<Requests> requests) {
   /** As in {@code service.yaml}, a new target has this long to start. */
@@ -71,19 +73,29 @@ record BasicChecks(
     for (BasicChecks one : all) {
       String id = Ids.free(Ids.of("job-" + one.name), ids);
       ids.add(id);
-      if (one.ratesScrapes) {
-        checks.add(one.ofScrapes(id + "-up"));
-      }
+      one.scrapes.ifPresent(
+          up -> checks.add(one.ofAnyTarget(id + "-up", up, "Scrapes", "does not answer scrapes")));
+      one.connection.ifPresent(metric -> checks.add(one.ofConnection(id + "-connection", metric)));
       one.pushes.ifPresent(presence -> checks.add(one.ofPushes(id + "-pushes", presence)));
       one.requests.ifPresent(counter -> checks.add(one.ofRequests(id + "-requests", counter)));
     }
     return UnratedJobs.withComponent(components, checks);
   }
 
-  private Check ofScrapes(String id) {
+  boolean isEmpty() {
+    return scrapes.isEmpty() && connection.isEmpty() && pushes.isEmpty() && requests.isEmpty();
+  }
+
+  private Check ofConnection(String id, String metric) {
+    return ofAnyTarget(
+        id, "%s{%s}".formatted(metric, matchers), "Connection", "is down according to " + metric);
+  }
+
+  /** Returns a check that a query is 1 for at least one target. */
+  private Check ofAnyTarget(String id, String query, String subject, String fault) {
     Question anyTarget =
         new Question(
-            Question.of(Query.of("up{%s}".formatted(matchers))).inputs(),
+            Question.of(Query.of(query)).inputs(),
             Optional.empty(),
             Optional.empty(),
             Optional.of(Question.Fold.MAX),
@@ -93,8 +105,8 @@ record BasicChecks(
             anyTarget,
             UnratedJobs.VOTERS,
             Bands.healthy(Condition.equalTo(1)).withOtherwise(Rating.WARNING))
-        .about(about("Scrapes"))
-        .fault("include %s, which does not answer scrapes".formatted(Text.visible(name)))
+        .about(about(subject))
+        .fault("include %s, which %s".formatted(Text.visible(name), fault))
         .combine(Combination.worst())
         .holdTimes(holding(START))
         .build();

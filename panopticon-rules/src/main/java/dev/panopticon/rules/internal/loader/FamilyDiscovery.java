@@ -125,7 +125,10 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery, UnratedProtoc
       return this;
     }
     Set<String> ids = members.values().stream().flatMap(List::stream).collect(Collectors.toSet());
-    List<BasicChecks> found = running.refresh(new RuleGaps(rules, scope, expanded, ids), source);
+    List<BasicChecks> found =
+        running.refresh(
+            new RuleGaps(rules, scope, expanded, ids, workloads.map(WorkloadDiscovery::components)),
+            source);
     return running.equals(survey) && found.equals(basicChecks)
         ? this
         : new FamilyDiscovery(this, running, found);

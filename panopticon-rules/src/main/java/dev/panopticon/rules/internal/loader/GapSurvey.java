@@ -62,7 +62,7 @@ final class GapSurvey {
     }
     return gaps.stream()
         .map(gap -> checks(gap, rules.scope()))
-        .filter(one -> one.ratesScrapes() || one.pushes().isPresent() || one.requests().isPresent())
+        .filter(one -> !one.isEmpty())
         .toList();
   }
 
@@ -90,7 +90,8 @@ final class GapSurvey {
     return new BasicChecks(
         service.name(),
         service.matchers(),
-        gap.lacksScrapes(),
+        gap.scrapes(),
+        counters.connection(service).filter(any -> gap.isNew()),
         pushes.presence(service.name(), scope.where()),
         counters.counter(service).map(BasicChecks.Requests::of));
   }

@@ -8,6 +8,7 @@ import dev.panopticon.core.evidence.ReadJobs;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.ExcusedTargets;
 import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.internal.traffic.CounterQueries;
@@ -18,10 +19,14 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.counter.CounterSearch;
+import dev.panopticon.rules.internal.inventory.Inventory;
+import dev.panopticon.rules.internal.inventory.Sign;
 import dev.panopticon.rules.internal.inventory.Target;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,14 +41,22 @@ import java.util.stream.Stream;
  * @param members the ids of the components that discovery has found
  */
 record RuleGaps(
-    FamilyRules rules, UnratedJobs.Scope scope, List<Component> components, Set<String> members) {
+    FamilyRules rules,
+    UnratedJobs.Scope scope,
+    List<Component> components,
+    Set<String> members,
+    Optional<WorkloadComponents> workloads) {
+
+  /** The pods of Kubernetes jobs, Argo Workflows and Tekton are meant to end. */
+  private static final String BATCH_PODS = "kube_pod_owner{owner_kind=~\"Job|Workflow|TaskRun\"}";
 
   /**
    * Targets whose requests may be unrated.
    *
-   * @param lacksScrapes whether their scrapes are unrated too
+   * @param scrapes the query for their scrapes, if those are unrated too
+   * @param isNew whether no written component describes them, so that they may be an exporter's
    */
-  record Gap(CounterSearch.Service service, boolean lacksScrapes) {}
+  record Gap(CounterSearch.Service service, Optional<String> scrapes, boolean isNew) {}
 
   /** Returns the jobs and parts of jobs that no check reads, and then the services of the rules. */
   List<Gap> in(Set<Target> targets) {
@@ -54,9 +67,69 @@ record RuleGaps(
                 gaps.add(
                     new Gap(
                         new CounterSearch.Service(name, matchers(own, targets), List.of()),
-                        own.stream().anyMatch(one -> !one.job().pushes()))));
-    components.forEach(one -> service(one).ifPresent(service -> gaps.add(new Gap(service, false))));
+                        scrapes(own, targets),
+                        true)));
+    components.forEach(
+        one ->
+            service(one)
+                .ifPresent(service -> gaps.add(new Gap(service, Optional.empty(), isNew(one)))));
+    components.stream()
+        .filter(one -> !members.contains(one.id()))
+        .forEach(one -> gaps.addAll(besideExporter(one, targets)));
+    return gaps.stream().distinct().toList();
+  }
+
+  /**
+   * If the job of an exporter has more targets than expected, those without its metric may be
+   * applications.
+   */
+  private List<Gap> besideExporter(Component component, Set<Target> all) {
+    Check connection =
+        component.checks().stream()
+            .filter(one -> one.exporter().equals(Optional.of(Check.ExporterSignal.CONNECTION)))
+            .findFirst()
+            .orElse(null);
+    LoadedComponent written = rules.written().get(component.id());
+    if (connection == null || written == null) {
+      return List.of();
+    }
+    String metric = Sign.metric(connection.queries().get(0).text());
+    List<Target> own =
+        WorkloadRules.targetsOf(written, Inventory.of(List.copyOf(all))).stream()
+            .distinct()
+            .sorted(Comparator.comparing(Target::instance))
+            .toList();
+    if (own.size() <= connection.voters().expected()) {
+      return List.of();
+    }
+    List<Gap> gaps = new ArrayList<>();
+    for (Target target : own) {
+      String matchers = matchers(List.of(target), all);
+      String name = target.job().label() + " at " + target.instance();
+      List<String> named = List.of("%s{%s}".formatted(metric, matchers));
+      gaps.add(
+          new Gap(
+              new CounterSearch.Service(name, matchers, List.of(named)), Optional.empty(), false));
+    }
     return gaps;
+  }
+
+  private boolean isNew(Component component) {
+    return members.contains(component.id())
+        && component.checks().stream().allMatch(one -> one.exporter().isEmpty());
+  }
+
+  private Optional<String> scrapes(List<Target> own, Set<Target> all) {
+    String up = "up{%s}".formatted(matchers(own, all));
+    return Optional.of(
+            own.stream().anyMatch(this::isLeftOut)
+                ? up + " unless on (namespace, pod) " + BATCH_PODS
+                : up)
+        .filter(any -> own.stream().anyMatch(one -> !one.job().pushes()));
+  }
+
+  private boolean isLeftOut(Target target) {
+    return !target.job().pushes() && workloads.filter(all -> all.leavesOut(target)).isPresent();
   }
 
   /** Returns the jobs that the file ignores, or whose {@code up} a check selects by name. */
@@ -98,7 +171,10 @@ record RuleGaps(
           new Snapshot(
               Instant.EPOCH, Map.of(query, Answer.of(List.of(Sample.of(target.labels(), 1)))));
       for (String name :
-          coverage.unrated(alone, read, id -> rules.excludes(id) || members.contains(id))) {
+          coverage.unrated(
+              alone,
+              read,
+              id -> rules.excludes(id) || (members.contains(id) && !isLeftOut(target)))) {
         byName.computeIfAbsent(name, first -> new ArrayList<>()).add(target);
       }
     }
@@ -108,7 +184,9 @@ record RuleGaps(
   /** The pods of a cron job are meant to end, and templates rate or ignore those of workloads. */
   private boolean isLeftToKubernetes(Target target) {
     return PodNames.isOfCronJob(target.pod())
-        || (rules.workloads().isPresent() && Workload.ofPod(target.labels()).isPresent());
+        || (workloads.isPresent()
+            && Workload.ofPod(target.labels()).isPresent()
+            && !isLeftOut(target));
   }
 
   private String matchers(List<Target> own, Set<Target> all) {
@@ -127,15 +205,17 @@ record RuleGaps(
   }
 
   /**
-   * A member that has a counter was found by it, so only written components can name a wrong one.
+   * A member that has a counter was found by it, so only a written component, or the entry for a
+   * member, can name a wrong counter or job.
    */
   private Optional<CounterSearch.Service> service(Component component) {
     List<Check> ofFailures =
         component.checks().stream()
             .filter(one -> one.voters().expected() > 0 && guard(one).isPresent())
             .toList();
+    Optional<String> job = workloads.flatMap(all -> all.jobIfChanged(component.id()));
     boolean isInDoubt =
-        members.contains(component.id())
+        members.contains(component.id()) && (job.isEmpty() || ofFailures.isEmpty())
             ? component.checks().stream()
                 .filter(one -> !one.id().equals("callers"))
                 .flatMap(one -> counters(one).stream())
@@ -164,10 +244,18 @@ record RuleGaps(
                         one ->
                             one.label().equals("job")
                                 && !scope.ignored().contains(one.unquotedValue())))
+        .map(up -> new CounterSearch.Service(component.id(), inJob(job, up), named));
+  }
+
+  /** Returns the matchers of a selector, with another job if one is given. */
+  private static String inJob(Optional<String> job, PromqlExpression.Selector up) {
+    return up.matchers().stream()
         .map(
-            up ->
-                new CounterSearch.Service(
-                    component.id(), String.join(",", Queries.matchers(up)), named));
+            one ->
+                job.isPresent() && one.selectsBy("job")
+                    ? new LabelMatcher("job", List.of(job.get())).toString()
+                    : one.text())
+        .collect(Collectors.joining(","));
   }
 
   /**

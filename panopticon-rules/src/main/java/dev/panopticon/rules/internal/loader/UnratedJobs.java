@@ -147,7 +147,9 @@ public final class UnratedJobs {
     return scope.isOnlyFailing()
         ? cluster.withDiscovery(
             new GapDiscovery(
-                new RuleGaps(rules, scope, components, Set.of()), Optional.empty(), List.of()))
+                new RuleGaps(rules, scope, components, Set.of(), Optional.empty()),
+                Optional.empty(),
+                List.of()))
         : cluster.withComponents(withCheck(components, Map.of(), scope));
   }
 

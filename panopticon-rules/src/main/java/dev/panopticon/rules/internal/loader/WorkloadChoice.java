@@ -8,6 +8,7 @@ import dev.panopticon.rules.internal.inventory.Ending;
 import dev.panopticon.rules.internal.inventory.FoundWorkload;
 import dev.panopticon.rules.internal.inventory.Scrape;
 import dev.panopticon.rules.internal.inventory.Sign;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -70,9 +71,13 @@ record WorkloadChoice(
 
   private record Option(Scrape scrape, WorkloadTemplate template, boolean isBasic, long counters) {}
 
-  /** Returns a choice for each workload, unless the files ignore it or rate it in another way. */
+  /**
+   * Returns a choice for each workload, unless the files ignore it or rate it in another way.
+   *
+   * @param unowned the pods of no workload, which may share a job with one
+   */
   static List<WorkloadChoice> of(
-      List<FoundWorkload> all, WorkloadRules rules, Set<String> retired) {
+      List<FoundWorkload> all, List<Target> unowned, WorkloadRules rules, Set<String> retired) {
     Map<List<String>, Set<WorkloadName>> byJob = new HashMap<>();
     for (FoundWorkload one : all) {
       for (Scrape scrape : one.scrapes().keySet()) {
@@ -80,6 +85,11 @@ record WorkloadChoice(
             .computeIfAbsent(List.of(one.name().namespace(), scrape.job()), key -> new HashSet<>())
             .add(one.name());
       }
+    }
+    for (Target pod : unowned) {
+      byJob
+          .computeIfAbsent(List.of(pod.namespace(), pod.job().label()), key -> new HashSet<>())
+          .add(new WorkloadName(pod.namespace(), pod.pod()));
     }
     Map<Object, WorkloadChoice> choices = new LinkedHashMap<>();
     for (FoundWorkload found : all) {

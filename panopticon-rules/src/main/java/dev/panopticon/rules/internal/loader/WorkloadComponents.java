@@ -25,6 +25,7 @@ import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.inventory.Census;
 import dev.panopticon.rules.internal.inventory.Linker;
 import dev.panopticon.rules.internal.inventory.Owners;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import java.time.Duration;
@@ -58,6 +59,8 @@ final class WorkloadComponents {
   private final WorkloadRules workloads;
   private final WorkloadFindings findings;
   private final SharedChecks shared;
+  private final Owners owners;
+  private final Map<String, String> jobsOfChanged = new HashMap<>();
   private final Supplier<WorkloadOwnerships> ownerships;
   private final Map<WorkloadMember, Member> members = new HashMap<>();
   private final Map<String, LoadedComponent> components = new LinkedHashMap<>();
@@ -77,7 +80,7 @@ final class WorkloadComponents {
     this.workloads = rules.workloads().orElseThrow();
     this.findings = findings;
     this.ownerships = () -> new WorkloadOwnerships(rules, census, findings);
-    Owners owners = census.inventory().owners();
+    this.owners = census.inventory().owners();
     this.shared =
         new SharedChecks(
             workloads.tests(),
@@ -106,6 +109,9 @@ final class WorkloadComponents {
               .map(last -> last.members.get(member))
               .orElseGet(() -> member.expand(rules, templates));
       members.put(member, read);
+      if (member.hasOwnRules(rules) && !member.choice().job().isEmpty()) {
+        jobsOfChanged.put(member.id(), member.choice().job());
+      }
       read.loaded()
           .ifPresentOrElse(
               loaded -> {
@@ -221,6 +227,20 @@ final class WorkloadComponents {
         .map(one -> components.get(one.id()))
         .flatMap(one -> one.checks().stream())
         .anyMatch(one -> one.check().id().equals(id));
+  }
+
+  /** Returns whether a target is known to be a pod of no workload, in a namespace that is rated. */
+  boolean leavesOut(Target target) {
+    return findings.canCompute()
+        && !findings.isSilent()
+        && findings.problem().isEmpty()
+        && owners.isUnowned(target)
+        && workloads.basic(new WorkloadName(target.namespace(), target.pod())).isPresent();
+  }
+
+  /** Returns the job that scrapes a member, if the member's rules differ from its template. */
+  Optional<String> jobIfChanged(String id) {
+    return Optional.ofNullable(jobsOfChanged.get(id));
   }
 
   WorkloadFindings findings() {

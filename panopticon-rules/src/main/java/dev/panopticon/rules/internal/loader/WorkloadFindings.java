@@ -4,6 +4,7 @@ import dev.panopticon.rules.internal.counter.Protocol;
 import dev.panopticon.rules.internal.inventory.Census;
 import dev.panopticon.rules.internal.inventory.FoundWorkload;
 import dev.panopticon.rules.internal.inventory.Owners;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -59,8 +60,16 @@ record WorkloadFindings(
                         .filter(one -> !WorkloadMember.isAddition(one))
                         .isPresent(),
             before);
+    // Without basic checks, such pods stay with the workload of their job, or nothing would rate
+    // them.
+    List<Target> unowned =
+        rules.basicallyRated().isPresent() && census.canCompute()
+            ? census.inventory().targets().stream()
+                .filter(census.inventory().owners()::isUnowned)
+                .toList()
+            : List.of();
     List<WorkloadChoice> choices =
-        WorkloadChoice.of(census.workloads(), workloads, retired).stream()
+        WorkloadChoice.of(census.workloads(), unowned, workloads, retired).stream()
             .filter(one -> !rules.excludes(one.name()))
             .toList();
     WorkloadPlaces places = new WorkloadPlaces(rules, census, choices, ids);

@@ -130,6 +130,25 @@ class NothingFallsOutIT {
   }
 
   @Test
+  void application_thatLaterJoinsTheJobOfAnExporter_getsBasicChecks() throws Exception {
+    Scrapes out = site.scrapes;
+    Instant start = out.now().plus(Scrapes.INTERVAL.multipliedBy(19));
+    for (int i = 0; i < 30; i++, out.next()) {
+      out.gauge("up", "job=all,instance=cache:9121", 1);
+      Program.REDIS.expose(out, "job=all,instance=cache:9121", site.stateMetrics);
+      if (i >= 20) {
+        scrapeOne("all", true, true);
+      }
+    }
+
+    try (SiteServer server = new SiteServer(site, folder)) {
+      assertThat(
+              failingChecks(server.status(server.init(start), out.now().minus(Scrapes.INTERVAL))))
+          .containsExactly("job-all-at-all-80-requests");
+    }
+  }
+
+  @Test
   void init_withoutHonorLabels_namesThatSetting() throws Exception {
     Scrapes out = site.scrapes;
     String target = "job=kube-state-metrics,instance=state:8080,namespace=monitoring";
@@ -305,6 +324,49 @@ class NothingFallsOutIT {
               "include app39, which does not answer scrapes",
               "include otlp, which has stopped pushing")
           .doesNotContain("gateway", "written");
+    }
+  }
+
+  /** Adds a pod whose controller no template knows, and returns the labels of its target. */
+  private String strayPod(Scrapes out, String job, String kind, String name, boolean isUp) {
+    String pod = "namespace=shop,pod=%s-x2x4b".formatted(name);
+    String target = "job=%s,instance=%s:80,%s".formatted(job, name, pod);
+    out.gauge("kube_pod_owner", "%s,owner_kind=%s,owner_name=%s".formatted(pod, kind, name), 1);
+    out.gauge("up", target, isUp ? 1 : 0);
+    return target;
+  }
+
+  @Test
+  void strayPods_newStores_andMistypedEntries_getBasicChecks() throws Exception {
+    site.deploy("shop", "cart", Program.HTTP);
+    Workload pay =
+        site.deploy("shop", "pay", Program.counting("till_responses_total", "code=", "200", "500"));
+    site.run(10);
+    Instant start = site.scrapes.now().minus(Scrapes.INTERVAL);
+    Program newcomers =
+        (out, target, self) -> {
+          out.gauge("redis_up", target, 0);
+          strayPod(out, "ranker", "RayCluster", "ranker", false);
+          strayPod(out, "cart", "Job", "migration", false);
+          String billing = strayPod(out, "cart", "ReplicationController", "billing", true);
+          out.counter("http_requests_total", billing + ",code=500", 5);
+        };
+    site.deploy("data", "sessions", newcomers).stateful();
+    site.fail(pay, 1, 10);
+    Instant end = site.scrapes.now().minus(Scrapes.INTERVAL);
+
+    try (SiteServer server = new SiteServer(site, folder)) {
+      String written = server.init(start);
+      for (String mistake : List.of("service_job: pya", "service_requests: til_total")) {
+        String file = entry("pay: { with: { " + mistake + " } }").apply(written);
+        assertThat(failingChecks(server.status(file, end)))
+            .as(mistake)
+            .containsExactly(
+                "job-cart-shop-billing-requests",
+                "job-pay-requests",
+                "job-ranker-up",
+                "job-sessions-connection");
+      }
     }
   }
 
