@@ -63,17 +63,19 @@ final class SlowServices {
                 && Timing.hasJustBegun(failures, now));
     return fitsInTime
         && (!topology.areOnCycle(failures.component().id(), latency.component().id())
-            || givesUpOn(failures.component(), latency));
+            || givesUpOn(failures, latency));
   }
 
   /** A caller that gives up has become slower too, but answers sooner than its callee. */
-  private boolean givesUpOn(Component caller, Trouble latency) {
+  private boolean givesUpOn(Trouble failures, Trouble latency) {
+    // Later, the mean also doubles when quick failures give way to successes.
+    boolean isNew = Timing.hasJustBegun(failures, now);
     double own =
         seconds(
-            checks.getOrDefault(caller.id(), List.of()).stream()
+            checks.getOrDefault(failures.component().id(), List.of()).stream()
                 .filter(check -> Signs.isLatency(check.check()))
                 .flatMap(check -> check.measured().voters().stream())
-                .filter(voter -> voter.provesFault() || hasJustDoubled(voter)));
+                .filter(voter -> voter.provesFault() || (isNew && hasJustDoubled(voter))));
     return own > 0 && seconds(latency.failingVoters()) > own;
   }
 
