@@ -187,14 +187,40 @@ final class Diagnosis {
                             effect -> isSymptomInEffect(effect) && !isFurtherGuess(cause, effect)))
             .toList();
     // A fault whose own cause goes on waiting would take effect as a second cause.
-    return explaining.stream()
-        .filter(
-            fault ->
-                upcoming.rootsOf(fault).isEmpty()
-                    || upcoming.rootsOf(fault).stream()
-                        .anyMatch(root -> !isWaiting(root) || explaining.contains(root)))
+    Stream<Trouble> due =
+        explaining.stream()
+            .filter(
+                fault ->
+                    upcoming.rootsOf(fault).isEmpty()
+                        || upcoming.rootsOf(fault).stream()
+                            .anyMatch(root -> !isWaiting(root) || explaining.contains(root)));
+    return Stream.concat(due, confirmedAfterGap())
         .flatMap(trouble -> Stream.ofNullable(trouble.history()))
         .toList();
+  }
+
+  /**
+   * After a gap, a check stays unknown for its hold time, although new samples show an outage. Only
+   * a critical symptom confirms it, because a warning has not had to wait.
+   */
+  private Stream<Trouble> confirmedAfterGap() {
+    return inEffect.graph.roots().stream()
+        .filter(root -> root.isUnseen() && isMeasuredCritical(root))
+        .filter(
+            root ->
+                inEffect
+                    .graph
+                    .effectsOf(root)
+                    .anyMatch(
+                        effect ->
+                            effect.isCritical()
+                                && isSymptomInEffect(effect)
+                                && isMeasuredCritical(effect)));
+  }
+
+  private static boolean isMeasuredCritical(Trouble trouble) {
+    CheckStatus check = trouble.check();
+    return check != null && check.freshFault() == Rating.CRITICAL;
   }
 
   /**

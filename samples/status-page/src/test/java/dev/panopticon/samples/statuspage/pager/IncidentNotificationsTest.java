@@ -224,6 +224,11 @@ class IncidentNotificationsTest {
         store: store web
         store: store web -store
 
+      an outage begins in a gap, and its symptom has no hold time
+        store=? web=? 300 store=0 web=0 600 store=1 web=1 120
+        store: store web
+        store: -store -web
+
       a repair just after a restart
         store=0 web=0 600 restart 30 store=1 web=1 120
         store: store web
