@@ -266,7 +266,8 @@ enum BlameRule {
    * is only a warning. In a request check, the mean must be at least twice the limit, or twice that
    * of the last five minutes. If each of the two may need the other, both must have become slower,
    * and the candidate must be the slower one, because a caller that gives up answers sooner than
-   * its callee. The candidate then also explains the latency of that caller.
+   * its callee. The candidate then also explains the latency of that caller. For a caller that has
+   * become slower, it may be as old as any other cause.
    */
   SLOW_DEPENDENCY(Certainty.GUESS, "it is slow, and FAULT may time out while waiting for it") {
     @Override

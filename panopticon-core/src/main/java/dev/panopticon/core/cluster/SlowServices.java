@@ -6,6 +6,7 @@ import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.traffic.LatencyRule;
 import dev.panopticon.core.internal.traffic.TrafficRule;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +18,15 @@ import java.util.stream.Stream;
 final class SlowServices {
   private final Topology topology;
   private final Map<String, List<CheckStatus>> checks;
+  private final Duration together;
   private final Instant now;
   private final List<Trouble> slow;
   private final Map<String, List<Trouble>> failing;
 
   SlowServices(
-      Topology topology, List<Trouble> faults, Map<String, List<CheckStatus>> checks, Instant now) {
-    this.topology = topology;
+      Cluster cluster, List<Trouble> faults, Map<String, List<CheckStatus>> checks, Instant now) {
+    this.topology = cluster.topology();
+    this.together = cluster.together();
     this.checks = checks;
     this.now = now;
     this.slow = faults.stream().filter(Trouble::isLatency).toList();
@@ -57,13 +60,18 @@ final class SlowServices {
   }
 
   private boolean mayTimeOut(Trouble latency, Trouble failures) {
-    boolean fitsInTime =
-        (isFarTooSlow(latency) && Timing.mayHaveBegunTogether(latency, failures))
-            || (latency.failingVoters().anyMatch(SlowServices::hasJustDoubled)
-                && Timing.hasJustBegun(failures, now));
-    return fitsInTime
-        && (!topology.areOnCycle(failures.component().id(), latency.component().id())
-            || givesUpOn(failures, latency));
+    boolean givesUp = givesUpOn(failures, latency);
+    if (!givesUp && topology.areOnCycle(failures.component().id(), latency.component().id())) {
+      return false;
+    }
+    if (Timing.hasJustBegun(failures, now)
+        && latency.failingVoters().anyMatch(SlowServices::hasJustDoubled)) {
+      return true;
+    }
+    // A caller that is seen to wait can take minutes to run out of threads.
+    return isFarTooSlow(latency)
+        && (Timing.mayHaveBegunTogether(latency, failures)
+            || (givesUp && Timing.fits(latency, failures, together, () -> false)));
   }
 
   /** A caller that gives up has become slower too, but answers sooner than its callee. */

@@ -106,8 +106,7 @@ final class Troubles {
     }
 
     backends = new ProxyBackends(cluster, checks);
-    slowServices =
-        new Memoized<>(() -> new SlowServices(topology, faults(), checks, snapshot.at()));
+    slowServices = new Memoized<>(() -> new SlowServices(cluster, faults(), checks, snapshot.at()));
     innerStacks = new Memoized<>(() -> new InnerStacks(cluster, faults()));
     faults().forEach(fault -> repeated.put(fault.index(), workloads.repeatedBy(fault)));
     ofWorkloadList = faults().stream().filter(one -> one.means(Meaning.DISCOVERY)).toList();

@@ -104,6 +104,10 @@ record Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence, I
       return cause.isEmpty() ? own : cause;
     }
 
+    boolean hasLabelsOf(String other, Cluster rules) {
+      return custom.equals(rules.labelsOf(other));
+    }
+
     Map<String, String> labels() {
       String node = String.join(",", nodes);
       Map<String, String> labels = new LinkedHashMap<>();

@@ -284,7 +284,7 @@ final class ComponentAlerts {
         open.map(Alert::name)
             .orElseGet(() -> new Alert.Name(cluster, id, severity))
             .with(severity, nodes, cause);
-    if (context.groups().wouldRepeat(name, component, context.now())) {
+    if (context.groups().observers().wouldRepeat(name, component, context.now())) {
       // It neither begins in that group, nor moves there, nor gets worse there.
       String joined = open.map(alert -> alert.name().cause()).orElse("");
       name =

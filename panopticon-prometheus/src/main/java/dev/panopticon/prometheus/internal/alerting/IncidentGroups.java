@@ -2,11 +2,9 @@ package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ComponentStatus;
-import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -26,6 +24,7 @@ final class IncidentGroups {
   private final Acknowledgements acknowledgements;
   private final Collection<Alert> before;
   private final Collection<Alert> after;
+  private final ObserverAlerts observers;
 
   /** The causes whose alerts maintenance keeps back. */
   private final Set<String> planned;
@@ -49,7 +48,12 @@ final class IncidentGroups {
     this.acknowledgements = acknowledgements;
     this.before = before;
     this.after = after;
+    this.observers = new ObserverAlerts(round, incidents, acknowledgements, before);
     this.planned = Set.copyOf(planned(round));
+  }
+
+  ObserverAlerts observers() {
+    return observers;
   }
 
   /** Returns the ids of the root causes that maintenance mutes. */
@@ -71,7 +75,7 @@ final class IncidentGroups {
     Optional<String> current = joined.map(alert -> alert.name().cause());
     List<String> causes = component.explainedBy();
     List<String> critical = joined.isPresent() ? causes : causesToShare(component);
-    Stream<String> led =
+    Stream<Alert.Name> ofCauses =
         leaders()
             .filter(
                 leader ->
@@ -79,7 +83,9 @@ final class IncidentGroups {
                         ? critical.contains(leader.component())
                             || current.equals(Optional.of(leader.fault()))
                         : causes.contains(leader.component())
-                            && mayJoinMilder(leader, id, severity))
+                            && mayJoinMilder(leader, id, severity));
+    Stream<String> led =
+        Stream.concat(ofCauses, observers.pagesOfFellowSymptoms(component, leaders()))
             .sorted(Comparator.comparing(Alert.Name::severity).reversed())
             .map(Alert.Name::fault);
     Stream<String> unled =
@@ -198,47 +204,6 @@ final class IncidentGroups {
             other -> other.own() == Rating.CRITICAL && other.explainedBy().contains(alert.cause()));
   }
 
-  /**
-   * Returns whether the late alert of a proxy or probe would only repeat the page that its team has
-   * got for this incident. Without labels, it is not known that both go to one receiver. A proxy
-   * needs none either if a service behind it has paged, as when that is the cause itself. A service
-   * always has its alert, because it may be routed by its name.
-   */
-  boolean wouldRepeat(Alert.Name symptom, ComponentStatus component, Instant now) {
-    String id = symptom.component();
-    Kind kind = component.component().position().kind();
-    boolean onlyObserves = kind == Kind.PROXY || kind == Kind.PROBE;
-    if (!onlyObserves || symptom.cause().isEmpty() || acknowledgements.exceeded(id).isPresent()) {
-      return false;
-    }
-    Instant hit = incidents.firstHit(component).orElse(now);
-    Instant earliest = hit.minus(round.status().cluster().together());
-    return before.stream()
-        .filter(
-            page ->
-                page.severity() == Rating.CRITICAL && page.name().fault().equals(symptom.cause()))
-        .filter(
-            page ->
-                page.hasNotified(now) && (page.startsAt().isAfter(earliest) || hasSymptom(page)))
-        .map(Alert::name)
-        .filter(page -> (!page.custom().isEmpty() && isOfTeam(page, id)) || isBehind(page, id))
-        .anyMatch(page -> acknowledgements.at(page.component()).filter(hit::isAfter).isEmpty());
-  }
-
-  /** Returns whether a page already says that users are hurt, so that this is no news later on. */
-  private boolean hasSymptom(Alert page) {
-    return round.status().component(page.name().component()).stream()
-        .flatMap(one -> one.troubled().stream())
-        .filter(page.evidence()::has)
-        .anyMatch(check -> check.rating() == Rating.CRITICAL && check.check().isSymptom());
-  }
-
-  private boolean isBehind(Alert.Name page, String proxy) {
-    return round.status().cluster().component(page.component()).stream()
-        .flatMap(service -> service.position().proxies().stream())
-        .anyMatch(one -> one.id().equals(proxy));
-  }
-
   /** Returns whether an alert may leave its own group for the incident that has taken it in. */
   boolean isTakenIn(ComponentStatus component) {
     return incidents.hasTakenIn(component)
@@ -247,7 +212,7 @@ final class IncidentGroups {
 
   /** Returns whether an alert has the labels of a component, and so the same receiver. */
   boolean isOfTeam(Alert.Name alert, String component) {
-    return alert.custom().equals(round.status().cluster().labelsOf(component));
+    return alert.hasLabelsOf(component, round.status().cluster());
   }
 
   private Stream<Alert.Name> criticalLeaders(String group) {
