@@ -184,6 +184,7 @@ final class Unmeasured {
   /** Groups, families and components that only have dependencies are rated through others. */
   private boolean needsChecks(Component component) {
     return component.group().isEmpty()
+        && !component.id().equals(CatchAll.ID)
         && component.checks().stream().noneMatch(one -> one.meaning() == Meaning.REMOVAL)
         && (!component.checks().isEmpty()
             || component.dependencies().stream()

@@ -27,8 +27,9 @@ record Controllers(Map<WorkloadName, Workload> owners, Map<Workload, Integer> wa
   private static final String OF_SETS = "kube_replicaset_owner{owner_kind=\"Rollout\"}";
 
   /** A Cluster is one of CloudNativePG, and a CloneSet one of OpenKruise. */
-  static final String OWNERS =
-      "kube_pod_owner{owner_kind=~\"DaemonSet|Cluster|StrimziPodSet|CloneSet\"} or " + OF_SETS;
+  static final String KINDS = "DaemonSet|Cluster|StrimziPodSet|CloneSet";
+
+  static final String OWNERS = "kube_pod_owner{owner_kind=~\"" + KINDS + "\"} or " + OF_SETS;
 
   static final String SIZES =
       "kube_replicaset_spec_replicas and on (namespace, replicaset) " + OF_SETS;

@@ -127,7 +127,7 @@ public record Questions(
     return all;
   }
 
-  private Query query(String text) {
+  Query query(String text) {
     return Query.of(MatcherInserter.insert(where, text));
   }
 

@@ -15,6 +15,7 @@ import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.counter.ServiceCounter;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.words.Ids;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ import java.util.Set;
  * @param connection a metric such as {@code redis_up}, if it is an exporter
  * @param pushes a query that has a sample while it pushes, if it is expected to
  * @param requests its counter, if no other check reads one
+ * @param pods a query that is 0 while it has no ready pod, if no template knows its controller
  */
 record BasicChecks(
     String name,
@@ -42,7 +44,8 @@ record BasicChecks(
     Optional<String> scrapes,
     Optional<String> connection,
     Optional<String> pushes,
-    Optional<Requests> requests) {
+    Optional<Requests> requests,
+    Optional<Query> pods) {
   /** As in {@code service.yaml}, a new target has this long to start. */
   private static final Duration START = Duration.ofMinutes(5);
 
@@ -63,6 +66,17 @@ record BasicChecks(
     }
   }
 
+  static BasicChecks ofPods(WorkloadName name, Query anyReady) {
+    return new BasicChecks(
+        name.namespace() + "/" + name.name(),
+        "",
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(anyReady));
+  }
+
   /** Returns the components, and a further one with these checks if there are any. */
   static List<Component> addTo(List<Component> components, List<BasicChecks> all) {
     if (all.isEmpty()) {
@@ -76,6 +90,9 @@ record BasicChecks(
       one.scrapes.ifPresent(
           up -> checks.add(one.ofAnyTarget(id + "-up", up, "Scrapes", "does not answer scrapes")));
       one.connection.ifPresent(metric -> checks.add(one.ofConnection(id + "-connection", metric)));
+      one.pods.ifPresent(
+          ready ->
+              checks.add(one.ofAnyTarget(id + "-pods", ready.text(), "Pods", "has no ready pod")));
       one.pushes.ifPresent(presence -> checks.add(one.ofPushes(id + "-pushes", presence)));
       one.requests.ifPresent(counter -> checks.add(one.ofRequests(id + "-requests", counter)));
     }
@@ -83,7 +100,11 @@ record BasicChecks(
   }
 
   boolean isEmpty() {
-    return scrapes.isEmpty() && connection.isEmpty() && pushes.isEmpty() && requests.isEmpty();
+    return scrapes.isEmpty()
+        && connection.isEmpty()
+        && pushes.isEmpty()
+        && requests.isEmpty()
+        && pods.isEmpty();
   }
 
   private Check ofConnection(String id, String metric) {

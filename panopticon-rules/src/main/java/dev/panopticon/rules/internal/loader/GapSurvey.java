@@ -8,15 +8,19 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.counter.CounterSearch;
+import dev.panopticon.rules.internal.inventory.OtherControllers;
 import dev.panopticon.rules.internal.inventory.Target;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.promql.Answers;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Follows the {@link RuleGaps} of one site from round to round, and chooses their {@link
@@ -30,6 +34,7 @@ final class GapSurvey {
   private List<Component> lastComponents = List.of();
   private Set<Labels> lastTargets = Set.of();
   private List<RuleGaps.Gap> gaps = List.of();
+  private Map<WorkloadName, Query> unready = Map.of();
 
   /** Returns the checks for one more round. */
   synchronized List<BasicChecks> refresh(RuleGaps rules, SampleSource source) {
@@ -46,6 +51,12 @@ final class GapSurvey {
     pushes.forgetScraped(current);
     if (isAnswered && isSearchDue) {
       pushes.refresh(rules, current, further, snapshot.at());
+      unready =
+          rules
+              .rules()
+              .workloads()
+              .flatMap(all -> OtherControllers.failing(all.questions(), further))
+              .orElse(unready);
     }
     // The labels of a counter are not those of a target, and the search must not ignore them.
     Set<Labels> listed = labels(current);
@@ -60,9 +71,11 @@ final class GapSurvey {
       counters.refresh(
           gaps.stream().map(RuleGaps.Gap::service).toList(), listed, further, snapshot.at());
     }
-    return gaps.stream()
-        .map(gap -> checks(gap, rules.scope()))
-        .filter(one -> !one.isEmpty())
+    return Stream.concat(
+            gaps.stream().map(gap -> checks(gap, rules.scope())).filter(one -> !one.isEmpty()),
+            unready.entrySet().stream()
+                .filter(one -> !rules.ignores(one.getKey()))
+                .map(one -> BasicChecks.ofPods(one.getKey(), one.getValue())))
         .toList();
   }
 
@@ -93,6 +106,7 @@ final class GapSurvey {
         gap.scrapes(),
         counters.connection(service).filter(any -> gap.isNew()),
         pushes.presence(service.name(), scope.where()),
-        counters.counter(service).map(BasicChecks.Requests::of));
+        counters.counter(service).map(BasicChecks.Requests::of),
+        Optional.empty());
   }
 }

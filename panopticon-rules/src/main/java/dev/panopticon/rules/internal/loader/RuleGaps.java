@@ -20,8 +20,10 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.counter.CounterSearch;
 import dev.panopticon.rules.internal.inventory.Inventory;
+import dev.panopticon.rules.internal.inventory.OtherControllers;
 import dev.panopticon.rules.internal.inventory.Sign;
 import dev.panopticon.rules.internal.inventory.Target;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.time.Instant;
@@ -47,8 +49,8 @@ record RuleGaps(
     Set<String> members,
     Optional<WorkloadComponents> workloads) {
 
-  /** The pods of Kubernetes jobs, Argo Workflows and Tekton are meant to end. */
-  private static final String BATCH_PODS = "kube_pod_owner{owner_kind=~\"Job|Workflow|TaskRun\"}";
+  private static final String BATCH_PODS =
+      "kube_pod_owner{owner_kind=~\"" + OtherControllers.BATCH_KINDS + "\"}";
 
   /**
    * Targets whose requests may be unrated.
@@ -130,6 +132,13 @@ record RuleGaps(
 
   private boolean isLeftOut(Target target) {
     return !target.job().pushes() && workloads.filter(all -> all.leavesOut(target)).isPresent();
+  }
+
+  /** Returns whether the file leaves out a workload, or its namespace. */
+  boolean ignores(WorkloadName name) {
+    return scope.ignored().contains(name.name())
+        || rules.excludes(name)
+        || rules.workloads().flatMap(all -> all.basic(name)).isEmpty();
   }
 
   /** Returns the jobs that the file ignores, or whose {@code up} a check selects by name. */

@@ -336,6 +336,13 @@ class NothingFallsOutIT {
     return target;
   }
 
+  private void unscrapedPod(Scrapes out, String kind, String owner, String phase, int ready) {
+    String pod = "job=kube-state-metrics,namespace=shop,pod=%s-%d".formatted(owner, ready);
+    out.gauge("kube_pod_owner", "%s,owner_kind=%s,owner_name=%s".formatted(pod, kind, owner), 1);
+    out.gauge("kube_pod_status_phase", pod + ",phase=" + phase, 1);
+    out.gauge("kube_pod_status_ready", pod + ",condition=true", ready);
+  }
+
   @Test
   void strayPods_newStores_andMistypedEntries_getBasicChecks() throws Exception {
     site.deploy("shop", "cart", Program.HTTP);
@@ -348,6 +355,10 @@ class NothingFallsOutIT {
           out.gauge("redis_up", target, 0);
           strayPod(out, "ranker", "RayCluster", "ranker", false);
           strayPod(out, "cart", "Job", "migration", false);
+          unscrapedPod(out, "ReplicationController", "legacy", "Running", 0);
+          unscrapedPod(out, "RayCluster", "half", "Running", 0);
+          unscrapedPod(out, "RayCluster", "half", "Running", 1);
+          unscrapedPod(out, "SparkApplication", "report", "Succeeded", 0);
           String billing = strayPod(out, "cart", "ReplicationController", "billing", true);
           out.counter("http_requests_total", billing + ",code=500", 5);
         };
@@ -365,8 +376,15 @@ class NothingFallsOutIT {
                 "job-cart-shop-billing-requests",
                 "job-pay-requests",
                 "job-ranker-up",
-                "job-sessions-connection");
+                "job-sessions-connection",
+                "job-shop-legacy-pods");
       }
+      assertThat(
+              failingChecks(
+                  server.status(
+                      written.replace("ignored-jobs: [", "ignored-jobs: [legacy, "), end)))
+          .contains("job-ranker-up")
+          .doesNotContain("job-shop-legacy-pods");
     }
   }
 
