@@ -224,7 +224,7 @@ record RuleGaps(
             .toList();
     Optional<String> job = workloads.flatMap(all -> all.jobIfChanged(component.id()));
     boolean isInDoubt =
-        members.contains(component.id()) && (job.isEmpty() || ofFailures.isEmpty())
+        (members.contains(component.id()) && (job.isEmpty() || ofFailures.isEmpty()))
             ? component.checks().stream()
                 .filter(one -> !one.id().equals("callers"))
                 .flatMap(one -> counters(one).stream())
