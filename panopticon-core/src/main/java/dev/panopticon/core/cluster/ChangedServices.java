@@ -57,7 +57,7 @@ final class ChangedServices {
     return Optional.ofNullable(fault.history()).flatMap(ownChange);
   }
 
-  /** Returns whether somebody changed a component just before this fault of it began. */
+  /** Returns whether a component was deliberately changed just before this fault of it began. */
   boolean followsOwnRelease(Trouble fault) {
     return changeBefore(fault).filter(RecentChange::isDeliberate).isPresent();
   }

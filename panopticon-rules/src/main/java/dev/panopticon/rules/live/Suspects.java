@@ -206,7 +206,7 @@ final class Suspects {
                             .anyMatch(one -> Constants.value(one, query).orElse(1) == 0)));
   }
 
-  /** Returns whether no query of a check has a text of the user, even through a parameter. */
+  /** Returns whether no query of a check was written by the user, even through a parameter. */
   private static boolean isAllShipped(LoadedCheck check) {
     return check.isShipped()
         && (!check.isRequestCheck()

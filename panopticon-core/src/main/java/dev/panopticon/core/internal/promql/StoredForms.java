@@ -87,7 +87,7 @@ public final class StoredForms {
   public record Form(Kind kind, String selector) {}
 
   /**
-   * Returns a text that is equal only for queries with the same forms, such as those of two jobs.
+   * Returns a key that is equal only for queries with the same forms, such as those of two jobs.
    */
   public static String key(String query) {
     String shape = QueryShapes.of(query);

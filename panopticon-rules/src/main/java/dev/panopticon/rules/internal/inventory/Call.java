@@ -9,7 +9,7 @@ import java.util.List;
  * @param host a name, an address or a gRPC service, as the client has it
  */
 public record Call(Caller caller, String host) {
-  /** What makes calls. */
+  /** A job or a workload that makes calls. */
   public sealed interface Caller permits Job, WorkloadName {}
 
   /** The counters of clients. They are listed, because some servers refuse a pattern of names. */

@@ -87,7 +87,7 @@ public record LoadedCluster(
   }
 
   /**
-   * Returns who rates each workload, job, backend and call of a source.
+   * Returns the owner of each workload, job, backend and call of a source.
    *
    * @param found the cluster whose members these rules have, with its basic checks
    */

@@ -58,7 +58,9 @@ public final class Queries {
     return ReadMetrics.names(query).findFirst().orElse("");
   }
 
-  /** Returns whether a query reads the default of a pack for a metric that nobody has named. */
+  /**
+   * Returns whether a query reads the default of a pack for a metric that the file does not name.
+   */
   public static boolean isUnnamed(String query) {
     return query.contains("unnamed_")
         && Stream.of("unnamed_counter", "unnamed_histogram").anyMatch(metric(query)::startsWith);
