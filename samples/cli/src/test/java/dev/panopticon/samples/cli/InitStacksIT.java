@@ -196,11 +196,11 @@ class InitStacksIT {
       delimiter = '|',
       textBlock =
           """
-          known   | '_names: [api1]'      | probes maybe traefik, traefik soft front, front maybe orders, \
+          known   | '_names: [api1]'      | blackbox maybe traefik, traefik soft front, front maybe orders, \
           front maybe mysql, orders maybe mysql
-          tiers   | 'short_window: 45s'   | probes maybe traefik, traefik soft front, \
+          tiers   | 'short_window: 45s'   | blackbox maybe traefik, traefik soft front, \
           front maybe memcached, orders maybe memcached
-          guessed | 'short_window: 3m'    | probes maybe nginx, probes maybe front, probes maybe orders, \
+          guessed | 'short_window: 3m'    | blackbox maybe nginx, blackbox maybe front, blackbox maybe orders, \
           nginx maybe front, nginx maybe orders
           peers   | 'http_job: search'    | ''
           quiet   | 'for: 1m'             | front maybe cache

@@ -99,12 +99,14 @@ public record Pack(
   /**
    * Returns the id for the component of a job. It says once what the component is, and has the
    * job's name unless that of the system is enough. The name of a probing tool gives way to that of
-   * a job that calls itself a probe.
+   * a job that says what it probes.
    *
    * @param isUsual whether it is the only job of this pack, or has its default name
    */
   public String idFor(String job, boolean isUsual) {
-    if (Ids.words(job).stream().anyMatch(this::meansProbe)) {
+    List<String> words = Ids.words(job);
+    boolean addsNothing = isUsual && words.stream().allMatch(this::meansProbe);
+    if (!addsNothing && words.stream().anyMatch(this::meansProbe)) {
       return Ids.ofJob(PROBE, job);
     }
     return isUsual ? id() : Ids.ofJob(id(), job);
