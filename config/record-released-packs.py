@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
-"""Records the queries and the rule tests of released packs. Needs PyYAML.
+"""Records the queries, the checks and the rule tests of released packs. Needs PyYAML.
 
 Run it in the root of the repository, with the commits of all releases, the oldest first.
 """
 import collections
 import gzip
+import json
 import re
 import subprocess
 import sys
@@ -13,6 +14,10 @@ import yaml
 
 QUERIES = "panopticon-rules/src/main/resources/dev/panopticon/rules/trial/released-queries.txt"
 TESTS = "rules/src/test/resources/released/tests.txt.gz"
+CHECKS = "rules/src/test/resources/released/checks.txt.gz"
+TEXTS = ("title", "description", "fault", "runbook")
+# The releases before this one are in early-checks.yaml.
+FIRST_WITH_CHECKS = "83a17421"
 
 
 def git(*arguments):
@@ -29,15 +34,30 @@ def listed(value):
     return value if isinstance(value, list) else [value]
 
 
+def merge(base: dict, changes: dict) -> dict:
+    """Applies an override as the loader does."""
+    merged = dict(base)
+    for key, value in changes.items():
+        if value == "~":
+            merged.pop(key, None)
+        elif isinstance(value, dict):
+            merged[key] = merge(base[key] if isinstance(base.get(key), dict) else {}, value)
+        else:
+            merged[key] = value
+    return merged
+
+
 def read(text: str, commit: str) -> dict:
-    """Returns the keys of a pack, with the checks that it inherits."""
+    """Returns the keys of a pack, with those that it inherits."""
     pack = yaml.load(text, yaml.BaseLoader)
     if "component" in pack and "extends" in pack:
-        base = read(git("show", f"{commit}:rules/{pack['extends']}"), commit)
-        checks = (base["checks"] | pack["checks"]).items()
-        merged = {name: base["checks"].get(name, {}) | keys for name, keys in checks if keys != "~"}
-        return base | pack | {"checks": merged}
+        return merge(read(git("show", f"{commit}:rules/{pack['extends']}"), commit), pack)
     return pack
+
+
+def form(check: dict) -> str:
+    """Returns a check without its texts, as JSON."""
+    return json.dumps({key: check[key] for key in sorted(check) if key not in TEXTS}, ensure_ascii=False)
 
 
 def queries(pack):
@@ -57,10 +77,14 @@ def queries(pack):
 releases = collections.defaultdict(set)
 sent = collections.defaultdict(set)
 tests = {}
+forms: list[tuple[str, str]] = []
 for commit in sys.argv[1:]:
     for name, text in files(commit, "rules/"):
         releases[name].add(commit)
-        for check, query in queries(read(text, commit)):
+        pack = read(text, commit)
+        if sys.argv.index(commit) >= sys.argv.index(FIRST_WITH_CHECKS):
+            forms += ((name, f"{commit} {check} {form(keys)}") for check, keys in pack.get("checks", {}).items())
+        for check, query in queries(pack):
             sent[name, check, ""].add(commit)
             sent[name, check, re.sub(r"\s+", " ", query.strip())].add(commit)
     for name, text in files(commit, "rules/tests/"):
@@ -75,4 +99,8 @@ with open(QUERIES, "w") as out:
 with open(TESTS, "wb") as out:
     parts = sorted(tests.items(), key=lambda part: part[0][0])
     text = "".join(f"=== {commit}/{name}\n{text}" for (name, text), commit in parts)
+    out.write(gzip.compress(text.encode(), mtime=0))
+
+with open(CHECKS, "wb") as out:
+    text = "".join(f"{name} {line}\n" for name, line in sorted(forms, key=lambda part: part[0]))
     out.write(gzip.compress(text.encode(), mtime=0))

@@ -67,6 +67,8 @@ public final class Lint {
           new RequestLint().inspect(check);
         } else if (!check.isAsShipped()) {
           formulaLints().forEach(lint -> lint.inspect(check));
+        } else if (!check.owner().source().ambiguous().isEmpty()) {
+          new ReleasedFormulaLint().inspect(check);
         }
       }
       new ParameterLint(cluster).inspect();

@@ -1,6 +1,7 @@
 package dev.panopticon.rules.lint;
 
 import dev.panopticon.rules.internal.loader.QueryLocation;
+import dev.panopticon.rules.internal.loader.source.AmbiguousOverride;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
@@ -18,8 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds overrides that turn a request check of a pack back into its earlier formula, and checks
- * that replace one of a pack by accident.
+ * Finds overrides that turn a check of a pack back into its earlier formula, and checks that
+ * replace one of a pack by accident.
  */
 final class ReleasedFormulaLint implements CheckLint {
 
@@ -30,6 +31,16 @@ final class ReleasedFormulaLint implements CheckLint {
 
   @Override
   public void inspect(LintedCheck check) {
+    for (AmbiguousOverride override : check.owner().source().ambiguous()) {
+      if (override.check().equals(check.check().id())) {
+        check.report(
+            Code.RELEASED_FORMULA,
+            override.place(),
+            "this override applies to '%s' of an earlier release, because today's check would change its meaning; for today's check, add and adapt `%s`"
+                .formatted(override.check(), String.join("` and `", override.lines())));
+        return;
+      }
+    }
     Optional<Place> replacing = replacingQuery(check);
     if (replacing.isPresent()) {
       check.report(

@@ -1,6 +1,5 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -8,7 +7,6 @@ import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Keeps the meaning of an override when its check gains further queries, a join or a critical band.
@@ -22,48 +20,13 @@ final class CheckOverride {
 
   private CheckOverride() {}
 
-  /**
-   * Returns a component that is ready for changes to its checks. A shipped check that was rewritten
-   * gets its released form if they touch its queries or conditions. A check that a pack has gained
-   * since gives way to a complete check of the user, which had the id first.
-   */
-  static Mapping prepare(Mapping component, Mapping changes) {
-    Entry checks = component.entries().get("checks");
-    if (checks == null || !(checks.value() instanceof Mapping all)) {
-      return component;
-    }
-    Mapping prepared = all;
-    for (Entry change : changes) {
-      Entry old = all.entries().get(change.name());
-      if (old != null
-          && old.value() instanceof Mapping check
-          && change.value() instanceof Mapping keys) {
-        prepared = prepared.with(old.key(), prepare(old.key(), check, keys));
-      }
-    }
-    return component.with(checks.key(), prepared);
+  /** Returns one check after an override. */
+  static Mapping merge(Mapping check, Mapping changes) {
+    return adjusted(check, check.overriddenBy(changes));
   }
 
-  private static Mapping prepare(Scalar id, Mapping check, Mapping changes) {
-    if (!changesFormula(changes)) {
-      return check;
-    }
-    boolean hasQuery = changes.has(QUERY) || changes.has(QUERIES);
-    Mapping nothing = Mapping.empty(changes.place());
-    if (RequestReader.isRequestCheck(check)) {
-      return ReleasedChecks.of(id, check).orElse(hasQuery ? nothing : check);
-    }
-    if (ReleasedChecks.isLater(id, check)) {
-      return hasQuery && changes.has("healthy") ? nothing : check;
-    }
-    return ReleasedChecks.of(id, check).orElse(check);
-  }
-
-  private static boolean changesFormula(Mapping keys) {
-    return Level.OF_FORMULAS.stream().anyMatch(keys::has)
-        || Stream.of("healthy", WARNING)
-            .flatMap(key -> keys.scalar(key).stream())
-            .anyMatch(RequestReader::isCondition);
+  private static Mapping adjusted(Mapping old, Mapping changed) {
+    return withElse(old, withJoin(old, withQuery(old, changed)));
   }
 
   /** Returns the checks after an override, each with one kind of queries. */
@@ -73,7 +36,7 @@ final class CheckOverride {
         (id, entry) ->
             before.get(id).orElse(null) instanceof Mapping old
                     && entry.value() instanceof Mapping changed
-                ? new Entry(entry.key(), withElse(old, withJoin(old, withQuery(old, changed))))
+                ? new Entry(entry.key(), adjusted(old, changed))
                 : entry);
     return new Mapping(checks, after.place());
   }

@@ -192,6 +192,7 @@ public record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems p
               Scalar.of("title", component.place()), Scalar.of(component.id(), component.place()));
     }
     return ComponentSource.of(component.id(), keys, component.place(), with, bind)
-        .withBases(changed.bases());
+        .withBases(changed.bases())
+        .withAmbiguous(changed.ambiguous());
   }
 }

@@ -96,7 +96,8 @@ final class FileMerger {
     }
     Mapping merged = new Mapping(keys, component.map().place());
     return ComponentSource.of(component.id(), merged, component.place(), with, bind)
-        .withBases(files);
+        .withBases(files)
+        .withAmbiguous(bases.stream().flatMap(base -> base.ambiguous().stream()).toList());
   }
 
   /**

@@ -359,7 +359,8 @@ final class MemberChanges {
             template.place(),
             template.with(),
             template.bind(),
-            template.bases());
+            template.bases(),
+            template.ambiguous());
     for (ComponentSource change : own) {
       member = applyOne(change, member, problems);
     }

@@ -270,7 +270,8 @@ final class MemberValues {
         old.bases().stream()
             .map(
                 base -> new ExtendedFile(keys(base.keys(), template), base.checks(), base.passed()))
-            .toList());
+            .toList(),
+        old.ambiguous());
   }
 
   private Mapping keys(Mapping keys, Template template) {

@@ -114,15 +114,12 @@ final class Overrides {
 
   /** Returns a component with an override applied to it and to the files that it extends. */
   static ComponentSource change(ComponentSource component, Mapping changes, Problems problems) {
-    Mapping keys =
-        changes
-            .map(CHECKS)
-            .map(checks -> CheckOverride.prepare(component.map(), checks))
-            .orElse(component.map());
+    ComponentSource prepared = OverriddenForms.prepare(component, changes.section(CHECKS), true);
+    Mapping keys = prepared.map();
     new Removals(problems).check(Level.COMPONENT, keys, changes);
-    return component
+    return prepared
         .withMap(changed(keys, changes))
-        .withBases(component.bases().stream().map(base -> base.overriddenBy(changes)).toList());
+        .withBases(prepared.bases().stream().map(base -> base.overriddenBy(changes)).toList());
   }
 
   private static Mapping changed(Mapping component, Mapping changes) {
@@ -200,14 +197,15 @@ final class Overrides {
     if (component != null && old != null) {
       Mapping checks = new Mapping(changes, old.value().place());
       Mapping all = new Mapping(Map.of(CHECKS, new Entry(old.key(), checks)), checks.place());
-      Mapping keys = CheckOverride.prepare(component.map(), checks);
+      ComponentSource prepared = OverriddenForms.prepare(component, checks, false);
+      Mapping keys = prepared.map();
       for (Entry change : changes.values()) {
         Optional<Mapping> check = keys.section(CHECKS).map(change.name());
         if (change.value() instanceof Mapping own && check.isPresent()) {
           new Removals(problems).check(Level.CHECK, check.get(), own);
         }
       }
-      components.put(id, component.withMap(changed(keys, all)));
+      components.put(id, prepared.withMap(changed(keys, all)));
     }
   }
 

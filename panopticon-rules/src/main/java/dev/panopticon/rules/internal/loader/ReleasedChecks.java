@@ -13,15 +13,17 @@ import dev.panopticon.rules.internal.yaml.YamlReader;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problems;
 import dev.panopticon.rules.problem.Source;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/**
- * Keeps overrides working that change the queries or conditions of a shipped check that has since
- * been rewritten, usually as a request check. The override applies to the released form.
- */
+/** The forms that shipped checks had in earlier releases, for which overrides may be written. */
 final class ReleasedChecks {
   /** The keys that the released form takes from today's pack. */
   private static final Set<String> TEXTS = Set.of("title", "description", "fault", "runbook");
@@ -33,16 +35,21 @@ final class ReleasedChecks {
       Set.of("http-service", "jvm-service-trends", "spring-services");
 
   /** The file is as large as many packs together, and most clusters never need it. */
-  private static final class Parsed {
-    static final Mapping BY_PACK = read();
+  private static final class Early {
+    static final Mapping BY_PATH = read("early-checks.yaml");
 
-    private Parsed() {}
+    private Early() {}
+  }
+
+  private static final class Derived {
+    static final Mapping BY_PATH = read("released-checks.yaml");
+
+    private Derived() {}
   }
 
   private ReleasedChecks() {}
 
-  private static Mapping read() {
-    String name = "released-checks.yaml";
+  private static Mapping read(String name) {
     String text = Resources.text(ReleasedChecks.class, name);
     return YamlReader.read(Source.of(name, text), text, new Problems()).orElseThrow();
   }
@@ -68,7 +75,71 @@ final class ReleasedChecks {
     return merged.with(checks.key(), adopted);
   }
 
-  /** Returns whether a pack has gained this check since it was released. */
+  /**
+   * Returns a check as earlier releases had it, the newest first. An empty form stands for a
+   * release whose pack lacked the check. What a user has changed in the check stays in each form.
+   *
+   * <p>The check is recognized by its id and a query, so copies of a pack have the same history.
+   */
+  static List<Mapping> earlierForms(Scalar id, Mapping check) {
+    List<Node> forms =
+        histories(id)
+            .filter(
+                one ->
+                    !Collections.disjoint(
+                        queries(check), queries((Mapping) one.value().items().get(0))))
+            .max(Comparator.comparing(one -> one.name().startsWith(pack(id.place()) + "/")))
+            .map(one -> moved(one.value(), place(check)).items())
+            .orElse(List.of());
+    return forms.stream()
+        .skip(1)
+        .map(Mapping.class::cast)
+        .map(form -> form.keys().isEmpty() ? form : reverted(check, (Mapping) forms.get(0), form))
+        .toList();
+  }
+
+  /** A check whose id another file has taken is named FILE-ID. */
+  private static Stream<Entry> histories(Scalar id) {
+    return Derived.BY_PATH.stream()
+        .filter(
+            one ->
+                one.name().endsWith("/" + id.text())
+                    || one.name().replace('/', '-').equals(id.text()));
+  }
+
+  private static List<String> queries(Mapping check) {
+    return Level.OF_SOURCES.stream()
+        .flatMap(key -> check.get(key).stream())
+        .flatMap(Node::scalars)
+        .map(Scalar::text)
+        .toList();
+  }
+
+  /** Undoes the pack's changes, except in the keys that a user has changed too. */
+  private static Mapping reverted(Mapping check, Mapping today, Mapping earlier) {
+    Set<String> keys = new LinkedHashSet<>(earlier.keys());
+    keys.addAll(check.keys());
+    Map<String, Entry> form = new LinkedHashMap<>();
+    for (String key : keys) {
+      boolean isUndone =
+          check.flow(key).equals(today.flow(key)) && !today.flow(key).equals(earlier.flow(key));
+      Entry entry = (isUndone ? earlier : check).entries().get(key);
+      if (entry != null) {
+        boolean isNested =
+            Stream.of(check, today, earlier).allMatch(one -> one.map(key).isPresent());
+        form.put(
+            key,
+            isNested
+                ? new Entry(
+                    entry.key(),
+                    reverted(check.section(key), today.section(key), earlier.section(key)))
+                : entry);
+      }
+    }
+    return new Mapping(form, check.place());
+  }
+
+  /** Returns whether a pack gained this check in one of the early releases. */
   static boolean isLater(Scalar id, Mapping check) {
     return find(id, place(check)).filter(keys -> keys.entries().isEmpty()).isPresent();
   }
@@ -92,11 +163,11 @@ final class ReleasedChecks {
     String pack = pack(pack(place).equals(BASE) ? check.place() : place);
     // A check whose id another file has taken is named FILE-ID.
     String own = id.startsWith(pack + "-") ? id.substring(pack.length() + 1) : id;
-    return Parsed.BY_PACK.get(pack + "/" + own).map(Mapping.class::cast);
+    return Early.BY_PATH.get(pack + "/" + own).map(Mapping.class::cast);
   }
 
-  /** Returns a check in its released form, if it has one. */
-  static Optional<Mapping> of(Scalar id, Mapping check) {
+  /** Returns the form that a check had before an early release rewrote it. */
+  static Optional<Mapping> earlyForm(Scalar id, Mapping check) {
     Place place = place(check);
     Mapping released = find(id, place).orElse(null);
     if (released == null) {
@@ -130,7 +201,7 @@ final class ReleasedChecks {
     return Level.OF_SOURCES.stream()
         .filter(word -> line.startsWith(word, key.column() - 1))
         .findFirst()
-        .filter(word -> find(id, key).isPresent());
+        .filter(word -> find(id, key).isPresent() || histories(id).findAny().isPresent());
   }
 
   /** Returns a node as if it stood in the pack, whose parameters it uses. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A value in a YAML file, with its place. Immutable. */
@@ -36,6 +37,18 @@ public sealed interface Node {
     return this instanceof Scalar scalar
         ? Stream.of(scalar)
         : items().stream().flatMap(Node::scalars);
+  }
+
+  /** Returns this node on one line, as YAML that is also JSON. Equal content gives equal text. */
+  default String flow() {
+    if (this instanceof Mapping map) {
+      return map.stream()
+          .map(entry -> entry.key().flow() + ": " + entry.value().flow())
+          .collect(Collectors.joining(", ", "{", "}"));
+    }
+    return this instanceof Scalar scalar
+        ? '"' + scalar.text().replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"'
+        : items().stream().map(Node::flow).collect(Collectors.joining(", ", "[", "]"));
   }
 
   /**
@@ -163,6 +176,11 @@ public sealed interface Node {
     /** Returns the stripped text of a key, or an empty string if its value is not a scalar. */
     public String text(String key) {
       return scalar(key).map(value -> value.text().strip()).orElse("");
+    }
+
+    /** Returns the value of a key on one line, or {@code ~} if it is missing. */
+    public String flow(String key) {
+      return get(key).map(Node::flow).orElse("~");
     }
 
     /** Returns the value of a key, if it is a map. */

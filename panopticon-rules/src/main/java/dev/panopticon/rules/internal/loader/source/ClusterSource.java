@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The keys of a cluster file and of its components, before they are understood.
@@ -45,6 +46,7 @@ public record ClusterSource(
    * @param with the parameters that its include gives it
    * @param bind the components that stand for its roles
    * @param bases the files that it extends, whose checks are already part of {@code map}
+   * @param ambiguous the overrides of its checks that releases read differently
    */
   public record ComponentSource(
       String id,
@@ -53,40 +55,48 @@ public record ClusterSource(
       Place place,
       Map<String, Entry> with,
       Map<String, Entry> bind,
-      List<ExtendedFile> bases) {
+      List<ExtendedFile> bases,
+      List<AmbiguousOverride> ambiguous) {
     /** Copies the collections. */
     public ComponentSource {
       with = Map.copyOf(with);
       bind = Map.copyOf(bind);
       bases = List.copyOf(bases);
+      ambiguous = List.copyOf(ambiguous);
     }
 
     /** Returns a component that nothing overrides. */
     public static ComponentSource of(
         String id, Mapping written, Place place, Map<String, Entry> with, Map<String, Entry> bind) {
-      return new ComponentSource(id, written, written, place, with, bind, List.of());
+      return new ComponentSource(id, written, written, place, with, bind, List.of(), List.of());
     }
 
     /** Returns this component with other keys. */
     public ComponentSource withMap(Mapping changed) {
-      return new ComponentSource(id, changed, written, place, with, bind, bases);
+      return new ComponentSource(id, changed, written, place, with, bind, bases, ambiguous);
     }
 
     /** Returns this component with further values for its parameters, which replace its own. */
     public ComponentSource withValues(Map<String, Entry> further) {
       Map<String, Entry> all = new LinkedHashMap<>(with);
       all.putAll(further);
-      return new ComponentSource(id, map, written, place, all, bind, bases);
+      return new ComponentSource(id, map, written, place, all, bind, bases, ambiguous);
     }
 
     /** Returns this component with other components for its roles. */
     public ComponentSource withBind(Map<String, Entry> changed) {
-      return new ComponentSource(id, map, written, place, with, changed, bases);
+      return new ComponentSource(id, map, written, place, with, changed, bases, ambiguous);
     }
 
     /** Returns this component with other keys for the files that it extends. */
     public ComponentSource withBases(List<ExtendedFile> changed) {
-      return new ComponentSource(id, map, written, place, with, bind, changed);
+      return new ComponentSource(id, map, written, place, with, bind, changed, ambiguous);
+    }
+
+    /** Returns this component with further ambiguous overrides. */
+    public ComponentSource withAmbiguous(List<AmbiguousOverride> further) {
+      List<AmbiguousOverride> all = Stream.concat(ambiguous.stream(), further.stream()).toList();
+      return new ComponentSource(id, map, written, place, with, bind, bases, all);
     }
 
     /** Returns the keys that a check inherits from: those of its file, or else the component's. */

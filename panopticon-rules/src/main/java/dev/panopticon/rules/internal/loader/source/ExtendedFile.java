@@ -63,4 +63,11 @@ public record ExtendedFile(Mapping keys, Set<String> checks, Passed passed) {
     }
     return new ExtendedFile(keys.overriddenBy(applicable), checks, passed);
   }
+
+  /** Returns this file without a check that the component has replaced by its own. */
+  public ExtendedFile without(String check) {
+    Set<String> rest = new HashSet<>(checks);
+    rest.remove(check);
+    return new ExtendedFile(keys, rest, passed);
+  }
 }

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  *   <li>{@code depends-on: [redis]} is {@code depends-on: { redis: hard }}
  * </ul>
  */
-final class ShortForms {
+public final class ShortForms {
   /** Keys whose maps have names and values that authors choose. */
   private static final Set<String> FREE =
       Set.of(
@@ -43,7 +43,8 @@ final class ShortForms {
 
   private ShortForms() {}
 
-  static Mapping writtenOut(Mapping map) {
+  /** Returns a map with all short forms written out, at any depth. */
+  public static Mapping writtenOut(Mapping map) {
     Map<String, Entry> entries = new LinkedHashMap<>(map.entries());
     entries.replaceAll((key, entry) -> new Entry(entry.key(), writtenOut(key, entry.value())));
     return new Mapping(entries, map.place());

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /** The libraries and the command, as they are in the checkout or at a commit. */
-record Build(String name, String classPath) {
+record Build(String name, String classPath, Path packs) {
   private static final Path ROOT = Path.of("..", "..");
   private static final List<String> MODULES =
       List.of(
@@ -34,7 +34,7 @@ record Build(String name, String classPath) {
           "samples/cli");
 
   static Build ofCheckout() {
-    return new Build("checkout", System.getProperty("java.class.path"));
+    return new Build("checkout", System.getProperty("java.class.path"), ROOT.resolve("rules"));
   }
 
   /**
@@ -80,7 +80,9 @@ record Build(String name, String classPath) {
             .run(null, errors, errors, arguments.toArray(String[]::new));
     assertThat(exitCode).as("%s", errors).isZero();
     return new Build(
-        commit, String.join(File.pathSeparator, classes.toString(), libraries, testClasses()));
+        commit,
+        String.join(File.pathSeparator, classes.toString(), libraries, testClasses()),
+        classes.resolve("META-INF/panopticon"));
   }
 
   /** Runs the {@link Observer} on this build, and returns what it has seen. */

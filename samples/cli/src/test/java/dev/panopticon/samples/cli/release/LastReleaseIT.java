@@ -12,10 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,32 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
  * first can load, and allows no difference.
  */
 class LastReleaseIT {
-  private static final String LAST_RELEASE = "83a17421";
-  private static final Pattern ALERT = Pattern.compile("\\{[^}]*}");
+  private static final String LAST_RELEASE = "38c291a7";
 
   /** Empty this list when {@link #LAST_RELEASE} changes. */
-  private static final List<Intended> INTENDED =
-      List.of(
-          new Intended(
-              "slow-server",
-              "cluster",
-              Change.BETTER,
-              "a loop that fetches cluster.queries() was unknown for ever on a slow server"),
-          new Intended(
-              "peaks-of-a-value",
-              ".*",
-              Change.BETTER,
-              "`for` did not ignore the repeated peaks of a value"),
-          new Intended(
-              "workloads",
-              "kps-prometheus-node-exporter(/.*)?",
-              Change.NEWLY_RATED,
-              "a workload was left out as an exporter, although no component rated its targets"),
-          new Intended(
-              "needs-without-kind",
-              ".*",
-              Change.WORSE,
-              "the outage of a pack with `needs` and without `kind` was lowered by a guess"));
+  private static final List<Intended> INTENDED = List.of();
 
   private enum Change {
     BETTER,
@@ -64,7 +41,7 @@ class LastReleaseIT {
   /**
    * A wrong result of the release that has been corrected.
    *
-   * @param trait what an input must have to be affected
+   * @param trait what an input must have to be affected, or its name if it has no traits
    * @param subjects a regular expression for the checks and components whose ratings change
    */
   private record Intended(String trait, String subjects, Change change, String wrongResult) {}
@@ -84,8 +61,7 @@ class LastReleaseIT {
     }
   }
 
-  private final Map<String, Set<String>> traits =
-      new HashMap<>(Map.of("slow-server", Set.of("slow-server")));
+  private final Map<String, Set<String>> traits = new HashMap<>();
 
   @TempDir private Path folder;
 
@@ -96,12 +72,16 @@ class LastReleaseIT {
     Build candidate = commit.isEmpty() ? Build.ofCheckout() : Build.ofCommit(commit, folder);
     List<Intended> intended = commit.isEmpty() ? INTENDED : List.of();
     Path inputs = writeInputs();
+    ChangedChecks.write(release, candidate, inputs);
 
     List<Difference> differences;
     try (EditedTemplates site = new EditedTemplates(folder.resolve("server"))) {
       Map<String, String> released = release.observe(inputs, site.history());
       if (commit.isEmpty()) {
-        assertThat(refusedInputs(released)).as("inputs that the release refuses").isEmpty();
+        assertThat(refusedInputs(released))
+            .as("inputs that the release refuses")
+            .allMatch(
+                input -> input.startsWith("check-") && !input.endsWith("/" + ChangedChecks.PLAIN));
       }
       differences = compare(released, candidate.observe(inputs, site.history()));
     }
@@ -151,11 +131,27 @@ class LastReleaseIT {
       String was = release.getOrDefault(key, "");
       String is = candidate.getOrDefault(key, "");
       String[] words = key.split(" ", 3);
-      if (!was.equals(is) && !refused.contains(words[0])) {
+      if (!was.equals(is)
+          && !differsAsThePack(key, release, candidate)
+          && !refused.contains(words[0])) {
         differences.add(new Difference(words[0], words[1], words[2], was, is));
       }
     }
     return differences;
+  }
+
+  /** The tests of a pack judge its corrections. An override may follow them, in the same rounds. */
+  private static boolean differsAsThePack(
+      String key, Map<String, String> release, Map<String, String> candidate) {
+    String plain = key.replaceFirst("/\\S+", "/" + ChangedChecks.PLAIN);
+    String was = release.getOrDefault(key, "");
+    String is = candidate.getOrDefault(key, "");
+    String packWas = release.getOrDefault(plain, "");
+    String packIs = candidate.getOrDefault(plain, "");
+    return key.startsWith("check-")
+        && Stream.of(is, packWas, packIs).allMatch(one -> one.length() == was.length())
+        && IntStream.range(0, was.length())
+            .allMatch(i -> was.charAt(i) == is.charAt(i) || packWas.charAt(i) != packIs.charAt(i));
   }
 
   private static Set<String> refusedInputs(Map<String, String> facts) {
@@ -174,14 +170,8 @@ class LastReleaseIT {
             .toList();
     return switch (difference.kind()) {
       case "causes" -> true;
-      case "alerts" ->
-          otherKinds.contains("causes")
-              || otherKinds.contains("rating")
-              || hasOnlyJoinedItsCause(difference);
-      case "exit" ->
-          difference.subject().equals("check")
-              ? isAskedForItsKind(difference)
-              : difference.subject().equals("status") && otherKinds.contains("rating");
+      case "alerts" -> otherKinds.contains("causes") || otherKinds.contains("rating");
+      case "exit" -> difference.subject().equals("status") && otherKinds.contains("rating");
       default ->
           difference.hasOnly(
               intended.stream()
@@ -192,38 +182,8 @@ class LastReleaseIT {
     };
   }
 
-  /** In the release, a symptom that was noticed before its cause kept a group of its own. */
-  private static boolean hasOnlyJoinedItsCause(Difference alerts) {
-    Set<String> expected = new TreeSet<>();
-    for (String alert : alertsIn(alerts.is())) {
-      expected.add(
-          alertsIn(alerts.was()).contains(alert) || !alert.contains("cause=")
-              ? alert
-              : inItsOwnGroup(alert));
-    }
-    return expected.equals(alertsIn(alerts.was()));
-  }
-
-  private static Set<String> alertsIn(String list) {
-    return ALERT.matcher(list).results().map(MatchResult::group).collect(Collectors.toSet());
-  }
-
-  private static String inItsOwnGroup(String alert) {
-    String cause = alert.replaceAll(".*cause=([^,]*),.*", "$1");
-    String component = alert.replaceAll(".*component=([^,]*),.*", "$1");
-    return alert
-        .replace("cause=" + cause + ", ", "")
-        .replace("/" + cause + ",", "/" + component + ",");
-  }
-
-  /** The only new warning of {@code check} is PAN-105. */
-  private boolean isAskedForItsKind(Difference exitCode) {
-    return exitCode.is().equals("1")
-        && traitsOf(exitCode).stream().anyMatch(trait -> trait.endsWith("-without-kind"));
-  }
-
   private Set<String> traitsOf(Difference difference) {
-    return traits.getOrDefault(difference.input(), Set.of());
+    return traits.getOrDefault(difference.input(), Set.of(difference.input().split("/", 2)[0]));
   }
 
   private String describe(Difference one) {

@@ -1,11 +1,19 @@
 package dev.panopticon.samples.cli.release;
 
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Question;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.RecordedSamples;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.core.watch.Timeline;
@@ -19,8 +27,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
@@ -52,6 +63,11 @@ final class Observer {
       observer.replay(
           folder, arguments[2], Instant.parse(arguments[3]), Instant.parse(arguments[4]));
     }
+    for (Path folder : list(inputs, "check-")) {
+      for (Path file : list(folder, "")) {
+        observer.rateCheck(folder.getFileName().toString(), file);
+      }
+    }
     observer.facts.put("slow-server rating cluster", letter(SlowServer.poll(inputs)));
     try (var writer = Files.newBufferedWriter(Path.of(arguments[1]))) {
       observer.facts.store(writer, null);
@@ -80,6 +96,51 @@ final class Observer {
     String last = rounds.get(rounds.size() - 1).toString();
     facts.put(name + " exit status", command("status", file.toString(), "--samples", last));
     facts.put(name + " exit check", command("check", file.toString()));
+  }
+
+  /**
+   * Rates one of the {@link ChangedChecks} on seeded numbers, which depend on the names of its
+   * queries.
+   */
+  private void rateCheck(String folder, Path file) {
+    String input = folder + "/" + file.getFileName().toString().replace(".yaml", "");
+    String id = folder.substring(folder.indexOf('+') + 1);
+    try {
+      Cluster cluster = RuleFiles.load(file);
+      List<Check> checks =
+          cluster.component("it").orElseThrow().checks().stream()
+              .filter(one -> one.id().equals(id))
+              .toList();
+      for (Check check : checks) {
+        Cluster alone =
+            cluster.withComponents(List.of(Component.builder("it").check(check).build()));
+        for (int round = 0; round < 60; round++) {
+          append(
+              input + " rating " + id,
+              letter(alone.evaluate(seeded(check, round)).ratingOf("it/" + id)));
+        }
+      }
+    } catch (RuleFilesException refused) {
+      facts.put(input + " exit load", "refused");
+    }
+  }
+
+  private static Snapshot seeded(Check check, int round) {
+    double[] values = {0, 1, 1, 2, 100, 4e9};
+    Instant at = Instant.parse("2026-01-01T00:00:00Z");
+    Map<String, String> labels = new HashMap<>(Map.of("instance", "a"));
+    check.voters().by().forEach(label -> labels.put(label, "a"));
+    Map<Query, Answer> answers = new HashMap<>();
+    for (Question.Input input : check.question().inputs()) {
+      int pick =
+          new SplittableRandom(1000L * input.name().hashCode() + round).nextInt(values.length + 2);
+      Answer answer =
+          pick < values.length
+              ? Answer.of(Sample.of(Labels.of(labels), values[pick]).at(at))
+              : Answer.of();
+      input.alternatives().forEach(query -> answers.putIfAbsent(query, answer));
+    }
+    return new Snapshot(at, answers);
   }
 
   private void replay(Path folder, String server, Instant from, Instant to) {

@@ -1,0 +1,142 @@
+package dev.panopticon.samples.cli.release;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.yaml.snakeyaml.Yaml;
+
+/**
+ * Cluster files that a team could have written for a release, about the checks that a candidate has
+ * changed. It reads the packs of both builds, and not what the loader has recorded about them.
+ */
+final class ChangedChecks {
+  /** The name of the file that changes nothing. */
+  static final String PLAIN = "plain";
+
+  private static final Set<String> TEXTS = Set.of("title", "description", "fault", "runbook");
+
+  private ChangedChecks() {}
+
+  /**
+   * Writes a folder {@code check-PACK+ID} for each new or changed check, with a file for each
+   * override.
+   */
+  static void write(Build release, Build candidate, Path inputs) throws IOException {
+    for (String name : Files.readAllLines(release.packs().resolve("packs.txt"))) {
+      Map<String, Object> pack = read(release.packs().resolve(name));
+      Map<String, Object> checks = section(read(candidate.packs().resolve(name)), "checks");
+      for (String id : checks.keySet()) {
+        Map<String, Object> was = section(section(pack, "checks"), id);
+        Map<String, Object> is = section(checks, id);
+        was.keySet().removeAll(TEXTS);
+        is.keySet().removeAll(TEXTS);
+        if (!was.equals(is)) {
+          Path folder = Files.createDirectories(inputs.resolve("check-" + name + "+" + id));
+          for (var one :
+              (section(pack, "checks").containsKey(id) ? overrides(was, is) : ownChecks())
+                  .entrySet()) {
+            Files.writeString(
+                folder.resolve(one.getKey() + ".yaml"), file(name, pack, id, one.getValue()));
+          }
+        }
+      }
+    }
+  }
+
+  private static Map<String, Object> ownChecks() {
+    return Map.of(
+        "own-query", Map.of("query", "own_a", "healthy", "value > 1", "voters", 1),
+        "own-queries",
+            Map.of("queries", Map.of("a", "own_a", "b", "own_b"), "healthy", "a >= b", "voters", 1),
+        "own-requests",
+            Map.of(
+                "requests",
+                "own_total",
+                "failed",
+                Map.of("code", "5.."),
+                "healthy",
+                "1%",
+                "voters",
+                1));
+  }
+
+  /** Repeats and removes each key, and replaces each query. The release refuses some of these. */
+  private static Map<String, Object> overrides(Map<String, Object> was, Map<String, Object> is) {
+    Map<String, Object> all = new TreeMap<>(Map.of(PLAIN, Map.of()));
+    was.forEach((key, value) -> all.put("set-" + key, Map.of(key, value)));
+    was.keySet().forEach(key -> all.put("remove-" + key, Map.of(key, "~")));
+    for (String key : List.of("valid", "idle", "warning", "expect")) {
+      if (is.containsKey(key) && was.containsKey("healthy")) {
+        all.putIfAbsent("set-" + key, Map.of(key, was.get("healthy")));
+      }
+    }
+    Map<String, Object> others = new TreeMap<>(Map.of("a", "own_a", "b", "own_b"));
+    for (String query : section(was, "queries").keySet()) {
+      all.put("replace-" + query, Map.of("queries", Map.of(query, "own_a")));
+      others.put(query, "~");
+    }
+    all.put("query", Map.of("query", "own_a"));
+    all.put("further-query", Map.of("queries", Map.of("a", "own_a"), "healthy", "a < 2"));
+    Map<String, Object> rewritten = new TreeMap<>(Map.of("queries", others, "healthy", "a >= b"));
+    Stream.of("query", "value", "valid", "idle", "warning", "expect", "undercount", "counts-nodes")
+        .filter(was::containsKey)
+        .forEach(key -> rewritten.put(key, "~"));
+    all.put("other-queries", rewritten);
+    return all;
+  }
+
+  private static String file(String name, Map<String, Object> pack, String id, Object check) {
+    Map<String, Object> with = new TreeMap<>();
+    section(pack, "parameters")
+        .forEach(
+            (parameter, value) -> {
+              if (value instanceof Map<?, ?> keys
+                  && !keys.containsKey("default")
+                  && !section(pack, "with").containsKey(parameter)) {
+                with.put(parameter, "text".equals(keys.get("type")) ? "a" : 1);
+              }
+            });
+    Map<String, Object> component =
+        new TreeMap<>(
+            Map.of("extends", "classpath:" + name, "with", with, "checks", Map.of(id, check)));
+    if (pack.containsKey("each")) { // rate one member, without a discovery
+      component.putAll(Map.of("each", "~", "calls", "~", "parameters", Map.of("name", "a")));
+    }
+    return "panopticon: 1\ncluster: c\n"
+        + new Yaml().dumpAsMap(Map.of("components", Map.of("it", component))).replace("'~'", "~");
+  }
+
+  private static Map<String, Object> read(Path file) throws IOException {
+    Map<String, Object> pack = new Yaml().load(Files.readString(file));
+    return pack.get("extends") instanceof String base
+        ? merge(read(file.resolveSibling(base)), pack)
+        : pack;
+  }
+
+  private static Map<String, Object> merge(Map<String, Object> base, Map<String, Object> changes) {
+    Map<String, Object> all = new LinkedHashMap<>(base);
+    changes.forEach(
+        (key, value) ->
+            all.compute(
+                key,
+                (same, old) ->
+                    value instanceof Map
+                        ? merge(section(base, key), section(changes, key))
+                        : value));
+    return all;
+  }
+
+  private static Map<String, Object> section(Map<String, Object> keys, String key) {
+    Map<String, Object> copy = new LinkedHashMap<>();
+    if (keys.get(key) instanceof Map<?, ?> map) {
+      map.forEach((name, value) -> copy.put(name.toString(), value));
+    }
+    return copy;
+  }
+}
