@@ -20,8 +20,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The search for unrated jobs in a family with too many members for one query. */
+/** The components for the jobs that have no rules. */
 class UnratedJobsTest {
 
   private static final String RULES =
@@ -35,6 +37,41 @@ class UnratedJobsTest {
           each: { query: 'up{job!="new"}', label: job }
           jobs: ${name}
       """;
+
+  @ParameterizedTest
+  @CsvSource({
+    "old, web, web old, true",
+    "old, web, web, true",
+    "'', old, web old, true",
+    "'', web, web, false",
+    "'', web, '', false",
+    "'', web, web old, false"
+  })
+  void checkOfAJob_isSwitchedOffByTheRules_butNotByVanishing(
+      String ignored, String rated, String scraped, boolean isOff) {
+    String file =
+        """
+        panopticon: 1
+        cluster: shop
+        warn-unrated-jobs: paging
+        ignored-jobs: [%s]
+        components:
+          app: { jobs: %s, voters: 1 }
+        """
+            .formatted(ignored, rated);
+    List<Sample> targets =
+        Stream.of(scraped.split(" ", -1))
+            .map(job -> Sample.of(Labels.of("up", "job", job, "instance", job + ":80"), 0))
+            .toList();
+
+    Cluster cluster =
+        RuleFiles.parse("shop", file, Map.of())
+            .discover(RecordedSamples.of(targets, Instant.EPOCH));
+
+    assertThat(cluster.component("unrated-jobs")).isPresent();
+    assertThat(List.of("unrated-jobs/job-old-up", "unrated-job-old", "unrated-job-old/job-old-up"))
+        .allMatch(path -> cluster.isDisabled(path) == isOff);
+  }
 
   @Test
   void queries_ofALargeFamily_fitVictoriaMetrics_andFindOnlyTheUnratedJob() {

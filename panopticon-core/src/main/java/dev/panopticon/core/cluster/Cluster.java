@@ -9,6 +9,7 @@ import dev.panopticon.core.evidence.ProbeSteps;
 import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.internal.plan.PlannedQueries;
 import dev.panopticon.core.internal.plan.QuerySet;
+import dev.panopticon.core.internal.plan.RetiredChecks;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -270,16 +271,23 @@ public final class Cluster {
     String[] ids = path.split("/", 2);
     Component component = components.get(ids[0]);
     if (component == null) {
-      return settings.disabled.contains(ids[0]) || settings.disabled.contains(path);
+      return settings.disabled.contains(ids[0])
+          || settings.disabled.contains(path)
+          || isRetired(path);
     }
     if (ids.length == 1 || component.checks().stream().anyMatch(one -> one.id().equals(ids[1]))) {
       return false;
     }
     return settings.disabled.contains(path)
+        || isRetired(path)
         || discovery.stream()
             .flatMap(found -> found.members().entrySet().stream())
             .filter(family -> family.getValue().contains(ids[0]))
             .anyMatch(family -> settings.disabled.contains(family.getKey() + "/" + ids[1]));
+  }
+
+  private boolean isRetired(String path) {
+    return discovery.orElse(null) instanceof RetiredChecks found && found.isRetired(path);
   }
 
   /**
@@ -304,7 +312,7 @@ public final class Cluster {
    * them. This applies to rules with a {@linkplain Discovery family}: a template that generates one
    * component (a member) for each value of a label, such as one for each service. A cluster without
    * families is returned unchanged, and no query is sent, unless its file has {@code
-   * warn-unrated-jobs: failing}.
+   * warn-unrated-jobs: failing} or {@code paging}.
    *
    * <p>Each family also has a component of its own, which is rated unknown until the first
    * discovery. It is also unknown if the source fails, or returns too few or too many members. The

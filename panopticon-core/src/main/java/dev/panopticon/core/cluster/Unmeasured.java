@@ -145,7 +145,7 @@ final class Unmeasured {
             key ->
                 new ReadJobs(
                     key.components().stream()
-                        .filter(one -> !one.id().equals(CatchAll.ID))
+                        .filter(one -> !CatchAll.includes(one.id()))
                         .flatMap(one -> one.checks().stream())));
     return cluster
         .coverage()
@@ -184,7 +184,7 @@ final class Unmeasured {
   /** Groups, families and components that only have dependencies are rated through others. */
   private boolean needsChecks(Component component) {
     return component.group().isEmpty()
-        && !component.id().equals(CatchAll.ID)
+        && !CatchAll.includes(component.id())
         && component.checks().stream().noneMatch(one -> one.meaning() == Meaning.REMOVAL)
         && (!component.checks().isEmpty()
             || component.dependencies().stream()

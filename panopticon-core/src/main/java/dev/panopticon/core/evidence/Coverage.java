@@ -155,7 +155,8 @@ public record Coverage(
         .anyMatch(ignored::contains);
   }
 
-  private static String part(Labels target) {
+  /** Returns the name for the part of a shared job that has a target. */
+  public static String part(Labels target) {
     return Stream.of(
             target.value(JOB), first(Conventions.NAMESPACE_LABELS, target), application(target))
         .filter(word -> !word.isEmpty())

@@ -104,7 +104,7 @@ public record Counter(String text) {
   }
 
   /** Returns the expression with a function applied to a range of each selector. */
-  String apply(String function, String range) {
+  public String apply(String function, String range) {
     return eachSelector(selector -> function + "(" + selector + "[" + range + "])");
   }
 

@@ -40,12 +40,18 @@ public final class CounterSearch {
   private final Map<Service, ServiceCounter> found = new HashMap<>();
   private final Map<Service, String> connections = new HashMap<>();
   private final Map<Service, Instant> searched = new HashMap<>();
+  private final Set<Service> counted = new HashSet<>();
   private Set<Service> known = Set.of();
   private Instant last = Instant.MIN;
 
   /** Returns the best counter of a service, if it has one and its rules read none. */
   public Optional<ServiceCounter> counter(Service service) {
     return Optional.ofNullable(found.get(service));
+  }
+
+  /** Returns whether the counter that the rules name for a service has been seen. */
+  public boolean isCounted(Service service) {
+    return counted.contains(service);
   }
 
   /** Returns a metric such as {@code redis_up}, if the search has shown that it is an exporter. */
@@ -66,6 +72,7 @@ public final class CounterSearch {
     known = Set.copyOf(services);
     searched.keySet().retainAll(known);
     found.keySet().retainAll(known);
+    counted.retainAll(known);
     connections.keySet().retainAll(known);
     List<Service> unrated = unrated(candidates, source);
     List<Service> due =
@@ -104,6 +111,10 @@ public final class CounterSearch {
           }
         });
     found.keySet().removeIf(one -> one.named().stream().anyMatch(present::containsAll));
+    counted.removeIf(found::containsKey);
+    services.stream()
+        .filter(one -> one.named().stream().anyMatch(present::containsAll))
+        .forEach(counted::add);
     return services.stream()
         .filter(one -> one.named().stream().noneMatch(check -> Collections.disjoint(absent, check)))
         .toList();

@@ -8,9 +8,9 @@ import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.RequestCheck;
 import dev.panopticon.core.check.Voters;
-import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.internal.promql.MatcherInserter;
 import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.internal.traffic.Counter;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
@@ -19,16 +19,16 @@ import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.words.Ids;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 
 /**
- * The checks for something that the rules leave out. Nobody has said how much it matters, so they
- * only warn, and only of an outage.
+ * The checks for something that the rules leave out. They only notice an outage.
  *
  * @param name a job, a part of one, or a component
  * @param matchers select its series
@@ -47,7 +47,7 @@ record BasicChecks(
     Optional<Requests> requests,
     Optional<Query> pods) {
   /** As in {@code service.yaml}, a new target has this long to start. */
-  private static final Duration START = Duration.ofMinutes(5);
+  static final Duration START = Duration.ofMinutes(5);
 
   /** The scrape interval is not known, and this suits one of up to a minute. */
   private static final Duration WINDOW = Duration.ofMinutes(3);
@@ -56,13 +56,36 @@ record BasicChecks(
   private static final double MAX_FAILED = 0.8;
 
   private static final String RUNBOOK =
-      "First: read its log. Then run `panopticon init --update`, or add its job to `ignored-jobs`.";
+      "First: read the log of %s. Then run `panopticon init --update`, or add its job to `ignored-jobs`.";
+
+  /** What a check looks at. */
+  enum Aspect {
+    UP,
+    CONNECTION,
+    PODS,
+    PUSHES,
+    REQUESTS;
+
+    /** Returns the end of the check's id. */
+    String suffix() {
+      return "-" + name().toLowerCase(Locale.ROOT);
+    }
+  }
 
   /** The PromQL for all requests, and the matchers or the counter of the failed ones. */
   record Requests(String metric, String all, String failed, boolean isFailedByLabel) {
     static Requests of(ServiceCounter counter) {
       return new Requests(
           counter.metric().name(), counter.requests(), counter.failed(), counter.isFailedByLabel());
+    }
+
+    /** Returns a query that has a sample while most requests succeed. */
+    String mostlySucceed(String matchers) {
+      Counter total = Counter.of(all).matching(matchers);
+      Counter bad =
+          isFailedByLabel ? total.matching(failed) : Counter.of(failed).matching(matchers);
+      return "sum(%s) > 2 * (sum(%s) or vector(0))"
+          .formatted(total.apply("rate", "5m"), bad.apply("rate", "5m"));
     }
   }
 
@@ -77,26 +100,66 @@ record BasicChecks(
         Optional.of(anyReady));
   }
 
-  /** Returns the components, and a further one with these checks if there are any. */
-  static List<Component> addTo(List<Component> components, List<BasicChecks> all) {
-    if (all.isEmpty()) {
-      return components;
-    }
+  /** Returns the start of the ids of the checks for a name. */
+  static String id(String name) {
+    return Ids.of("job-" + name);
+  }
+
+  /**
+   * Returns queries that have a sample while it works. There are none for pushes and pods, whose
+   * end may be that of a batch job.
+   */
+  Map<Aspect, String> signsOfWork() {
+    Map<Aspect, String> signs = new EnumMap<>(Aspect.class);
+    scrapes.ifPresent(up -> signs.put(Aspect.UP, "max(%s) == 1".formatted(up)));
+    connection.ifPresent(
+        metric -> signs.put(Aspect.CONNECTION, "max(%s{%s}) == 1".formatted(metric, matchers)));
+    requests.ifPresent(counter -> signs.put(Aspect.REQUESTS, counter.mostlySucceed(matchers)));
+    return signs;
+  }
+
+  /**
+   * Returns the checks.
+   *
+   * @param critical those that do more than warn. Without any, all are worded for the component
+   *     {@code unrated-jobs}
+   */
+  List<Check> checks(String id, Set<Aspect> critical) {
+    String start = critical.isEmpty() ? "include %s, which ".formatted(Text.visible(name)) : "";
     List<Check> checks = new ArrayList<>();
-    Set<String> ids = new HashSet<>();
-    for (BasicChecks one : all) {
-      String id = Ids.free(Ids.of("job-" + one.name), ids);
-      ids.add(id);
-      one.scrapes.ifPresent(
-          up -> checks.add(one.ofAnyTarget(id + "-up", up, "Scrapes", "does not answer scrapes")));
-      one.connection.ifPresent(metric -> checks.add(one.ofConnection(id + "-connection", metric)));
-      one.pods.ifPresent(
-          ready ->
-              checks.add(one.ofAnyTarget(id + "-pods", ready.text(), "Pods", "has no ready pod")));
-      one.pushes.ifPresent(presence -> checks.add(one.ofPushes(id + "-pushes", presence)));
-      one.requests.ifPresent(counter -> checks.add(one.ofRequests(id + "-requests", counter)));
+    for (Aspect aspect : Aspect.values()) {
+      String own = id + aspect.suffix();
+      Rating failed = critical.contains(aspect) ? Rating.CRITICAL : Rating.WARNING;
+      Optional<Check.Builder> check =
+          switch (aspect) {
+            case UP ->
+                scrapes.map(
+                    up ->
+                        ofAnyTarget(own, up, "Scrapes", failed)
+                            .fault(start + "does not answer scrapes"));
+            case CONNECTION ->
+                connection.map(
+                    metric ->
+                        ofAnyTarget(own, metric + "{" + matchers + "}", "Connection", failed)
+                            .fault(start + "is down according to " + metric));
+            case PODS ->
+                pods.map(
+                    ready ->
+                        ofAnyTarget(own, ready.text(), "Pods", failed)
+                            .fault(start + "has no ready pod"));
+            case PUSHES ->
+                pushes.map(
+                    presence ->
+                        ofPushes(own, presence).fault(start + "has stopped pushing its metrics"));
+            case REQUESTS ->
+                requests.map(
+                    counter ->
+                        ofRequests(own, counter, failed)
+                            .fault(start + "fails the requests in " + counter.metric()));
+          };
+      check.ifPresent(one -> checks.add(one.combine(Combination.worst()).build()));
     }
-    return UnratedJobs.withComponent(components, checks);
+    return checks;
   }
 
   boolean isEmpty() {
@@ -107,13 +170,8 @@ record BasicChecks(
         && pods.isEmpty();
   }
 
-  private Check ofConnection(String id, String metric) {
-    return ofAnyTarget(
-        id, "%s{%s}".formatted(metric, matchers), "Connection", "is down according to " + metric);
-  }
-
   /** Returns a check that a query is 1 for at least one target. */
-  private Check ofAnyTarget(String id, String query, String subject, String fault) {
+  private Check.Builder ofAnyTarget(String id, String query, String subject, Rating failed) {
     Question anyTarget =
         new Question(
             Question.of(Query.of(query)).inputs(),
@@ -125,28 +183,22 @@ record BasicChecks(
             id,
             anyTarget,
             UnratedJobs.VOTERS,
-            Bands.healthy(Condition.equalTo(1)).withOtherwise(Rating.WARNING))
+            Bands.healthy(Condition.equalTo(1)).withOtherwise(failed))
         .about(about(subject))
-        .fault("include %s, which %s".formatted(Text.visible(name), fault))
-        .combine(Combination.worst())
-        .holdTimes(holding(START))
-        .build();
+        .holdTimes(holding(START));
   }
 
-  private Check ofPushes(String id, String presence) {
+  private Check.Builder ofPushes(String id, String presence) {
     return Check.builder(
             id,
             Question.of(Query.of(presence + " or vector(0)")),
             Voters.wholeCluster(),
             Bands.healthy(Condition.equalTo(1)).withOtherwise(Rating.WARNING))
         .about(about("Pushes"))
-        .fault("include %s, which has stopped pushing its metrics".formatted(Text.visible(name)))
-        .combine(Combination.worst())
-        .holdTimes(holding(Duration.ofMinutes(2)))
-        .build();
+        .holdTimes(holding(Duration.ofMinutes(2)));
   }
 
-  private Check ofRequests(String id, Requests counter) {
+  private Check.Builder ofRequests(String id, Requests counter, Rating failed) {
     RequestCheck check =
         RequestCheck.builder(id, UnratedJobs.VOTERS)
             .counter(MatcherInserter.insert(matchers, counter.all()));
@@ -157,20 +209,17 @@ record BasicChecks(
     }
     return check
         .window(WINDOW)
-        .symptom(false)
-        .otherwise(Rating.WARNING)
+        .symptom(failed == Rating.CRITICAL)
+        .provesHealth(false)
+        .otherwise(failed)
         .failures(MAX_FAILED)
         .about(about("Failed requests"))
-        .fault(
-            "include %s, which fails the requests in %s"
-                .formatted(Text.visible(name), counter.metric()))
-        .combine(Combination.worst())
-        .holdTimes(holding(Duration.ofMinutes(1)))
-        .build();
+        .holdTimes(holding(Duration.ofMinutes(1)));
   }
 
   private About about(String subject) {
-    return new About(subject + " of " + Text.visible(name), "", RUNBOOK, Map.of());
+    return new About(
+        subject + " of " + Text.visible(name), "", RUNBOOK.formatted(Text.visible(name)), Map.of());
   }
 
   private static HoldTimes holding(Duration time) {

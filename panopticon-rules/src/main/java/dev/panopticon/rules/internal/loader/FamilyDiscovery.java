@@ -3,6 +3,7 @@ package dev.panopticon.rules.internal.loader;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.evidence.UnratedProtocols;
+import dev.panopticon.core.internal.plan.RetiredChecks;
 import dev.panopticon.core.internal.plan.StagedDiscovery;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Query;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  * {@link FamilyFindings} judges the answers, and {@link Expansion} builds the components if the
  * findings have changed.
  */
-final class FamilyDiscovery implements Discovery, StagedDiscovery, UnratedProtocols {
+final class FamilyDiscovery implements Discovery, StagedDiscovery, UnratedProtocols, RetiredChecks {
   private final FamilyRules rules;
   private final Map<String, FamilyFindings> findings;
   private final Optional<WorkloadDiscovery> workloads;
@@ -36,7 +37,7 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery, UnratedProtoc
 
   private final List<Component> expanded;
   private final GapSurvey survey;
-  private final List<BasicChecks> basicChecks;
+  private final BasicRating basicChecks;
 
   private FamilyDiscovery(
       FamilyRules rules,
@@ -57,10 +58,10 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery, UnratedProtoc
     this.expanded = expansion.components();
     this.lookups = lookups;
     this.survey = new GapSurvey();
-    this.basicChecks = List.of();
+    this.basicChecks = BasicRating.NONE;
   }
 
-  private FamilyDiscovery(FamilyDiscovery base, GapSurvey survey, List<BasicChecks> basicChecks) {
+  private FamilyDiscovery(FamilyDiscovery base, GapSurvey survey, BasicRating basicChecks) {
     this.rules = base.rules;
     this.findings = base.findings;
     this.workloads = base.workloads;
@@ -125,7 +126,7 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery, UnratedProtoc
       return this;
     }
     Set<String> ids = members.values().stream().flatMap(List::stream).collect(Collectors.toSet());
-    List<BasicChecks> found =
+    BasicRating found =
         running.refresh(
             new RuleGaps(rules, scope, expanded, ids, workloads.map(WorkloadDiscovery::components)),
             source);
@@ -222,9 +223,17 @@ final class FamilyDiscovery implements Discovery, StagedDiscovery, UnratedProtoc
   public List<Component> components() {
     return rules
         .unratedWithin()
-        .filter(scope -> !scope.isOnlyFailing())
-        .map(where -> UnratedJobs.withCheck(expanded, members, where))
-        .orElseGet(() -> BasicChecks.addTo(expanded, basicChecks));
+        .map(
+            scope ->
+                scope.isOnlyFailing()
+                    ? basicChecks.addTo(expanded)
+                    : UnratedJobs.withCheck(expanded, members, scope))
+        .orElse(expanded);
+  }
+
+  @Override
+  public boolean isRetired(String path) {
+    return basicChecks.isRetired(path);
   }
 
   Expansion expansion() {

@@ -3,6 +3,7 @@ package dev.panopticon.rules.internal.loader;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.internal.plan.CatchAll;
+import dev.panopticon.core.internal.plan.RetiredChecks;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import java.util.List;
@@ -16,8 +17,8 @@ import java.util.Set;
  * @param survey empty until a source was asked, because the same rules may be used with several
  *     sources
  */
-record GapDiscovery(RuleGaps rules, Optional<GapSurvey> survey, List<BasicChecks> checks)
-    implements Discovery, CatchAll {
+record GapDiscovery(RuleGaps rules, Optional<GapSurvey> survey, BasicRating rating)
+    implements Discovery, CatchAll, RetiredChecks {
 
   @Override
   @SuppressWarnings("ReferenceEquality") // each load of the files has its own rules
@@ -25,8 +26,8 @@ record GapDiscovery(RuleGaps rules, Optional<GapSurvey> survey, List<BasicChecks
     GapDiscovery last =
         previous instanceof GapDiscovery known && known.survey.isPresent() ? known : this;
     GapSurvey running = last.survey.orElseGet(GapSurvey::new);
-    List<BasicChecks> found = running.refresh(rules, source);
-    return last.survey.isPresent() && last.rules == rules && found.equals(last.checks)
+    BasicRating found = running.refresh(rules, source);
+    return last.survey.isPresent() && last.rules == rules && found.equals(last.rating)
         ? last
         : new GapDiscovery(rules, Optional.of(running), found);
   }
@@ -48,6 +49,11 @@ record GapDiscovery(RuleGaps rules, Optional<GapSurvey> survey, List<BasicChecks
 
   @Override
   public List<Component> components() {
-    return BasicChecks.addTo(rules.components(), checks);
+    return rating.addTo(rules.components());
+  }
+
+  @Override
+  public boolean isRetired(String path) {
+    return rating.isRetired(path);
   }
 }

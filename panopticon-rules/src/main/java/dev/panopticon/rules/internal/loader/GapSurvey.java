@@ -13,6 +13,7 @@ import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.promql.Answers;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Follows the {@link RuleGaps} of one site from round to round, and chooses their {@link
@@ -30,14 +30,16 @@ final class GapSurvey {
   private final Map<Query, List<Target>> targets = new HashMap<>();
   private final CounterSearch counters = new CounterSearch();
   private final PushSurvey pushes = new PushSurvey();
+  private final WorkSurvey work = new WorkSurvey();
   private Instant lastRound = Instant.EPOCH;
   private List<Component> lastComponents = List.of();
   private Set<Labels> lastTargets = Set.of();
   private List<RuleGaps.Gap> gaps = List.of();
+  private Set<String> settled = Set.of();
   private Map<WorkloadName, Query> unready = Map.of();
 
   /** Returns the checks for one more round. */
-  synchronized List<BasicChecks> refresh(RuleGaps rules, SampleSource source) {
+  synchronized BasicRating refresh(RuleGaps rules, SampleSource source) {
     boolean isSearchDue = pushes.isDue(lastRound);
     Snapshot snapshot = listTargets(rules.scope(), isSearchDue, source);
     lastRound = snapshot.at();
@@ -64,19 +66,55 @@ final class GapSurvey {
     Set<Labels> all = labels(current);
     if (!all.equals(lastTargets) || !rules.components().equals(lastComponents)) {
       gaps = rules.in(current);
+      settled = rules.settled(current, gaps).map(BasicChecks::id).collect(Collectors.toSet());
       lastTargets = all;
       lastComponents = rules.components();
     }
     if (isAnswered) {
       counters.refresh(
           gaps.stream().map(RuleGaps.Gap::service).toList(), listed, further, snapshot.at());
+      work.refresh(
+          gaps.stream()
+              .filter(gap -> pages(gap, rules.scope()))
+              .map(gap -> checks(gap, rules.scope()))
+              .toList(),
+          further,
+          snapshot.at());
     }
-    return Stream.concat(
-            gaps.stream().map(gap -> checks(gap, rules.scope())).filter(one -> !one.isEmpty()),
-            unready.entrySet().stream()
-                .filter(one -> !rules.ignores(one.getKey()))
-                .map(one -> BasicChecks.ofPods(one.getKey(), one.getValue())))
-        .toList();
+    return rating(rules);
+  }
+
+  private static boolean pages(RuleGaps.Gap gap, UnratedJobs.Scope scope) {
+    return scope.isPaging() && gap.pageLabels().isPresent();
+  }
+
+  private BasicRating rating(RuleGaps rules) {
+    List<BasicRating.Rated> jobs = new ArrayList<>();
+    Set<String> uncounted = new HashSet<>();
+    for (RuleGaps.Gap gap : gaps) {
+      BasicChecks checks = checks(gap, rules.scope());
+      if (!checks.isEmpty()) {
+        jobs.add(
+            new BasicRating.Rated(
+                checks,
+                pages(gap, rules.scope()) ? work.worked(checks.name()) : Set.of(),
+                gap.pageLabels().orElse(Map.of())));
+      }
+      if (!counters.isCounted(gap.service())) {
+        uncounted.add(BasicChecks.id(checks.name()));
+      }
+    }
+    Set<String> all = new HashSet<>(settled);
+    unready.forEach(
+        (name, anyReady) -> {
+          BasicChecks checks = BasicChecks.ofPods(name, anyReady);
+          if (rules.ignores(name)) {
+            all.add(BasicChecks.id(checks.name()));
+          } else {
+            jobs.add(new BasicRating.Rated(checks, Set.of(), Map.of()));
+          }
+        });
+    return new BasicRating(jobs, all, uncounted);
   }
 
   private static Set<Labels> labels(Set<Target> targets) {

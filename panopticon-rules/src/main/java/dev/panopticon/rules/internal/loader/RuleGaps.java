@@ -10,6 +10,7 @@ import dev.panopticon.core.internal.promql.ExcusedTargets;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.internal.traffic.CounterQueries;
 import dev.panopticon.core.internal.traffic.FailureGuard;
@@ -29,6 +30,7 @@ import dev.panopticon.rules.internal.promql.Queries;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +51,7 @@ record RuleGaps(
     Set<String> members,
     Optional<WorkloadComponents> workloads) {
 
+  private static final String TEAM = "team";
   private static final String BATCH_PODS =
       "kube_pod_owner{owner_kind=~\"" + OtherControllers.BATCH_KINDS + "\"}";
 
@@ -57,8 +60,14 @@ record RuleGaps(
    *
    * @param scrapes the query for their scrapes, if those are unrated too
    * @param isNew whether no written component describes them, so that they may be an exporter's
+   * @param pageLabels the labels of their page; empty for a written component, whose own checks say
+   *     what pages
    */
-  record Gap(CounterSearch.Service service, Optional<String> scrapes, boolean isNew) {}
+  record Gap(
+      CounterSearch.Service service,
+      Optional<String> scrapes,
+      boolean isNew,
+      Optional<Map<String, String>> pageLabels) {}
 
   /** Returns the jobs and parts of jobs that no check reads, and then the services of the rules. */
   List<Gap> in(Set<Target> targets) {
@@ -70,11 +79,19 @@ record RuleGaps(
                     new Gap(
                         new CounterSearch.Service(name, matchers(own, targets), List.of()),
                         scrapes(own, targets),
-                        true)));
+                        true,
+                        Optional.of(team(own)))));
     components.forEach(
         one ->
             service(one)
-                .ifPresent(service -> gaps.add(new Gap(service, Optional.empty(), isNew(one)))));
+                .ifPresent(
+                    service ->
+                        gaps.add(
+                            new Gap(
+                                service,
+                                Optional.empty(),
+                                isNew(one),
+                                Optional.of(one.labels()).filter(any -> isNew(one))))));
     components.stream()
         .filter(one -> !members.contains(one.id()))
         .forEach(one -> gaps.addAll(besideExporter(one, targets)));
@@ -107,13 +124,60 @@ record RuleGaps(
     List<Gap> gaps = new ArrayList<>();
     for (Target target : own) {
       String matchers = matchers(List.of(target), all);
-      String name = target.job().label() + " at " + target.instance();
+      String name = nameOf(target);
       List<String> named = List.of("%s{%s}".formatted(metric, matchers));
       gaps.add(
           new Gap(
-              new CounterSearch.Service(name, matchers, List.of(named)), Optional.empty(), false));
+              new CounterSearch.Service(name, matchers, List.of(named)),
+              Optional.empty(),
+              false,
+              Optional.of(team(List.of(target)))));
     }
     return gaps;
+  }
+
+  private static String nameOf(Target target) {
+    return target.job().label() + " at " + target.instance();
+  }
+
+  /**
+   * Without the label {@code team}, a namespace or a similar label may name one of the teams in the
+   * rules.
+   */
+  private Map<String, String> team(List<Target> own) {
+    Stream<String> known =
+        Stream.concat(Conventions.TEAM_LABELS.stream(), Conventions.NAMESPACE_LABELS.stream())
+            .flatMap(label -> values(label, own))
+            .filter(
+                name -> components.stream().anyMatch(one -> name.equals(one.labels().get(TEAM))));
+    return Stream.concat(values(TEAM, own), known)
+        .findFirst()
+        .map(name -> Map.of(TEAM, name))
+        .orElse(Map.of());
+  }
+
+  private static Stream<String> values(String label, List<Target> targets) {
+    return targets.stream()
+        .map(one -> one.labels().value(label))
+        .filter(value -> !value.isEmpty())
+        .sorted();
+  }
+
+  /**
+   * Returns the names that the rules ignore, and those under which the rated targets could once
+   * have been gaps.
+   */
+  Stream<String> settled(Set<Target> targets, List<Gap> gaps) {
+    Set<String> names = new HashSet<>(rules.disabled());
+    names.addAll(scope.ignored());
+    for (Target one : targets) {
+      names.addAll(List.of(one.job().label(), Coverage.part(one.labels()), nameOf(one)));
+    }
+    if (!targets.isEmpty()) {
+      components.forEach(one -> names.add(one.id()));
+    }
+    gaps.stream().filter(Gap::isNew).forEach(one -> names.remove(one.service().name()));
+    return names.stream();
   }
 
   private boolean isNew(Component component) {

@@ -87,8 +87,10 @@ public final class UnratedJobs {
    *
    * @param isOnlyFailing whether the other jobs get {@link BasicChecks}, instead of being a warning
    *     at once
+   * @param isPaging whether those checks are critical for a new job that has worked
    */
-  record Scope(List<LabelMatcher> where, Set<String> ignored, boolean isOnlyFailing) {
+  record Scope(
+      List<LabelMatcher> where, Set<String> ignored, boolean isOnlyFailing, boolean isPaging) {
     /** Returns the query for the scraped targets, and then that for the pushing ones. */
     List<Query> queries() {
       return targets(where).stream().flatMap(one -> one.queries().stream()).toList();
@@ -111,7 +113,7 @@ public final class UnratedJobs {
                   all.add(String.valueOf(value));
                 }
               });
-      return isOnlyFailing ? new Scope(where, all, true) : this;
+      return isOnlyFailing ? new Scope(where, all, true, isPaging) : this;
     }
   }
 
@@ -133,8 +135,9 @@ public final class UnratedJobs {
 
   /** Returns the jobs that a cluster file warns of, if it does. */
   static Optional<Scope> scope(Mapping root, MappingReader fields, List<LabelMatcher> where) {
-    boolean isOnlyFailing = root.text(KEY).strip().equals("failing");
-    return Optional.of(new Scope(where, ignored(root), isOnlyFailing))
+    boolean isPaging = root.text(KEY).strip().equals("paging");
+    boolean isOnlyFailing = isPaging || root.text(KEY).strip().equals("failing");
+    return Optional.of(new Scope(where, ignored(root), isOnlyFailing, isPaging))
         .filter(any -> isOnlyFailing || fields.flag(KEY, false));
   }
 
@@ -149,7 +152,7 @@ public final class UnratedJobs {
             new GapDiscovery(
                 new RuleGaps(rules, scope, components, Set.of(), Optional.empty()),
                 Optional.empty(),
-                List.of()))
+                BasicRating.NONE))
         : cluster.withComponents(withCheck(components, Map.of(), scope));
   }
 
@@ -174,7 +177,7 @@ public final class UnratedJobs {
   private void add(List<Component> components, Map<String, List<String>> members) {
     components.stream()
         .filter(component -> !members.containsKey(component.id()))
-        .filter(component -> !component.about().equals(ABOUT))
+        .filter(component -> !component.about().equals(ABOUT) && !CatchAll.includes(component.id()))
         .flatMap(component -> component.checks().stream())
         .flatMap(check -> check.queries().stream())
         .distinct()

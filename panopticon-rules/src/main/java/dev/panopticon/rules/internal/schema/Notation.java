@@ -50,8 +50,8 @@ final class Notation {
           Range.ANY);
   static final Single UNRATED =
       new Single(
-          "`true`, `false` or `failing`",
-          line("true|false|failing"),
+          "`true`, `false`, `failing` or `paging`",
+          line("true|false|failing|paging"),
           List.of("boolean", "string"),
           Range.ANY);
   static final Single DURATION =

@@ -440,7 +440,10 @@ class FamiliesIT {
         .contains(pack.equals("workload") ? "Kubernetes lists 20" : "found by " + pack);
     assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH)).isEmpty();
     ClusterStatus status = RuleFiles.load(file).evaluate(source);
-    assertThat(status.components()).as(Files.readString(file)).hasSize(components);
+    assertThat(status.components())
+        .as(Files.readString(file))
+        .filteredOn(one -> !one.checks().isEmpty() || !one.component().id().equals("unrated-jobs"))
+        .hasSize(components);
     assertThat(status.rootCauses().stream().filter(one -> one.rating() == Rating.CRITICAL))
         .as(status.explain())
         .map(RootCause::id)

@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -132,8 +131,10 @@ class InitFilesTest {
         .isEqualTo(team);
   }
 
-  @Test
-  void teamOfTheTargets_labelsAComponent_whateverItsStack() throws IOException, DraftException {
+  @ParameterizedTest
+  @ValueSource(strings = {"blue", "Data Platform", "R&D", "org/team", "a, b: {c} #d"})
+  void teamOfTheTargets_labelsAComponent_whateverItsStack(String team)
+      throws IOException, DraftException {
     RecordedSite site = RecordedSite.read("cause-ingress");
     site.answers()
         .replaceAll(
@@ -142,13 +143,15 @@ class InitFilesTest {
                     .map(
                         one ->
                             !one.labels().value("instance").isEmpty()
-                                ? Sample.of(one.labels().with("team", "blue"), one.value())
+                                ? Sample.of(one.labels().with("team", team), one.value())
                                 : one)
                     .toList());
 
     String text = site.draft().text();
 
-    assertThat(text).contains("stack: prod", "labels: { team: blue }").doesNotContain("team: prod");
+    assertThat(text).contains("stack: prod").doesNotContain("team: prod");
+    assertThat(RuleFiles.parse("site", text, Map.of()).components())
+        .anyMatch(one -> team.equals(one.labels().get("team")));
   }
 
   @ParameterizedTest(name = "{1}")

@@ -187,7 +187,12 @@ final class StackLabel {
 
   /** Returns the team that all targets of a component name, or else its only stack. */
   Optional<String> teamOf(Part part) {
-    return StackChoice.teamOf(List.copyOf(values(Links.TEAM, part.jobs())))
+    return StackChoice.teamOf(
+            site.targets(part.jobs()).stream()
+                .map(target -> target.labels().value(Links.TEAM))
+                .distinct()
+                .toList())
+        .filter(team -> !team.isEmpty())
         .or(() -> StackChoice.teamOf(of(part)));
   }
 

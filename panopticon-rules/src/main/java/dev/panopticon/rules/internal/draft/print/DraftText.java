@@ -38,7 +38,7 @@ public final class DraftText {
       "# Each status names the jobs that have no rules. Add them with `panopticon init --update`, or list them here.\n";
 
   private static final String UNRATED =
-      "warn-unrated-jobs: failing   # a warning if another job is down, or fails requests that no rule counts";
+      "warn-unrated-jobs: paging   # an alert if another job is down, or fails requests that no rule counts";
 
   private static final String HEAD =
       """

@@ -7,6 +7,7 @@ import dev.panopticon.core.cluster.Role;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.cluster.ServiceState;
 import dev.panopticon.core.cluster.StatusSummary;
+import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.VisibleText;
 import dev.panopticon.samples.cli.output.Colours;
@@ -83,7 +84,7 @@ public final class StatusText {
   /** Lists many components under the headings of their groups, the worst first. */
   private static List<String> wholeTable(ClusterStatus status, Colours colours) {
     if (!isGrouped(status)) {
-      return table(status.components(), colours, StatusText::role);
+      return table(listed(status), colours, StatusText::role);
     }
     List<String> lines = new ArrayList<>();
     groups(status)
@@ -95,14 +96,25 @@ public final class StatusText {
     return lines;
   }
 
+  /** The component for unrated jobs is left out while there are none. */
+  private static List<ComponentStatus> listed(ClusterStatus status) {
+    return status.components().stream()
+        .filter(
+            one ->
+                one.role() != Role.FINE
+                    || !one.checks().isEmpty()
+                    || !one.component().id().equals(CatchAll.ID))
+        .toList();
+  }
+
   private static boolean isGrouped(ClusterStatus status) {
-    return status.components().size() > MANY_ROWS
-        && status.components().stream().anyMatch(one -> !one.component().displayGroup().isEmpty());
+    return listed(status).size() > MANY_ROWS
+        && listed(status).stream().anyMatch(one -> !one.component().displayGroup().isEmpty());
   }
 
   /** Returns the components by heading. Both are sorted with the worst rating first. */
   private static Map<String, List<ComponentStatus>> groups(ClusterStatus status) {
-    return status.components().stream()
+    return listed(status).stream()
         .sorted(WORST_FIRST)
         .collect(
             Collectors.groupingBy(StatusText::heading, LinkedHashMap::new, Collectors.toList()));
@@ -167,7 +179,7 @@ public final class StatusText {
 
   /** Lists root causes first, and only counts the healthy components of a cluster in trouble. */
   private static List<String> briefTable(ClusterStatus status, Colours colours) {
-    List<ComponentStatus> all = status.components();
+    List<ComponentStatus> all = listed(status);
     List<ComponentStatus> shown = new ArrayList<>();
     status.rootCauses().forEach(cause -> status.component(cause.id()).ifPresent(shown::add));
     all.stream()

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.cluster.ServiceState;
+import dev.panopticon.core.rating.Rating;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -167,7 +169,7 @@ class NothingFallsOutIT {
 
   private static boolean names(RootCause cause, String service) {
     return cause.id().startsWith(service)
-        || (cause.id().equals("unrated-jobs") && cause.reasons().toString().contains(service));
+        || (cause.id().startsWith("unrated-job") && cause.reasons().toString().contains(service));
   }
 
   /** Scrapes some jobs on machines for four minutes, and returns the time of the last scrape. */
@@ -207,7 +209,8 @@ class NothingFallsOutIT {
 
     try (SiteServer server = new SiteServer(site, folder)) {
       String written = server.init(start);
-      assertThat(server.status(written, start).component("unrated-jobs")).isEmpty();
+      assertThat(server.status(written, start).component("unrated-jobs").orElseThrow().checks())
+          .isEmpty();
       assertThat(server.status(written, grown).rootCauses()).isEmpty();
       assertThat(server.unmeasured(written, grown)).contains("no rule rates the jobs");
       for (Map.Entry<Instant, String> outage : outages.entrySet()) {
@@ -316,14 +319,56 @@ class NothingFallsOutIT {
       }
       assertThat(replayed.values().stream().flatMap(List::stream))
           .allMatch(id -> failing.contains(id) || silent.contains(id));
-      String ignoring = written.replace("ignored-jobs: []", "ignored-jobs: [gateway, written]");
-      assertThat(server.status(written, at.apply(72)).summary())
+      String warning = written.replace("jobs: paging", "jobs: failing");
+      String ignoring = warning.replace("ignored-jobs: []", "ignored-jobs: [gateway, written]");
+      assertThat(server.status(warning, at.apply(72)).summary())
           .contains("Unrated jobs include app39, which does not answer scrapes.");
       assertThat(server.status(ignoring, at.apply(80)).rootCauses().get(0).reasons().toString())
           .contains(
               "include app39, which does not answer scrapes",
               "include otlp, which has stopped pushing")
           .doesNotContain("gateway", "written");
+    }
+  }
+
+  @Test
+  void newService_pagesItsTeam_onlyIfItHasWorked() throws Exception {
+    Scrapes out = site.scrapes;
+    Instant start = out.now().plusSeconds(9 * 60);
+    for (int i = 0; i < 100; i++, out.next()) {
+      scrapeOne("web", true, false);
+      if (i >= 20) {
+        out.gauge("up", "job=gifts,instance=gifts:80,team=R&D", 1);
+        serve("gifts", i >= 80);
+        scrapeOne("dies", i < 80, false);
+        scrapeOne("unborn", false, false);
+        scrapeOne("unfinished", true, true);
+      }
+    }
+    Instant end = out.now().minus(Scrapes.INTERVAL);
+    try (SiteServer server = new SiteServer(site, folder)) {
+      String written = server.init(start);
+      List<ClusterStatus> replayed = new ArrayList<>();
+      server.replay(written, start, end, round -> replayed.add(round.status()));
+      for (ClusterStatus status :
+          List.of(server.status(written, end), replayed.get(replayed.size() - 1))) {
+        assertThat(status.rootCauses().stream().map(one -> one.id() + " " + one.rating().word()))
+            .containsExactlyInAnyOrder(
+                "unrated-job-gifts critical",
+                "unrated-job-dies critical",
+                "unrated-job-unfinished warning",
+                "unrated-jobs warning");
+        assertThat(status.cluster().labelsOf("unrated-job-gifts")).containsEntry("team", "R&D");
+        assertThat(status.service()).isEqualTo(ServiceState.FAILING);
+      }
+      assertThat(server.status(written.replace("jobs: paging", "jobs: failing"), end).rating())
+          .isEqualTo(Rating.WARNING);
+      assertThat(
+              server
+                  .status(server.init(end), end)
+                  .cluster()
+                  .isDisabled("unrated-job-gifts/job-gifts-requests"))
+          .isTrue();
     }
   }
 

@@ -7,6 +7,7 @@ import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.cluster.ServiceState;
 import dev.panopticon.core.insight.FaultTolerance;
+import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Since;
@@ -149,6 +150,7 @@ public record Headline(String verdict, String text) {
         status.components().stream()
             .filter(one -> one.component().atMost().orElse(Rating.CRITICAL) == Rating.CRITICAL)
             .filter(one -> !ComponentText.isQuietlyRemoved(one))
+            .filter(one -> !one.component().id().equals(CatchAll.ID))
             .toList();
     Set<String> needed = new HashSet<>();
     for (ComponentStatus one : vital) {
