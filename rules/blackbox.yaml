@@ -6,8 +6,8 @@ component: blackbox
 title: Blackbox probes
 description: Reach services from outside, as their users do.
 runbook: >-
-  First: `curl -s 'http://localhost:9115/probe?module=http_2xx&target=https://example.org&debug=true'` on the exporter,
-  with the module and the target that fails. It prints why.
+  First: `curl -sG localhost:9115/probe -d debug=true -d module=MODULE --data-urlencode target=TARGET` on the exporter
+  prints why the probe fails.
 parameters:
   probe_targets:
     type: number
@@ -84,7 +84,7 @@ checks:
     fault: find certificates that expire soon
     unit: days
     runbook: >-
-      First: `openssl s_client -connect example.org:443 -servername example.org </dev/null | openssl x509 -noout -dates`,
+      First: `openssl s_client -connect TLS_ADDRESS </dev/null | openssl x509 -noout -dates`,
       then look at what should have renewed the certificate.
     # The chain that a client accepts, or else the earliest certificate. One that is refused has no series.
     queries:

@@ -5,7 +5,7 @@ component: cloudnative-pg
 title: PostgreSQL with CloudNativePG
 description: A PostgreSQL primary and its replicas in Kubernetes. The operator replaces a lost primary.
 runbook: >-
-  First: `kubectl cnpg status CLUSTER`, then `kubectl logs POD` of the instance that is not healthy. Without a
+  First: `kubectl cnpg status CNPG_CLUSTER`, then `kubectl logs POD` of the instance that is not healthy. Without a
   primary, nothing can be written.
 parameters:
   cnpg_instances: { type: number, min: 1, description: "number of instances, the primary and its replicas" }
@@ -59,7 +59,7 @@ checks:
     title: Primary
     fault: reports no primary
     runbook: >-
-      First: `kubectl cnpg status CLUSTER`. If no failover happens, read the log of the operator: `kubectl -n
+      First: `kubectl cnpg status CNPG_CLUSTER`. If no failover happens, read the log of the operator: `kubectl -n
       cnpg-system logs deploy/cnpg-controller-manager`. A fenced primary is not replaced.
     queries:              # absent where PostgreSQL is down
       recovery: cnpg_pg_replication_in_recovery{job="${cnpg_job}"}    # 0 on the primary
@@ -73,8 +73,8 @@ checks:
     fault: has more than one primary
     unit: primaries
     runbook: >-
-      First: `kubectl cnpg status CLUSTER` names the primary. If a second one takes writes, which will be lost,
-      `kubectl cnpg fencing on CLUSTER INSTANCE` stops it.
+      First: `kubectl cnpg status CNPG_CLUSTER` names the primary. If a second one takes writes, which will be lost,
+      `kubectl cnpg fencing on CNPG_CLUSTER INSTANCE` stops it.
     queries:
       replicas: cnpg_pg_replication_in_recovery{job="${cnpg_job}"}
       running: cnpg_pg_settings_setting{job="${cnpg_job}",name="hot_standby"}     # the operator sets it to 1 on all
@@ -87,7 +87,7 @@ checks:
     title: Writes on the primary
     fault: has a primary that is read-only
     runbook: >-
-      First: `kubectl cnpg psql CLUSTER -- -c 'show default_transaction_read_only'`, then remove that setting from
+      First: `kubectl cnpg psql CNPG_CLUSTER -- -c 'show default_transaction_read_only'`, then remove that setting from
       `spec.postgresql.parameters` of the cluster, or reset it with `alter system`.
     queries:
       recovery: cnpg_pg_replication_in_recovery{job="${cnpg_job}"}
@@ -102,8 +102,8 @@ checks:
     title: Streaming replication
     fault: has replicas that do not stream
     runbook: >-
-      First: `kubectl cnpg status CLUSTER`, then `kubectl logs POD` of the replica. If it can no longer follow,
-      `kubectl cnpg destroy CLUSTER INSTANCE` lets the operator build it anew.
+      First: `kubectl cnpg status CNPG_CLUSTER`, then `kubectl logs POD` of the replica. If it can no longer follow,
+      `kubectl cnpg destroy CNPG_CLUSTER INSTANCE` lets the operator build it anew.
     queries:
       recovery: cnpg_pg_replication_in_recovery{job="${cnpg_job}"}
       receives: cnpg_pg_replication_is_wal_receiver_up{job="${cnpg_job}"}
@@ -119,7 +119,7 @@ checks:
     fault: has too few replicas to confirm commits
     unit: replicas
     runbook: >-
-      First: `kubectl cnpg status CLUSTER`, then `kubectl describe pod POD` of the missing replicas. Commits do not
+      First: `kubectl cnpg status CNPG_CLUSTER`, then `kubectl describe pod POD` of the missing replicas. Commits do not
       return until enough replicas confirm them.
     queries:
       recovery: cnpg_pg_replication_in_recovery{job="${cnpg_job}"}
@@ -136,7 +136,7 @@ checks:
     fault: has replicas that lag behind
     unit: seconds
     runbook: >-
-      First: `kubectl cnpg status CLUSTER` shows the lag of each replica. Look for long queries on it, and at its
+      First: `kubectl cnpg status CNPG_CLUSTER` shows the lag of each replica. Look for long queries on it, and at its
       volume.
     query: cnpg_pg_replication_lag{job="${cnpg_job}"}
     healthy: value <= cnpg_lag
@@ -148,7 +148,7 @@ checks:
     fault: runs out of connections
     unit: ratio
     runbook: >-
-      First: `kubectl cnpg psql CLUSTER -- -c "select usename, state, count(*) from pg_stat_activity group by 1, 2"`
+      First: `kubectl cnpg psql CNPG_CLUSTER -- -c "select usename, state, count(*) from pg_stat_activity group by 1, 2"`
       shows who holds the connections. A Pooler helps in the long run.
     queries:              # replicas have connections of their own, beside the limit
       used: cnpg_backends_total{job="${cnpg_job}",usename!="streaming_replica"}
@@ -168,7 +168,7 @@ checks:
     fault: has sessions that wait for a lock
     unit: sessions
     runbook: >-
-      First: `kubectl cnpg psql CLUSTER -- -c "select pid, pg_blocking_pids(pid), state, query from pg_stat_activity"`
+      First: `kubectl cnpg psql CNPG_CLUSTER -- -c "select pid, pg_blocking_pids(pid), state, query from pg_stat_activity"`
       shows who blocks whom. End the session at the head of the queue with `select pg_terminate_backend(PID)`.
     query: cnpg_backends_waiting_total{job="${cnpg_job}"}
     voters: 0
@@ -180,7 +180,7 @@ checks:
     fault: runs out of transaction ids
     unit: transactions
     runbook: >-
-      First: `kubectl cnpg psql CLUSTER -- -c "select datname, age(datfrozenxid) from pg_database order by 2 desc"`,
+      First: `kubectl cnpg psql CNPG_CLUSTER -- -c "select datname, age(datfrozenxid) from pg_database order by 2 desc"`,
       then run `VACUUM (FREEZE)` in that database. Look for old transactions and slots. Shortly before 2.1 billion,
       the primary refuses writes.
     queries:
@@ -224,8 +224,8 @@ checks:
     title: Fencing and pending switchovers
     fault: waits for a switchover, or for the end of a fence
     runbook: >-
-      First: `kubectl cnpg status CLUSTER`. After an update under supervision, `kubectl cnpg promote CLUSTER INSTANCE`
-      moves the primary; `kubectl cnpg fencing off CLUSTER INSTANCE` lets PostgreSQL start again.
+      First: `kubectl cnpg status CNPG_CLUSTER`. After an update under supervision, `kubectl cnpg promote CNPG_CLUSTER INSTANCE`
+      moves the primary; `kubectl cnpg fencing off CNPG_CLUSTER INSTANCE` lets PostgreSQL start again.
     queries:
       fenced: cnpg_collector_fencing_on{job="${cnpg_job}"}
       switchover: cnpg_collector_manual_switchover_required{job="${cnpg_job}"}

@@ -4,7 +4,7 @@ panopticon: 1
 component: coredns-forward-trends
 title: CoreDNS (forwarding)
 description: Resolution of names outside the cluster.
-runbook: "First: `dig @SERVER example.org` against the affected upstream server, then check the network to it."
+runbook: "First: `dig @UPSTREAM . NS` against the affected upstream server, then check the network to it."
 parameters:
   coredns_instances: { type: number, min: 1, description: number of instances; the least number if it varies }
   coredns_job:
@@ -98,7 +98,7 @@ checks:
     fault: refuses queries at its concurrency limit
     symptom: true
     runbook: >-
-      First: `dig @SERVER example.org` shows whether an upstream server is slow. If none is, add instances, or raise
+      First: `dig @UPSTREAM . NS` shows whether an upstream server is slow. If none is, add instances, or raise
       `max_concurrent` in the Corefile.
     # Clients get REFUSED, which the checks for SERVFAIL do not count.
     queries:

@@ -3,7 +3,7 @@ panopticon: 1
 component: coredns-trends
 title: CoreDNS (trends)
 description: Response times and failures of DNS queries.
-runbook: "First: `dig @INSTANCE NAME`, then read the log of CoreDNS and check the upstream servers."
+runbook: "First: `kubectl -n kube-system logs -l k8s-app=kube-dns --tail=50`, or `journalctl -u coredns` on a machine, then check the upstream servers."
 parameters:
   coredns_instances: { type: number, min: 1, description: number of instances; the least number if it varies }
   coredns_job:
@@ -60,7 +60,7 @@ checks:
     title: Names of probed addresses
     fault: no longer knows names that are probed
     unit: probes
-    runbook: "First: `dig @INSTANCE NAME` for the name of a probe that fails. Then look at the last change of its zone."
+    runbook: "First: `kubectl -n kube-system describe configmap coredns`, or the Corefile on a machine, then look at the last change of the probed zone."
     # A steady share of NXDOMAIN is normal, so that share must have risen while probes get no address.
     queries:
       targets: *job
@@ -111,7 +111,7 @@ checks:
     fault: refuses its new configuration
     unit: failed reloads
     runbook: >-
-      First: `curl -s http://INSTANCE:9153/metrics | grep coredns_reload`, then find the error in the log, and correct the Corefile.
+      First: `curl -s http://HOST:9153/metrics | grep coredns_reload`, then find the error in the log, and correct the Corefile.
       CoreDNS still serves with the old one, but an instance that restarts will not come up.
     # The counter never falls, but each attempt has a hash of its own. So the last attempt has failed if the counter is
     # higher than it was under any other hash. The warning ends after a day.
@@ -133,7 +133,7 @@ checks:
     for: 2m               # as `panics`
   mean-latency:
     runbook: >-
-      First: `dig example.org @UPSTREAM` shows whether the upstream server is slow. If not, CoreDNS may lack CPU.
+      First: `dig . NS` shows how long a forwarded query takes. If it is quick, CoreDNS may lack CPU.
     durations: coredns_dns_request_duration_seconds{job="${coredns_job}"}
     by: job
     voters: 0             # no request yet

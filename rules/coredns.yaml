@@ -6,7 +6,8 @@ component: coredns
 title: CoreDNS
 description: Resolves the names of services. Any instance can answer all queries; a NodeLocal cache serves its node alone.
 runbook: >-
-  First: `dig @INSTANCE NAME` for a name in the cluster and for one outside, then read the log of the errors plugin.
+  First: `kubectl -n kube-system get deploy,pods -l k8s-app=kube-dns`, or `systemctl status coredns` on a machine, then
+  read its log.
   If no instance answers, services no longer find each other.
 parameters:
   coredns_instances: { type: number, min: 1, description: number of instances; the least number if it varies }
@@ -55,7 +56,7 @@ checks:
     title: Name resolution plugin
     fault: runs without its name resolution plugin
     runbook: >-
-      First: `curl -s http://INSTANCE:9153/metrics | grep plugin_enabled` lists the plugins. Then read the Corefile, and
+      First: `curl -s http://HOST:9153/metrics | grep plugin_enabled` lists the plugins. Then read the Corefile, and
       the log after the last reload.
     query: coredns_plugin_enabled{job="${coredns_job}",name="${coredns_plugin}"}   # no series for one that is off
     healthy: value == 1

@@ -52,7 +52,7 @@ checks:
     fault: find certificates that expire soon
     unit: days
     runbook: >-
-      First: `openssl s_client -connect example.org:443 -servername example.org </dev/null | openssl x509 -noout -dates`,
+      First: `openssl s_client -connect TLS_ADDRESS </dev/null | openssl x509 -noout -dates`,
       then look at what should have renewed the certificate.
     queries:
       seconds: gatus_results_certificate_expiration_seconds{job="${gatus_job}"}

@@ -47,7 +47,7 @@ checks:
     fault: has lost Kafka
     unit: seconds
     runbook: >-
-      First: `nc -vz HOST 9092` from the worker to each broker, then read the log of the worker. Without Kafka it
+      First: `nc -vz BROKER 9092` from the worker to each broker, then read the log of the worker. Without Kafka it
       copies nothing.
     queries:
       itself: kafka_connect_worker_task_count{job="${kafka_connect_job}"}   # a standalone worker sends none

@@ -5,7 +5,7 @@ component: kafka-exporter-trends
 title: Kafka (client view, trends)
 description: Consumer groups that make no progress although messages wait.
 runbook: >-
-  First: `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP` shows the partition and its
+  First: `kafka-consumer-groups.sh --bootstrap-server BROKER:9092 --describe --group GROUP` shows the partition and its
   consumer. Read the log of that consumer: it hangs, or fails on the same message again and again.
 parameters:
   kafka_ignored_groups:

@@ -6,7 +6,7 @@ component: kafka-exporter
 title: Kafka (client view)
 description: "Brokers, partitions and consumer lag, as a client of the cluster sees them."
 runbook: >-
-  First: `kafka-topics.sh --bootstrap-server HOST:9092 --describe --under-replicated-partitions` against a broker that
+  First: `kafka-topics.sh --bootstrap-server BROKER:9092 --describe --under-replicated-partitions` against a broker that
   answers.
 parameters:
   kafka_brokers:
@@ -108,7 +108,7 @@ checks:
     fault: has partitions whose leader does not answer
     unit: partitions
     runbook: >-
-      First: `nc -vz HOST 9092` from the exporter to each broker, then check the controllers. Without their majority,
+      First: `nc -vz BROKER 9092` from the exporter to each broker, then check the controllers. Without their majority,
       dead brokers stay registered, in sync and leaders.
     queries:
       led: kafka_topic_partition_leader{job="${kafka_exporter_job}"}                # from the metadata
@@ -125,7 +125,7 @@ checks:
     fault: has partitions that report no offset
     unit: partitions
     runbook: >-
-      First: `nc -vz HOST 9092` from the exporter to each broker. If Prometheus drops the offsets of some topics on
+      First: `nc -vz BROKER 9092` from the exporter to each broker. If Prometheus drops the offsets of some topics on
       purpose, switch this check off.
     queries:
       brokers: kafka_brokers{job="${kafka_exporter_job}"}
@@ -141,7 +141,7 @@ checks:
     fault: has consumers that lag behind
     unit: messages
     runbook: >-
-      First: `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --all-groups` shows which group lags,
+      First: `kafka-consumer-groups.sh --bootstrap-server BROKER:9092 --describe --all-groups` shows which group lags,
       and whether it has members.
     queries:
       brokers: kafka_brokers{job="${kafka_exporter_job}"}
@@ -157,7 +157,7 @@ checks:
     fault: has messages that nobody consumes
     unit: messages
     runbook: >-
-      First: `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP`, then start its consumers.
+      First: `kafka-consumer-groups.sh --bootstrap-server BROKER:9092 --describe --group GROUP`, then start its consumers.
       Remove an abandoned group with `--delete`. Consumers that assign partitions themselves, as Flink does, are no
       members: add their group to `kafka_ignored_groups`.
     queries:

@@ -7,7 +7,7 @@ title: Kafka controllers
 description: Keep Kafka's metadata with Raft. A majority of the controllers must agree.
 runbook: >-
   First: `nc -vz HOST 9093` for each controller, then start the missing ones. Once there is a leader,
-  `kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --status` shows the quorum. Without a majority,
+  `kafka-metadata-quorum.sh --bootstrap-server BROKER:9092 describe --status` shows the quorum. Without a majority,
   topics, leaders and configurations cannot change.
 parameters:
   kafka_controllers: { type: number, min: 1, description: number of voting controllers }

@@ -10,7 +10,7 @@ component: kafka
 title: Kafka
 description: Replicated log of messages. Each partition needs its in-sync replicas.
 runbook: >-
-  First: `kafka-topics.sh --bootstrap-server HOST:9092 --describe --unavailable-partitions`, then start the brokers
+  First: `kafka-topics.sh --bootstrap-server BROKER:9092 --describe --unavailable-partitions`, then start the brokers
   that held these partitions. Producers or consumers of some partitions are stopped.
 parameters:
   kafka_brokers: { type: number, min: 1, description: number of brokers }
@@ -55,7 +55,7 @@ checks:
     fault: does not have exactly one active controller
     unit: controllers
     runbook: >-
-      First: `nc -vz HOST 9093` for each controller, or `echo srvr | nc SERVER 2181` for each ZooKeeper. Without an
+      First: `nc -vz CONTROLLER 9093` for each controller, or `echo srvr | nc SERVER 2181` for each ZooKeeper. Without an
       active controller, no leader is elected and no topic changed; two controllers fight over the metadata.
     query: kafka_controller_kafkacontroller_activecontrollercount{job="${kafka_active_job}"}
     by: whole-cluster

@@ -4,7 +4,7 @@ component: keycloak-trends
 title: Keycloak (trends)
 description: Signs users in, and issues tokens. How reliably it answers requests.
 runbook: >-
-  First: `journalctl -u keycloak --since -10min | grep ERROR`; in Kubernetes, `kubectl logs POD --since=10m | grep ERROR`.
+  First: `journalctl -u keycloak --since -10min | grep ERROR`; in Kubernetes, `kubectl logs -n NAMESPACE POD --since=10m | grep ERROR`.
 parameters:
   keycloak_errors:
     type: number

@@ -167,7 +167,7 @@ checks:
     title: Volumes that fill up within four days
     fault: fill their volumes
     means: workloads
-    runbook: "First: `kubectl exec -n NAMESPACE POD -- df -h`, then find out what grows."
+    runbook: "First: `kubectl describe pvc -n NAMESPACE CLAIM` names its pod; then find out what grows."
     # The mixin: less than 15 % free, and at the pace of the last six hours nothing in four days.
     query: >-
       max by (namespace, persistentvolumeclaim) (

@@ -185,7 +185,7 @@ checks:
     fault: run out of space on a volume
     unit: ratio
     runbook: >-
-      First: `kubectl exec -n NAMESPACE POD -- df -h`, then delete data, or raise `spec.resources.requests.storage` of
+      First: `kubectl describe pvc -n NAMESPACE CLAIM` names its pod; then delete data, or raise `spec.resources.requests.storage` of
       the claim if its storage class can grow volumes.
     queries:
       free: kubelet_volume_stats_available_bytes{job="${kubernetes_kubelet_job}",namespace!~"${kubernetes_ignored}"}
@@ -207,7 +207,7 @@ checks:
     title: Free inodes of volumes
     fault: run out of inodes on a volume
     unit: inodes
-    runbook: "First: `kubectl exec -n NAMESPACE POD -- df -i`, then delete small files. Space may be left."
+    runbook: "First: `kubectl describe pvc -n NAMESPACE CLAIM` names its pod; then delete small files. Space may be left."
     queries:
       free: kubelet_volume_stats_inodes_free{job="${kubernetes_kubelet_job}",namespace!~"${kubernetes_ignored}"}
       total: kubelet_volume_stats_inodes{job="${kubernetes_kubelet_job}"}

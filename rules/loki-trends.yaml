@@ -88,7 +88,7 @@ checks:
     title: Failed writes to the storage
     fault: cannot write to its storage
     runbook: >-
-      First: `journalctl -u loki --since -1h | grep 'failed to flush'` (in Kubernetes, `kubectl logs POD`)
+      First: `journalctl -u loki --since -1h | grep 'failed to flush'` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
       for an ingester. Ingesters keep the lines in
       memory until it is full.
     queries:

@@ -4,7 +4,7 @@ panopticon: 1
 component: memcached-trends
 title: Memcached (trends)
 description: Clients and values that the servers refuse.
-runbook: "First: `printf 'stats\\r\\nquit\\r\\n' | nc SERVER 11211`, and look at rejected_connections and store_no_memory."
+runbook: "First: `printf 'stats\\r\\nquit\\r\\n' | nc HOST 11211`, and look at rejected_connections and store_no_memory."
 parameters:
   memcached_servers: { type: number, min: 1, description: number of servers }
   memcached_job:
@@ -40,7 +40,7 @@ checks:
     fault: refuses values for lack of memory
     unit: values
     runbook: >-
-      First: `printf 'stats items\r\nquit\r\n' | nc SERVER 11211` shows `outofmemory` for each slab class. Start the
+      First: `printf 'stats items\r\nquit\r\n' | nc HOST 11211` shows `outofmemory` for each slab class. Start the
       server with a higher `-m`, and without `-M`, which disables eviction.
     query: 60 * rate(memcached_item_no_memory_total{job="${memcached_job}"}[5m])
     healthy: value == 0

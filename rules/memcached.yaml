@@ -5,7 +5,7 @@ component: memcached
 title: Memcached
 description: Cache in memory. Each server holds a part of the keys.
 runbook: >-
-  First: `printf 'stats\r\nquit\r\n' | nc SERVER 11211`, then start the servers that do not answer. They start empty,
+  First: `printf 'stats\r\nquit\r\n' | nc HOST 11211`, then start the servers that do not answer. They start empty,
   so the database behind them is busy for a while.
 parameters:
   memcached_servers: { type: number, min: 1, description: number of servers }

@@ -5,7 +5,7 @@ component: mimir-trends
 title: Mimir (trends)
 description: Long-term storage for metrics. How reliably it takes samples and answers queries.
 runbook: >-
-  First: `journalctl -u mimir --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs POD`)
+  First: `journalctl -u mimir --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
   names the request that failed. Samples or
   answers are missing.
 parameters:

@@ -49,7 +49,7 @@ checks:
     fault: has lost ingesters
     unit: ingesters
     runbook: >-
-      First: `curl -s -H 'Accept: application/json' http://HOST:8080/ingester/ring` on a distributor lists the
+      First: `curl -s -H 'Accept: application/json' http://DISTRIBUTOR:8080/ingester/ring` on a distributor lists the
       unhealthy ingesters. Start them. Press Forget on the same page in a browser only for those that never come back.
     query: cortex_ring_members{job="${mimir_job}",name="ingester",state="Unhealthy"}
     voters: 0             # only some parts read this ring
@@ -62,7 +62,7 @@ checks:
     fault: has too few ingesters to take samples
     unit: ingesters
     runbook: >-
-      First: `curl -s -H 'Accept: application/json' http://HOST:8080/ingester/ring` on a distributor. Start the
+      First: `curl -s -H 'Accept: application/json' http://DISTRIBUTOR:8080/ingester/ring` on a distributor. Start the
       ingesters that are missing: those that were stopped may have left the ring, and are not listed as unhealthy.
     queries:
       copies: cortex_distributor_replication_factor{job="${mimir_job}"}
@@ -79,7 +79,7 @@ checks:
     fault: does not upload its blocks
     unit: seconds
     runbook: >-
-      First: `journalctl -u mimir --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs POD`)
+      First: `journalctl -u mimir --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
       for the ingester shows the answer of the
       object store. Samples that exist only on its disk may be lost.
     queries:
@@ -98,7 +98,7 @@ checks:
     title: Last synchronisation with the object store
     fault: does not see new blocks
     runbook: >-
-      First: `journalctl -u mimir --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs POD`)
+      First: `journalctl -u mimir --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
       for the store gateway shows the answer of
       the object store. Queries lack newer blocks.
     query: cortex_bucket_stores_blocks_last_successful_sync_timestamp_seconds{job="${mimir_job}",component="store-gateway"}
@@ -110,7 +110,7 @@ checks:
     fault: does not compact its blocks
     unit: seconds
     runbook: >-
-      First: `journalctl -u mimir --since -1h | grep level=error` (in Kubernetes, `kubectl logs POD`)
+      First: `journalctl -u mimir --since -1h | grep level=error` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
       for the compactor names the tenant and the block.
       Queries become slower each day.
     queries:
@@ -127,7 +127,7 @@ checks:
     title: Runtime configuration reload
     fault: refuses its new limits
     runbook: >-
-      First: `journalctl -u mimir --since -1h | grep level=error` (in Kubernetes, `kubectl logs POD`)
+      First: `journalctl -u mimir --since -1h | grep level=error` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
       names the mistake in the file of limits. The old limits
       stay in effect until it is corrected.
     query: cortex_runtime_config_last_reload_successful{job="${mimir_job}"}

@@ -5,7 +5,7 @@ component: otel-collector-trends
 title: OpenTelemetry Collector (trends)
 description: Receives traces, metrics and logs, and forwards them to the systems that store them. How much it loses.
 runbook: >-
-  First: `journalctl -u 'otelcol*' --since -1h | grep 'Exporting failed'` (in Kubernetes, `kubectl logs POD`)
+  First: `journalctl -u 'otelcol*' --since -1h | grep 'Exporting failed'` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
   names the exporter and the answer of its target. An
   exporter gives up after 5 minutes of retries.
 parameters:
@@ -90,7 +90,7 @@ checks:
     symptom: true
     unit: items
     runbook: >-
-      First: `journalctl -u 'otelcol*' --since -1h | grep 'above soft limit'` (in Kubernetes, `kubectl logs POD`)
+      First: `journalctl -u 'otelcol*' --since -1h | grep 'above soft limit'` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
       shows whether it lacks memory. Give it more, or
       add instances. Senders try again for a while, then lose their data.
     queries:

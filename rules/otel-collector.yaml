@@ -46,7 +46,7 @@ checks:
     fault: cannot forward its data in time
     unit: ratio
     runbook: >-
-      First: `journalctl -u 'otelcol*' --since -1h | grep 'Exporting failed'` (in Kubernetes, `kubectl logs POD`)
+      First: `journalctl -u 'otelcol*' --since -1h | grep 'Exporting failed'` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
       names the exporter and the answer of its target.
       What does not fit into a full queue is lost.
     queries:

@@ -105,7 +105,7 @@ checks:
     title: Leader lock
     fault: cannot confirm its leader lock
     runbook: >-
-      First: `curl -s http://MEMBER:8008/patroni` shows the member's role, and when it last saw the store that holds the
+      First: `curl -s http://HOST:8008/patroni` shows the member's role, and when it last saw the store that holds the
       lock (etcd, Consul or ZooKeeper). Check that store and the way to it: `patronictl` does not work without it.
     queries:
       unlocked: patroni_cluster_unlocked{job="${patroni_job}"}

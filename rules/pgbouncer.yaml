@@ -109,7 +109,7 @@ checks:
     title: Paused databases
     fault: holds clients back
     runbook: >-
-      First: `psql -p 6432 -U ADMIN pgbouncer -c 'SHOW DATABASES'`, then `RESUME NAME` there, if the work is done for
+      First: `psql -p 6432 -U ADMIN pgbouncer -c 'SHOW DATABASES'`, then `RESUME DATABASE` there, if the work is done for
       which somebody paused it.
     query: pgbouncer_databases_paused{job="${pgbouncer_job}"}
     healthy: value == 0
@@ -121,7 +121,7 @@ checks:
     title: Disabled databases
     fault: refuses new clients of a database
     runbook: >-
-      First: `psql -p 6432 -U ADMIN pgbouncer -c 'SHOW DATABASES'` shows the disabled database, and `ENABLE NAME`
+      First: `psql -p 6432 -U ADMIN pgbouncer -c 'SHOW DATABASES'` shows the disabled database, and `ENABLE DATABASE`
       there lets clients in again.
     query: pgbouncer_databases_disabled{job="${pgbouncer_job}"}
     healthy: value == 0

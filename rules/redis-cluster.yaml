@@ -6,7 +6,7 @@ component: redis-cluster
 title: Redis Cluster
 description: Data spread over several masters, each with replicas. A majority of the masters must agree.
 runbook: >-
-  First: `redis-cli --cluster check NODE:6379`, then start the nodes that it misses. Some or all keys cannot be read
+  First: `redis-cli --cluster check localhost:6379`, then start the nodes that it misses. Some or all keys cannot be read
   or written.
 parameters:
   redis_cluster_nodes: { type: number, min: 1, description: "number of nodes, including masters and replicas" }

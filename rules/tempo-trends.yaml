@@ -110,7 +110,7 @@ checks:
     fault: fails to write or list its blocks
     unit: failures
     runbook: >-
-      First: `journalctl -u tempo --since -1h | grep -E 'flush|failed to poll'` (in Kubernetes, `kubectl logs POD`)
+      First: `journalctl -u tempo --since -1h | grep -E 'flush|failed to poll'` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
       shows the answer of the object store. Then
       check its credentials, and the free space of the instances.
     queries:
@@ -127,7 +127,7 @@ checks:
     fault: fails to compact or delete its blocks
     unit: failures
     runbook: >-
-      First: `journalctl -u tempo --since -1h | grep -E 'error during compaction|job failed'` (in Kubernetes, `kubectl logs POD`)
+      First: `journalctl -u tempo --since -1h | grep -E 'error during compaction|job failed'` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
       for a compactor or the
       backend scheduler. Queries become slower as blocks pile up.
     queries:

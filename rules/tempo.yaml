@@ -125,7 +125,7 @@ checks:
     title: Overrides reload
     fault: refuses its new limits
     runbook: >-
-      First: `journalctl -u tempo --since -1h | grep 'failed to load config'` (in Kubernetes, `kubectl logs POD`)
+      First: `journalctl -u tempo --since -1h | grep 'failed to load config'` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
       names the mistake in the file of overrides.
       The old limits stay.
     query: tempo_runtime_config_last_reload_successful{job="${tempo_job}"}

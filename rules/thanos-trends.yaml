@@ -5,7 +5,7 @@ component: thanos-trends
 title: Thanos (trends)
 description: Long-term storage for Prometheus. How reliably it answers queries, takes samples and reaches its object store.
 runbook: >-
-  First: `journalctl -u 'thanos*' --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs POD`)
+  First: `journalctl -u 'thanos*' --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
   names the request or operation that failed.
 parameters:
   thanos_job: { type: text, description: the job label of the instances, found-by: thanos_status }
@@ -74,7 +74,7 @@ checks:
     title: Failed operations on the object store
     fault: fails to reach its object store
     runbook: >-
-      First: `journalctl -u 'thanos*' --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs POD`)
+      First: `journalctl -u 'thanos*' --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
       shows the answer of the object store. Then
       check its credentials and limits. Samples that are not uploaded in time are lost.
     symptom: false
@@ -91,7 +91,7 @@ checks:
     fault: drops alerts
     unit: alerts
     runbook: >-
-      First: `journalctl -u 'thanos*' --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs POD`)
+      First: `journalctl -u 'thanos*' --since -1h | grep -E 'level=(warn|error)'` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
       for the ruler names the Alertmanager and its
       answer. No notifications are sent.
     queries:

@@ -43,7 +43,7 @@ checks:
     title: Ready instances
     fault: is not ready
     runbook: >-
-      First: `journalctl -u 'thanos*' -n 50` (in Kubernetes, `kubectl logs POD`)
+      First: `journalctl -u 'thanos*' -n 50` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
       shows what it waits for. A sidecar waits for its Prometheus, a store gateway
       for the object store, and a receiver for its hashring.
     query: thanos_status{job="${thanos_job}",check="ready"}
@@ -74,7 +74,7 @@ checks:
     title: Halted compactor
     fault: has stopped compacting
     runbook: >-
-      First: `journalctl -u 'thanos*' | grep halting` (in Kubernetes, `kubectl logs POD`)
+      First: `journalctl -u 'thanos*' | grep halting` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
       for the compactor names the block. Exclude it with `thanos tools bucket
       mark --objstore.config-file=FILE --id=BLOCK --marker=no-compact-mark.json --details=halted`, then restart the
       compactor: it does not go on by itself.
@@ -87,7 +87,7 @@ checks:
     title: Configuration reload
     fault: refuses its new configuration
     runbook: >-
-      First: `journalctl -u 'thanos*' --since -1h | grep level=error` (in Kubernetes, `kubectl logs POD`)
+      First: `journalctl -u 'thanos*' --since -1h | grep level=error` (in Kubernetes, `kubectl logs -n NAMESPACE POD`)
       names the mistake. The instance runs on with its old
       configuration.
     # A receiver reports 0 only until it has loaded its first hashring: a later mistake shows only in its log.

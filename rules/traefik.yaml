@@ -93,7 +93,7 @@ checks:
     fault: has certificates that expire soon or have expired
     unit: days
     runbook: >-
-      First: `openssl s_client -connect example.org:443 -servername example.org </dev/null | openssl x509 -noout -dates`,
+      First: `openssl s_client -connect TLS_ADDRESS </dev/null | openssl x509 -noout -dates`,
       then search Traefik's log for "acme". Traefik reports a certificate that was removed until it restarts.
     # A renewed certificate has a new series, and the old one stays until Traefik restarts: the later end counts.
     queries:

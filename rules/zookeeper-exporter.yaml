@@ -11,7 +11,7 @@ component: zookeeper-exporter
 title: ZooKeeper
 description: Coordination service for other clusters. The ensemble needs a majority of its servers.
 runbook: >-
-  First: `echo srvr | nc SERVER 2181` for each server. Start those that do not answer, one by one, and wait for
+  First: `echo srvr | nc HOST 2181` for each server. Start those that do not answer, one by one, and wait for
   `Mode:`. Without a majority, no session can be opened or kept, and nothing can be written.
 parameters:
   zookeeper_servers: { type: number, min: 1, description: "number of voting servers, without observers" }
@@ -66,7 +66,7 @@ checks:
     title: Servers in the quorum
     fault: has servers outside the quorum
     runbook: >-
-      First: `echo srvr | nc SERVER 2181`. If the server does not serve requests, search its log for elections, and
+      First: `echo srvr | nc HOST 2181`. If the server does not serve requests, search its log for elections, and
       for peers that it cannot reach (ports 2888 and 3888). It refuses clients.
     query: zk_outstanding_requests{job="${zookeeper_exporter_job}"}
     healthy: value >= 0   # only servers in the quorum report them, and read-only ones: see one-leader
@@ -75,7 +75,7 @@ checks:
     fault: does not report exactly one leader
     unit: leaders
     runbook: >-
-      First: `echo srvr | nc SERVER 2181` for each server, and compare `Mode:` and the server lists in their
+      First: `echo srvr | nc HOST 2181` for each server, and compare `Mode:` and the server lists in their
       configurations. Without a leader there is no service; two leaders are two ensembles.
     queries:
       serving: zk_outstanding_requests{job="${zookeeper_exporter_job}"}
@@ -109,7 +109,7 @@ checks:
     title: Average latency since the start
     fault: is slow
     runbook: >-
-      First: `iostat -x 5` on the server, because writes wait for its disk. `echo srst | nc SERVER 2181` begins a new
+      First: `iostat -x 5` on the server, because writes wait for its disk. `echo srst | nc HOST 2181` begins a new
       average, if 4lw.commands.whitelist allows it.
     queries:
       latency: zk_avg_latency{job="${zookeeper_exporter_job}"}

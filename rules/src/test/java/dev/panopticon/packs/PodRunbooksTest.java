@@ -45,7 +45,7 @@ class PodRunbooksTest {
           ingress-nginx;   ingress_controllers: 1;           pods;     certificates;  `kubectl get certificate -A`
           traefik-trends;  traefik_job: door;                pods;     entry-points;  `kubectl get endpointslices -A`
           traefik-trends;  traefik_job: door;                machine;  entry-points;  `docker ps -a`
-          cloudnative-pg;  cnpg_instances: 1;                where;    up;            `kubectl cnpg status -n shop CLUSTER`
+          cloudnative-pg;  cnpg_instances: 1;                where;    up;            `kubectl cnpg status -n shop CNPG_CLUSTER`
           kubernetes-pods; deployment: a, deployment_job: a; pods;     progress;      `kubectl rollout status -n shop deployment/a`
           """)
   void runbook_startsWithACommandForItsPlace(

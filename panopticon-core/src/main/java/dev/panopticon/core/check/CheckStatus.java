@@ -308,11 +308,11 @@ public final class CheckStatus {
   }
 
   /**
-   * Returns the runbook of the check. In its {@code kubectl} commands, {@code -n NAMESPACE}, {@code
-   * POD} and {@code KIND/NAME} are filled in from the labels of the worst voter, if it has them.
+   * Returns the runbook of the check. In its commands, placeholders such as {@code HOST}, {@code
+   * POD} and {@code MOUNTPOINT} are filled in from the labels of the worst voter, if it has them.
    */
   public String runbook() {
-    return KubectlCommands.complete(check().about().runbook(), this);
+    return RunbookCommands.complete(check().about().runbook(), this);
   }
 
   /** Returns a copy that is marked as having invalid queries. */

@@ -188,6 +188,20 @@ public final class VoterStatus {
   }
 
   /**
+   * Returns a label of the voter, or else of the series that decided its vote; empty if there is
+   * none.
+   */
+  String seriesLabel(String name) {
+    String value = label(name);
+    if (row != null && check.question().fold().isEmpty()) {
+      for (int place = 0; value.isEmpty() && place < row.seriesCount(); place++) {
+        value = row.series(place).value(name);
+      }
+    }
+    return value;
+  }
+
+  /**
    * Returns the name of the voter, such as {@code node1}. It consists of the values of the
    * {@linkplain Voters#by() labels that identify it}, separated by commas.
    */

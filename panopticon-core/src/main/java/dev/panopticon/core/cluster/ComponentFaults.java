@@ -53,11 +53,12 @@ final class ComponentFaults {
     this.unmeasured = unmeasured;
     this.name = name;
     this.rating = rating;
-    this.clauses = new CheckClauses(name, hurtsOthers);
+    this.clauses = new CheckClauses(name, hurtsOthers, status.component().position());
     this.failing =
         status.troubled().stream()
             .map(check -> isHeldSinceGap(check, rating) ? check.measured() : check)
             .filter(Signs::isOwn)
+            .filter(check -> !status.isRefilling(check))
             .sorted(
                 Comparator.<CheckStatus, Boolean>comparing(check -> check.rating() != rating)
                     .thenComparing(CheckClauses::hasImproved)
@@ -121,6 +122,10 @@ final class ComponentFaults {
                           ? "%s has not recovered"
                           : "The fault of %s has ended, but its effects have not yet")
                       .formatted(name));
+    }
+    if ((failing.isEmpty() || rating.isWorseThan(failing.get(0).rating()))
+        && status.troubled().stream().anyMatch(status::isRefilling)) {
+      return name + " is back, but not all of its metrics are yet";
     }
     if (failing.isEmpty() || rating.isWorseThan(failing.get(0).rating())) {
       return rating.isWorseThan(status.own())

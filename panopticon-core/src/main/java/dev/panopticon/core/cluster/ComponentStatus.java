@@ -139,6 +139,23 @@ public final class ComponentStatus {
             .allMatch(check -> check.measured().rating().isHealthy());
   }
 
+  /** Returns whether a check lacks samples only because of an outage that has just ended. */
+  boolean isRefilling(CheckStatus check) {
+    return isSilencedByOutage(check)
+        && checks.stream().anyMatch(one -> Signs.isLiveness(one.check()))
+        && checks.stream()
+            .allMatch(
+                one ->
+                    one.measured().rating().isHealthy()
+                        || isSilencedByOutage(one)
+                        || (one.measured().rating() == Rating.WARNING
+                            && !Signs.isLiveness(one.check())));
+  }
+
+  private static boolean isSilencedByOutage(CheckStatus check) {
+    return check.isPartOfOutage() && !Signs.provesFault(check.measured());
+  }
+
   /** Returns whether the worst fault for which it is a root cause has ended. Others may go on. */
   boolean isBlamedForEndedFault() {
     return evaluator.diagnosis().hasEnded(component.id());

@@ -285,7 +285,9 @@ public final class StatusSummary {
             () ->
                 prefix
                     + new CheckClauses(
-                            name(symptom.component().component()), explaining.contains(id))
+                            name(symptom.component().component()),
+                            explaining.contains(id),
+                            symptom.component().component().position())
                         .of(check));
   }
 

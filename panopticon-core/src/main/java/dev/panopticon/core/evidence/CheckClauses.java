@@ -19,14 +19,17 @@ public final class CheckClauses {
 
   private final String name;
   private final boolean hurtsOthers;
+  private final Position position;
 
   /**
    * Prepares the clauses.
    *
    * @param name the name of the component in a sentence
    * @param hurtsOthers whether it explains faults of other components
+   * @param position says which checks come from its proxies
    */
-  public CheckClauses(String name, boolean hurtsOthers) {
+  public CheckClauses(String name, boolean hurtsOthers, Position position) {
+    this.position = position;
     this.name = name;
     this.hurtsOthers = hurtsOthers;
   }
@@ -56,8 +59,16 @@ public final class CheckClauses {
         check.check().fault().isEmpty()
             ? which(check) + " has failed"
             : name + " " + check.check().fault();
-    String place = check.check().meaning() == Meaning.REMOVAL ? "" : on(check, names);
+    String place =
+        check.check().meaning() == Meaning.REMOVAL || isOfOnlyBackend(check)
+            ? ""
+            : on(check, names);
     return fault + place + "; the check passes again, but not yet for long enough";
+  }
+
+  /** The name that a proxy has for the component itself tells a reader nothing new. */
+  private boolean isOfOnlyBackend(CheckStatus check) {
+    return position.isOfProxy(check.check()) && check.measured().voters().size() == 1;
   }
 
   private String which(CheckStatus check) {
@@ -90,7 +101,10 @@ public final class CheckClauses {
         check
             .fault(name)
             .orElseGet(() -> which + " fails" + (isExact ? "" : on(check, names(bad))));
-    Optional<String> finding = Measurement.finding(check.check(), bad, fault);
+    Optional<String> finding =
+        isOfOnlyBackend(check)
+            ? bad.stream().findFirst().flatMap(VoterStatus::finding)
+            : Measurement.finding(check.check(), bad, fault);
     if (finding.isPresent()) {
       return fault + ": " + finding.get();
     }
@@ -162,15 +176,18 @@ public final class CheckClauses {
     }
     List<String> names = names(voters(check, vote -> vote != Vote.HEALTHY));
     int gone = gone(check);
-    String who = Text.and(names);
-    if (names.size() < gone || check.check().voters().by().isEmpty()) {
+    List<String> distinct = names.stream().distinct().toList();
+    String who = Text.and(distinct);
+    boolean isCounted = names.size() < gone || check.check().voters().by().isEmpty();
+    if (isCounted) {
       who = "%d of %s".formatted(gone, Text.count(Signs.votes(check).expected(), "instance"));
     } else if (Signs.isScrape(check.check())) {
-      who = Text.plural(gone, "the exporter on ", "the exporters on ") + who;
+      who = Text.plural(distinct.size(), "the exporter on ", "the exporters on ") + who;
     } else if (check.check().exporter().isPresent() && PodNames.isOfExporter(who)) {
       return who + " cannot reach it";
     }
-    return who + Text.plural(gone, " does not answer", " do not answer");
+    return who
+        + Text.plural(isCounted ? gone : distinct.size(), " does not answer", " do not answer");
   }
 
   /** Returns a clause to append if the next loss is critical. */
@@ -197,6 +214,6 @@ public final class CheckClauses {
   }
 
   private static String on(CheckStatus check, List<String> names) {
-    return Measurement.place(check.check(), Text.and(names));
+    return Measurement.place(check.check(), Text.and(names.stream().distinct().toList()));
   }
 }

@@ -100,7 +100,8 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
     if (check.meaning() == Meaning.REMOVAL) {
       return " ago";
     }
-    if (Signs.isReadiness(check) && names.matches("[^ ]+, [^ ]+")) {
+    if ((Signs.isReadiness(check) || check.voters().by().equals(List.of("namespace", "deployment")))
+        && names.matches("[^ ]+, [^ ]+")) {
       return " of " + names.replace(", ", "/");
     }
     String on =
