@@ -42,7 +42,7 @@ class CoreArchitectureTest {
       cluster lazy text promql sample rating machine traffic check plan evidence node
       series sample rating check cluster
       insight text promql sample rating machine check evidence node cluster
-      incident rating check evidence node cluster
+      incident text rating check evidence node cluster insight
       watch text promql sample rating machine traffic check plan evidence node cluster insight incident
       """
           .lines()

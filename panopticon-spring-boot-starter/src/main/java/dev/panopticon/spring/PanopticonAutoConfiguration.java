@@ -113,6 +113,7 @@ public final class PanopticonAutoConfiguration {
         .onTransition(events::publish)
         .onCause(WatchLog::cause)
         .onCause(events::publish)
+        .onIncident(events::publish)
         .onProblem(
             problem -> {
               WatchLog.problem(problem);
@@ -135,6 +136,7 @@ public final class PanopticonAutoConfiguration {
     if (watch instanceof FakeWatch) {
       watch.onTransition(events::publish);
       watch.onCause(events::publish);
+      watch.onIncident(events::publish);
       registry.map(ClusterMeters::new).ifPresent(meters -> watch.onRound(meters::show));
     }
     return new ReportedWatch(watch);

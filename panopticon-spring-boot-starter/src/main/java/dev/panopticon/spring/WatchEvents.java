@@ -9,8 +9,9 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
- * Publishes transitions and causes as application events. The first rounds can finish before the
- * application's listeners exist, so their events wait until the context has been refreshed.
+ * Publishes transitions, causes and incidents as application events. The first rounds can finish
+ * before the application's listeners exist, so their events wait until the context has been
+ * refreshed.
  */
 final class WatchEvents implements ApplicationListener<ApplicationContextEvent> {
   private final ApplicationContext context;

@@ -6,6 +6,7 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import java.net.URLDecoder;
@@ -14,6 +15,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -174,6 +176,36 @@ public final class AcknowledgedFaults {
         .filter(one -> isExceeded(one.getKey(), one.getValue(), status))
         .map(Map.Entry::getKey)
         .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  /**
+   * Returns the ids of the acknowledged components that have a {@linkplain #exceeded new or worse
+   * fault}, or whose incident has paged since. Unlike a status, a round also shows that a partial
+   * failure has become total, or that one which came and went now lasts.
+   */
+  public List<String> exceededIn(Round round) {
+    Set<String> ids = new HashSet<>(exceeded(round.status()));
+    round.state().incidents().stream()
+        .flatMap(incident -> incident.alerts().stream())
+        .filter(
+            alert ->
+                alert.severity() == Rating.CRITICAL
+                    && alert.since().toEpochMilli() > at.toEpochMilli())
+        .forEach(alert -> ids.add(alert.component()));
+    return byId.keySet().stream().filter(ids::contains).toList();
+  }
+
+  /**
+   * Returns whether the faults {@linkplain #isOver are over}, and their incident is not just in a
+   * pause of a failure that keeps returning.
+   */
+  public boolean isOverIn(Round round) {
+    return isOver(round.status())
+        && round.state().incidents().stream()
+            .filter(incident -> incident.severity() == Rating.CRITICAL)
+            .flatMap(incident -> incident.failures().stream())
+            .noneMatch(
+                one -> byId.containsKey(one.place().component()) && Incidents.isFlapping(one));
   }
 
   private static boolean isExceeded(String id, SeenComponent seen, ClusterStatus status) {

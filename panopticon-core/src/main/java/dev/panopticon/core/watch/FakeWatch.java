@@ -145,6 +145,12 @@ public final class FakeWatch extends Watch {
   }
 
   @Override
+  public void onIncident(Consumer<? super IncidentEvent> listener) {
+    Objects.requireNonNull(listener, "listener");
+    onRound(round -> round.incidentEvents().forEach(listener));
+  }
+
+  @Override
   public synchronized void onRound(Consumer<? super Round> listener) {
     Objects.requireNonNull(listener, "listener");
     if (!isClosed) {

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -116,7 +117,8 @@ abstract class ListenerQueue<T> {
                 later.status(),
                 later.state(),
                 joined(newest.transitions(), later.transitions()),
-                joined(newest.remarks(), later.remarks())),
+                joined(newest.remarks(), later.remarks()),
+                newest.earlierIncidents()),
             rounds + 1);
       }
 
@@ -129,12 +131,19 @@ abstract class ListenerQueue<T> {
       /** Returns this batch with the status and state of a later round, but without its events. */
       Batch at(Round later) {
         return new Batch(
-            new Round(later.status(), later.state(), newest.transitions(), newest.remarks()),
+            new Round(
+                later.status(),
+                later.state(),
+                newest.transitions(),
+                newest.remarks(),
+                newest.earlierIncidents()),
             rounds + 1);
       }
 
       int events() {
-        return newest.transitions().size() + newest.remarks().size();
+        return newest.transitions().size()
+            + newest.remarks().size()
+            + newest.incidentEvents().size();
       }
 
       Round toRound() {
@@ -195,39 +204,49 @@ abstract class ListenerQueue<T> {
   }
 
   /**
-   * Calls a listener for each transition. The queue holds no status, so a listener that hangs costs
+   * Calls a listener for each event. The queue holds no status, so a listener that hangs costs
    * little memory.
    */
-  static final class TransitionQueue extends ListenerQueue<Transition> {
-    private final Consumer<? super Transition> listener;
+  static final class EventQueue<E> extends ListenerQueue<E> {
 
-    TransitionQueue(Consumer<? super Transition> listener, ProblemHandler problems, Worker worker) {
+    private final String name;
+    private final Function<Round, List<E>> events;
+    private final Consumer<? super E> listener;
+
+    EventQueue(
+        String name,
+        Function<Round, List<E>> events,
+        Consumer<? super E> listener,
+        ProblemHandler problems,
+        Worker worker) {
       super(problems, worker);
+      this.name = name;
+      this.events = events;
       this.listener = listener;
     }
 
-    /** Queues all transitions of a round or none, so that one large round always fits. */
+    /** Queues all events of a round or none, so that one large round always fits. */
     @Override
-    String enqueue(Round round, Deque<Transition> queue) {
+    String enqueue(Round round, Deque<E> queue) {
       if (queue.size() >= MAX_EVENTS) {
-        return "a listener is %d transitions behind".formatted(queue.size());
+        return "a listener is %d %s behind".formatted(queue.size(), name);
       }
       queue.addAll(events(round));
       return "";
     }
 
     @Override
-    void callListener(Transition next) {
+    void callListener(E next) {
       listener.accept(next);
     }
 
     @Override
-    List<Transition> events(Round round) {
-      return round.transitions().stream().filter(Transition::isToBeTold).toList();
+    List<E> events(Round round) {
+      return events.apply(round);
     }
 
     @Override
-    List<Transition> eventsOf(Transition undelivered) {
+    List<E> eventsOf(E undelivered) {
       return List.of(undelivered);
     }
   }

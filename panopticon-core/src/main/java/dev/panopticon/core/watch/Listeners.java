@@ -29,7 +29,22 @@ final class Listeners {
   }
 
   void onTransition(Consumer<? super Transition> listener) {
-    add(worker -> new ListenerQueue.TransitionQueue(checked(listener), problems, worker));
+    onEach(
+        "transitions",
+        round -> round.transitions().stream().filter(Transition::isToBeTold).toList(),
+        listener);
+  }
+
+  void onIncident(Consumer<? super IncidentEvent> listener) {
+    onEach("events", Round::incidentEvents, listener);
+  }
+
+  private <E> void onEach(
+      String name, Function<Round, List<E>> events, Consumer<? super E> listener) {
+    add(
+        worker ->
+            new ListenerQueue.EventQueue<>(
+                name, events, this.<E>checked(listener), problems, worker));
   }
 
   void onCause(Consumer<? super CauseEvent> listener) {

@@ -139,6 +139,19 @@ public final class Panopticon {
   }
 
   /**
+   * Adds a listener that is told when an incident opens, gets worse, changes or is resolved. Use it
+   * to notify people without an Alertmanager. It runs on a thread of its own.
+   *
+   * <p>A watch that resumes {@linkplain #from a saved state} does not repeat the open incidents,
+   * and reports those that have ended meanwhile.
+   */
+  public Panopticon onIncident(Consumer<? super IncidentEvent> listener) {
+    Objects.requireNonNull(listener, "listener");
+    listeners.add(watch -> watch.onIncident(listener));
+    return this;
+  }
+
+  /**
    * Adds a listener that is called for each change of a rating. It is not called for {@linkplain
    * Transition transitions} that are muted because of planned maintenance.
    *

@@ -4,7 +4,10 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.cluster.Incident;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.internal.incident.Incidents;
+import dev.panopticon.core.internal.incident.PagingOptions;
 import dev.panopticon.core.rating.Rating;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,9 +28,14 @@ import java.util.Optional;
  * @param remarks notes about the tracking itself, for example that a check was removed from the
  *     rules. There is also a note when a check starts or stops flapping (changing its rating too
  *     often)
+ * @param earlierIncidents the incidents before this round. Those after it are in the state
  */
 public record Round(
-    ClusterStatus status, TrackerState state, List<Transition> transitions, List<String> remarks) {
+    ClusterStatus status,
+    TrackerState state,
+    List<Transition> transitions,
+    List<String> remarks,
+    List<Incident> earlierIncidents) {
 
   /** Creates a round (the result of one poll) with unmodifiable copies of the lists. */
   public Round {
@@ -35,6 +43,39 @@ public record Round(
     Objects.requireNonNull(state, "state");
     transitions = List.copyOf(transitions);
     remarks = List.copyOf(remarks);
+    earlierIncidents = List.copyOf(earlierIncidents);
+  }
+
+  /** Creates a round in which no incident has changed. */
+  public Round(
+      ClusterStatus status,
+      TrackerState state,
+      List<Transition> transitions,
+      List<String> remarks) {
+    this(status, state, transitions, remarks, state.incidents());
+  }
+
+  /** Returns what has happened to incidents in this round, the oldest incident first. */
+  public List<IncidentEvent> incidentEvents() {
+    return IncidentEvent.between(earlierIncidents, state.incidents());
+  }
+
+  /**
+   * Returns the incidents that this round makes of the given ones.
+   *
+   * <p><b>Internal:</b> public for a delivery of alerts that knows more than the tracker.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports")
+  public List<Incident> incidentsAfter(List<Incident> earlier, PagingOptions options) {
+    return Incidents.next(earlier, status, new RoundRatings(this), options);
+  }
+
+  /** Returns a copy whose state has the incidents that follow from the given ones. */
+  Round continuing(List<Incident> earlier) {
+    TrackerState next = state.withIncidents(incidentsAfter(earlier, PagingOptions.DEFAULT));
+    return new Round(status, next, transitions, remarks, earlier);
   }
 
   /**
@@ -100,6 +141,6 @@ public record Round(
   Round with(String remark) {
     List<String> more = new ArrayList<>(remarks);
     more.add(remark);
-    return new Round(status, state, transitions, more);
+    return new Round(status, state, transitions, more, earlierIncidents);
   }
 }

@@ -3,11 +3,13 @@ package dev.panopticon.core.watch;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.Incident;
 import dev.panopticon.core.internal.incident.Incidents;
-import dev.panopticon.core.internal.incident.TrackedFaults;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -98,12 +100,19 @@ public final class StatusTracker {
         return round;
       }
       // A change can move the blame, and with it the incidents that the next round continues.
-      Incidents outdated = Incidents.of(round.state().faults());
-      TrackedFaults revised = TrackedFaults.copyOf(round.state().faults()).revised(status);
-      change(now -> Incidents.of(now.faults()).equals(outdated) ? now.withFaults(revised) : now);
-      return new Round(
-          status, round.state().withFaults(revised), round.transitions(), round.remarks());
+      Round revised =
+          new Round(status, round.state(), round.transitions(), round.remarks())
+              .continuing(round.earlierIncidents());
+      change(now -> now.at().equals(round.state().at()) ? withRevised(now, round, revised) : now);
+      return revised;
     }
+  }
+
+  /** Keeps the incidents that were acknowledged while the changes were looked up. */
+  private static TrackerState withRevised(TrackerState now, Round outdated, Round revised) {
+    List<Incident> acknowledged = new ArrayList<>(now.incidents());
+    acknowledged.removeAll(outdated.state().incidents());
+    return now.withIncidents(Incidents.withAssigneesOf(acknowledged, revised.state().incidents()));
   }
 
   private Optional<Round> advance(Function<TrackerState, Optional<Round>> step) {

@@ -1,7 +1,6 @@
 package dev.panopticon.core.watch;
 
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
@@ -53,9 +52,10 @@ final class TimelineBuilder {
     Instant at = snapshot.at();
     state.at().ifPresent(last -> pass(Duration.between(last, at)));
     first = first.or(() -> Optional.of(at));
-    state = reviser.apply(round.get()).state();
+    Round revised = reviser.apply(round.get());
+    state = revised.state();
     snapshots++;
-    ofCluster.add(Incidents.of(state.faults()), at, unseen);
+    ofCluster.add(revised, unseen);
     round
         .get()
         .transitions()

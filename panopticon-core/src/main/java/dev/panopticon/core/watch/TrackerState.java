@@ -5,8 +5,8 @@ import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Fault;
-import dev.panopticon.core.internal.incident.Incidents;
-import dev.panopticon.core.internal.incident.TrackedFaults;
+import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
 import java.time.Instant;
@@ -35,6 +35,7 @@ import java.util.TreeMap;
  *     added
  * @param faults one entry for each check that is not healthy, with the start time and the known
  *     causes of its problem
+ * @param incidents the open incidents and those that ended in the last minutes, the oldest first
  */
 public record TrackerState(
     String cluster,
@@ -42,7 +43,8 @@ public record TrackerState(
     Map<Subject, Tracked> subjects,
     Map<Subject, CheckMemory> checks,
     List<Maintenance> maintenance,
-    List<Fault> faults) {
+    List<Fault> faults,
+    List<Incident> incidents) {
 
   private static final TrackerState EMPTY =
       new TrackerState("", Optional.empty(), Map.of(), Map.of(), List.of());
@@ -57,7 +59,19 @@ public record TrackerState(
     subjects = Collections.unmodifiableMap(new LinkedHashMap<>(subjects));
     checks = Collections.unmodifiableMap(new LinkedHashMap<>(checks));
     maintenance = List.copyOf(maintenance);
-    faults = TrackedFaults.copyOf(faults);
+    faults = List.copyOf(faults);
+    incidents = List.copyOf(incidents);
+  }
+
+  /** Creates a tracker state without incidents. The next round opens them for what still fails. */
+  public TrackerState(
+      String cluster,
+      Optional<Instant> at,
+      Map<Subject, Tracked> subjects,
+      Map<Subject, CheckMemory> checks,
+      List<Maintenance> maintenance,
+      List<Fault> faults) {
+    this(cluster, at, subjects, checks, maintenance, faults, List.of());
   }
 
   /**
@@ -282,7 +296,9 @@ public record TrackerState(
   Optional<Round> step(Cluster rules, Snapshot snapshot, Collection<NodeMaintenance> nodes) {
     return isNewer(snapshot.at())
         ? Optional.of(
-            withIncidents(new TrackerStep(this, rules, snapshot.at()).evaluate(snapshot, nodes)))
+            new TrackerStep(this, rules, snapshot.at())
+                .evaluate(snapshot, nodes)
+                .continuing(incidents))
         : Optional.empty();
   }
 
@@ -295,18 +311,14 @@ public record TrackerState(
   public Optional<Round> step(ClusterStatus status) {
     return isNewer(status.at())
         ? Optional.of(
-            withIncidents(new TrackerStep(this, status.cluster(), status.at()).evaluate(status)))
+            new TrackerStep(this, status.cluster(), status.at())
+                .evaluate(status)
+                .continuing(incidents))
         : Optional.empty();
   }
 
-  private Round withIncidents(Round next) {
-    TrackedFaults tracked = TrackedFaults.copyOf(faults).next(next.state().faults(), next.status());
-    return new Round(
-        next.status(), next.state().withFaults(tracked), next.transitions(), next.remarks());
-  }
-
-  TrackerState withFaults(TrackedFaults tracked) {
-    return new TrackerState(cluster, at, subjects, checks, maintenance, tracked);
+  TrackerState withIncidents(List<Incident> others) {
+    return new TrackerState(cluster, at, subjects, checks, maintenance, faults, others);
   }
 
   private boolean isNewer(Instant next) {
@@ -338,11 +350,14 @@ public record TrackerState(
         .subjects()
         .forEach(
             (subject, past) -> joined.computeIfPresent(subject, (same, now) -> joined(past, now)));
-    TrackedFaults longer =
-        TrackedFaults.of(
-            FaultHistory.precededBy(faults, earlier),
-            Incidents.of(faults).precededBy(Incidents.of(earlier.faults())));
-    return new TrackerState(cluster, at, joined, checks, maintenance, longer);
+    return new TrackerState(
+        cluster,
+        at,
+        joined,
+        checks,
+        maintenance,
+        FaultHistory.precededBy(faults, earlier),
+        incidents);
   }
 
   private static Tracked joined(Tracked past, Tracked now) {
@@ -384,9 +399,14 @@ public record TrackerState(
                     check.votes(),
                     List.of(),
                     Map.of())));
-    TrackedFaults earlier =
-        TrackedFaults.of(FaultHistory.rewound(faults, to), Incidents.of(faults).rewound(to));
-    return new TrackerState(cluster, Optional.of(to), clamped, fresh, maintenance, earlier);
+    return new TrackerState(
+        cluster,
+        Optional.of(to),
+        clamped,
+        fresh,
+        maintenance,
+        FaultHistory.rewound(faults, to),
+        incidents);
   }
 
   private static Tracked rewound(Tracked tracked, Instant to) {
@@ -409,14 +429,14 @@ public record TrackerState(
     if (!windows.contains(window)) {
       windows.add(window);
     }
-    return new TrackerState(cluster, at, subjects, checks, windows, faults);
+    return new TrackerState(cluster, at, subjects, checks, windows, faults, incidents);
   }
 
   /** Returns a copy with the maintenance window removed, if it is there. */
   public TrackerState without(Maintenance window) {
     List<Maintenance> windows = new ArrayList<>(maintenance);
     windows.remove(window);
-    return new TrackerState(cluster, at, subjects, checks, windows, faults);
+    return new TrackerState(cluster, at, subjects, checks, windows, faults, incidents);
   }
 
   /**
@@ -446,12 +466,36 @@ public record TrackerState(
     return tracked == null ? this : with(subject, tracked, Optional.empty());
   }
 
+  /**
+   * Returns a copy which records that a person is working on an incident. There are no events for
+   * it until it gets worse, gains a failure or is resolved. If it still lasts at the given time, it
+   * pages again. To take an acknowledgement back, give a time that has passed.
+   *
+   * @throws IllegalArgumentException if no incident with this id has an alert, or {@code by} is
+   *     blank
+   */
+  public TrackerState acknowledgedIncident(String id, String by, Instant until) {
+    List<String> open =
+        incidents.stream().filter(one -> !one.alerts().isEmpty()).map(Incident::id).toList();
+    if (!open.contains(id)) {
+      throw new IllegalArgumentException(
+          "the incident must be one of the open ones, %s, was %s"
+              .formatted(open, Text.visible(id)));
+    }
+    Optional<Incident.Assignee> person =
+        Optional.of(new Incident.Assignee(by, at.orElse(Instant.EPOCH), until));
+    return withIncidents(
+        incidents.stream()
+            .map(one -> one.id().equals(id) ? one.withAssignee(person) : one)
+            .toList());
+  }
+
   private TrackerState with(
       Subject subject, Tracked tracked, Optional<Acknowledgement> acknowledgement) {
     Map<Subject, Tracked> changed = new LinkedHashMap<>(subjects);
     changed.put(
         subject,
         new Tracked(tracked.standing(), tracked.before(), tracked.told(), acknowledgement));
-    return new TrackerState(cluster, at, changed, checks, maintenance, faults);
+    return new TrackerState(cluster, at, changed, checks, maintenance, faults, incidents);
   }
 }

@@ -116,6 +116,15 @@ public sealed class Watch implements AutoCloseable permits FakeWatch {
   }
 
   /**
+   * Adds a listener to the running watch, like {@link Panopticon#onIncident}. The listener is first
+   * told how the incidents differ from those that the watch started with. A closed watch ignores
+   * it.
+   */
+  public void onIncident(Consumer<? super IncidentEvent> listener) {
+    listeners.onIncident(Objects.requireNonNull(listener, "listener"));
+  }
+
+  /**
    * Stops the watch. A poll in progress is interrupted and discarded. Events (poll results and
    * changes of rating) that are already queued are still delivered to the listeners.
    *

@@ -1,6 +1,7 @@
 package dev.panopticon.core.watch;
 
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.Incident;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.function.Consumer;
 final class WatchResults {
   private final StatusTracker tracker;
   private final KnownIds ids;
+  private final List<Incident> restored;
   private final List<Consumer<? super Round>> subscribers = new CopyOnWriteArrayList<>();
   private final CountDownLatch first = new CountDownLatch(1);
   private volatile ClusterStatus status;
@@ -22,6 +24,7 @@ final class WatchResults {
   WatchResults(StatusTracker tracker, ClusterStatus status) {
     this.tracker = tracker;
     this.ids = new KnownIds(tracker.state(), status);
+    this.restored = tracker.state().incidents();
     this.status = status;
   }
 
@@ -68,11 +71,11 @@ final class WatchResults {
   /** Adds a subscriber, which first receives the current status and problems, if there are any. */
   synchronized void subscribe(Consumer<? super Round> subscriber) {
     subscribers.add(subscriber);
-    lastRound.map(WatchResults::withOpenProblems).ifPresent(subscriber);
+    lastRound.map(this::withOpenProblems).ifPresent(subscriber);
   }
 
   /** Returns a copy whose transitions are the last reported ones of all unhealthy subjects. */
-  private static Round withOpenProblems(Round round) {
+  private Round withOpenProblems(Round round) {
     List<Transition> problems = new ArrayList<>();
     round
         .state()
@@ -83,7 +86,7 @@ final class WatchResults {
                 problems.add(lastReported(subject, tracked, isFlapping(round.state(), subject)));
               }
             });
-    return new Round(round.status(), round.state(), problems, List.of());
+    return new Round(round.status(), round.state(), problems, List.of(), restored);
   }
 
   /** During maintenance, the current rating can be worse than the one that was reported. */

@@ -69,6 +69,9 @@ public final class TrackerStateJson {
     if (!state.faults().isEmpty()) {
       JsonText.list(json, "faults", state.faults(), this::fault);
     }
+    if (!state.incidents().isEmpty()) {
+      JsonText.list(json, "incidents", state.incidents(), one -> IncidentJson.write(json, one));
+    }
     json.writeEndObject();
   }
 

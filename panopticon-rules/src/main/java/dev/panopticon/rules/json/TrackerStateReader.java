@@ -3,6 +3,7 @@ package dev.panopticon.rules.json;
 import dev.panopticon.core.check.CheckStatus.Evidence;
 import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.cluster.Fault;
+import dev.panopticon.core.cluster.Incident;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Acknowledgement;
 import dev.panopticon.core.watch.Maintenance;
@@ -34,7 +35,7 @@ final class TrackerStateReader {
   TrackerState read(JsonValue root) {
     root.get("schema")
         .expect(TrackerStateJson.SCHEMA, "other numbers are written by newer versions");
-    root.withKeys("schema", "cluster", "at", "subjects", "maintenance", "faults");
+    root.withKeys("schema", "cluster", "at", "subjects", "maintenance", "faults", "incidents");
     String cluster = root.get("cluster").text();
     Optional<Instant> last = root.find("at").map(JsonValue::instant);
     last.ifPresent(instant -> at = instant);
@@ -45,7 +46,13 @@ final class TrackerStateReader {
     List<Maintenance> windows = new ArrayList<>();
     root.get("maintenance").items().forEach(window -> windows.add(maintenance(window)));
     root.find("faults").ifPresent(list -> list.items().forEach(this::fault));
-    return new TrackerState(cluster, last, subjects, checks, windows, List.copyOf(faults.values()));
+    List<Incident> incidents =
+        root.find("incidents").stream()
+            .flatMap(list -> list.items().stream())
+            .map(IncidentJson::read)
+            .toList();
+    return new TrackerState(
+        cluster, last, subjects, checks, windows, List.copyOf(faults.values()), incidents);
   }
 
   private void subject(JsonValue json) {

@@ -1,8 +1,17 @@
 /**
- * The one model of an incident. The tracker derives it in each round, and alerts, acknowledgements,
- * timelines and the status page read it. Not API: applications use {@code Timeline}.
+ * Decides what pages. Alerts, listeners, timelines and the status page read the result, which is a
+ * list of {@link dev.panopticon.core.cluster.Incident}s. The code keeps six promises:
  *
- * <p>Start with {@link dev.panopticon.core.internal.incident.Incidents#of}.
+ * <ol>
+ *   <li>Each critical failure reaches its team. A guess never withholds an alert ({@code Notices}).
+ *   <li>A later fault pages again, as a new incident ({@code IncidentChoice}).
+ *   <li>Much worse pages again, once ({@code Worsening}).
+ *   <li>Only a person mutes, and what still fails pages when that ends ({@code Alerts}).
+ *   <li>Resolved means over ({@code Failures}, {@code Recovery}).
+ *   <li>A restart changes nothing, and a second replica adds no incident ({@code FoundAlert}).
+ * </ol>
+ *
+ * <p>Start with {@link dev.panopticon.core.internal.incident.Incidents}.
  */
 @NullMarked
 package dev.panopticon.core.internal.incident;

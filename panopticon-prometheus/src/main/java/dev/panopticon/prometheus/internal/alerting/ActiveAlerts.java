@@ -1,7 +1,7 @@
 package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.cluster.Incident;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
 import java.time.Duration;
@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +31,7 @@ public final class ActiveAlerts {
   static final Duration KEEPS_RESOLVED = Duration.ofMinutes(15);
 
   private final AlertSettings settings;
-  private final Acknowledgements acknowledgements = new Acknowledgements();
-  private final AlertRules rules;
-  private final UnprovenRepairs repairs = new UnprovenRepairs();
+  private final DeliveredIncidents incidents;
   private final Map<Alert.Name, Alert> firing = new LinkedHashMap<>();
   private final Map<Alert.Name, Resolved> resolved = new LinkedHashMap<>();
 
@@ -43,6 +42,7 @@ public final class ActiveAlerts {
   private final Map<Alert.Name, Set<String>> reported = new HashMap<>();
 
   private long changes;
+  private long acceptedChanges;
   private boolean isSent;
   private @Nullable Round last;
   private Instant firstRoundAt = Instant.EPOCH;
@@ -52,7 +52,7 @@ public final class ActiveAlerts {
   /** Creates it without alerts. */
   public ActiveAlerts(AlertSettings settings) {
     this.settings = settings;
-    this.rules = new AlertRules(settings, acknowledgements);
+    this.incidents = new DeliveredIncidents(settings);
   }
 
   /**
@@ -100,7 +100,7 @@ public final class ActiveAlerts {
     long before = changes;
     if (last == null) {
       firstRoundAt = now;
-      repairs.interrupted(now);
+
       changes++;
     } else {
       betweenRounds = Duration.between(lastRoundAt, now);
@@ -109,27 +109,37 @@ public final class ActiveAlerts {
     lastRoundAt = now;
     // Until then, the alerts that must be reopened may still be waiting to be adopted.
     if (isSent) {
-      acknowledgements.clearExceeded();
+      incidents.forgetAcknowledgements();
     }
-    acknowledgements.update(acknowledged, round);
+    // Alertmanager has not reported an end that it never got, or that was under any silence.
+    resolved.forEach(
+        (name, end) -> {
+          boolean isUnsent =
+              end.change() > acceptedChanges
+                  && !now.isBefore(end.at().plus(settings.resendEvery()));
+          if ((isUnsent || silenced.contains(name))
+              && firing.keySet().stream()
+                  .noneMatch(one -> one.component().equals(name.component()))) {
+            incidents.endedUnreported(name.component(), end.at());
+          }
+        });
+    incidents.update(round, acknowledged);
     evaluate(round, now);
     return changes != before;
   }
 
   private void evaluate(Round round, Instant now) {
     Map<Alert.Name, Alert> wanted = new LinkedHashMap<>();
-    SourceState source = new SourceState(round.status());
-    for (Alert next : rules.next(round, firing.values(), betweenRounds, now)) {
-      Alert open = firing.get(next.name());
-      Alert alert = open == null ? reopenedIfUnnoticed(next, round, now) : next;
-      Instant seenAt =
-          open == null || source.confirms(alert, round.status()) ? lastRoundAt : open.seenAt();
-      wanted.put(alert.name(), notAfter(alert.seen(seenAt), now));
+    IncidentAlerts alerts = new IncidentAlerts(round, firing, lastRoundAt);
+    for (Incident incident : incidents.all()) {
+      for (Alert alert : alerts.of(incident)) {
+        // Another replica may have resolved a restored alert, so it must be found or measured
+        // first.
+        if (!alert.seenAt().equals(Instant.EPOCH) || firing.containsKey(alert.name())) {
+          wanted.put(alert.name(), notAfter(alert, now));
+        }
+      }
     }
-    if (source.isUnanswered() || source.isEmpty()) {
-      repairs.interrupted(now);
-    }
-    keepUnproven(wanted, round.status(), now);
     changes += wanted.keySet().equals(firing.keySet()) ? 0 : 1;
     for (Alert alert : firing.values()) {
       if (!wanted.containsKey(alert.name())) {
@@ -153,48 +163,10 @@ public final class ActiveAlerts {
     silenced.removeIf(name -> !firing.containsKey(name) && !resolved.containsKey(name));
   }
 
-  /**
-   * Keeps the alerts of a group together. They start anew, so that the return of their fault is not
-   * taken for a later one.
-   */
-  private void keepUnproven(Map<Alert.Name, Alert> wanted, ClusterStatus status, Instant now) {
-    Set<String> failing =
-        wanted.values().stream()
-            .filter(
-                alert -> !alert.evidence().checks().isEmpty() || !firing.containsKey(alert.name()))
-            .map(alert -> alert.name().component())
-            .collect(Collectors.toSet());
-    List<Alert> passing =
-        firing.values().stream().filter(one -> !failing.contains(one.name().component())).toList();
-    Set<String> unproven =
-        passing.stream()
-            .filter(alert -> repairs.keeps(alert, status, now))
-            .map(alert -> alert.name().fault())
-            .collect(Collectors.toSet());
-    for (Alert alert : passing) {
-      if (unproven.contains(alert.name().fault())) {
-        wanted.put(alert.name(), alert.startedAt(now));
-      }
-    }
-  }
-
-  /**
-   * Alertmanager does not report the end of a silenced alert, and would take the next outage for a
-   * repetition. The silence may be that of another replica, which this one cannot end first.
-   */
-  private Alert reopenedIfUnnoticed(Alert alert, Round round, Instant now) {
-    if (!silenced.contains(alert.name()) || !resolved.containsKey(alert.name())) {
-      return alert;
-    }
-    Alert.Name name =
-        alert.name().begun(alert.severity(), Optional.of(now), round.status().cluster());
-    return new Alert(name, alert.startsAt(), alert.notes(), alert.evidence());
-  }
-
   /** Returns whether the component of an alert, or its cause, is measured as failing. */
   synchronized boolean isFailing(Alert.Name name) {
     ClusterStatus status = Objects.requireNonNull(last).status();
-    return Stream.of(name.component(), name.cause())
+    return Stream.of(name.component(), name.group().cause())
         .flatMap(id -> status.component(id).stream())
         .flatMap(component -> component.checks().stream())
         .anyMatch(check -> !name.severity().isWorseThan(check.freshFault()));
@@ -222,20 +194,7 @@ public final class ActiveAlerts {
             .filter(alert -> !isSent || !resolved.containsKey(alert.name()))
             .filter(alert -> !isSent || !firing.containsKey(alert.name()))
             .toList();
-    if (adopted.isEmpty()) {
-      return;
-    }
-    if (!isSent) {
-      // The adopted alerts also report the effects of their faults.
-      Set<String> components = new HashSet<>();
-      adopted.forEach(alert -> components.add(alert.name().component()));
-      round.status().rootCauses().stream()
-          .filter(cause -> !cause.id().equals(RootCause.SOURCE) && components.contains(cause.id()))
-          .toList()
-          .forEach(cause -> components.addAll(cause.takesDown()));
-      firing.keySet().removeIf(name -> components.contains(name.component()));
-    }
-    takeOver(adopted, round, machineTime);
+    takeOver(adopted, found, round, machineTime);
   }
 
   /**
@@ -264,15 +223,7 @@ public final class ActiveAlerts {
           || !name.cluster().equals(round.status().cluster().id())) {
         continue;
       }
-      boolean replacesOwn =
-          firing
-              .keySet()
-              .removeIf(
-                  own ->
-                      !listed.contains(own)
-                          && own.component().equals(name.component())
-                          && own.severity() == name.severity());
-      if (replacesOwn
+      if (incidents.wouldRepeat(alert, isUnlisted(listed, round))
           || alert
               .seenAt()
               .plus(settings.confirmedWithin())
@@ -282,31 +233,36 @@ public final class ActiveAlerts {
       }
     }
     silenced.addAll(stillSilenced);
-    if (!adopted.isEmpty()) {
-      takeOver(adopted, round, machineTime);
-    }
+    takeOver(adopted, found, round, machineTime);
   }
 
-  private void takeOver(List<Alert> adopted, Round round, Instant machineTime) {
-    for (Alert alert : adopted) {
-      // An alert about lost nodes names all its checks. If it has none, they have recovered.
-      boolean mayLackChecks = alert.evidence().checks().isEmpty() && alert.name().nodes().isEmpty();
-      AlertEvidence evidence =
-          round
-              .status()
-              .component(alert.name().component())
-              .filter(component -> mayLackChecks)
-              .map(component -> AlertEvidence.assumed(component, alert.severity()))
-              .orElse(alert.evidence());
-      firing.put(alert.name(), alert.with(evidence));
+  private void takeOver(List<Alert> adopted, List<Alert> found, Round round, Instant machineTime) {
+    if (adopted.isEmpty()) {
+      return;
     }
+    Set<Alert.Name> listed = found.stream().map(Alert::name).collect(Collectors.toSet());
+    incidents.takeOver(adopted, isUnlisted(listed, round), round);
+    Set<Alert.Name> unsent = new HashSet<>(firing.keySet());
+    unsent.removeAll(listed);
+    adopted.forEach(alert -> firing.put(alert.name(), alert));
     changes++;
     evaluate(round, machineTime.truncatedTo(ChronoUnit.MILLIS));
+    resolved.keySet().removeAll(unsent);
+  }
+
+  private static Predicate<Incident.Alert> isUnlisted(Set<Alert.Name> listed, Round round) {
+    return alert -> !listed.contains(Alert.Name.of(round.status().cluster().id(), alert));
   }
 
   /** Records that an Alertmanager may have the alerts, so that none may be dropped silently. */
   synchronized void markSent() {
     isSent = true;
+  }
+
+  /** Records that an Alertmanager has accepted a notice. */
+  synchronized void markAccepted(Notice notice) {
+    isSent = true;
+    acceptedChanges = Math.max(acceptedChanges, notice.changes());
   }
 
   /** Returns the id of the cluster; empty before the first round. */

@@ -1,9 +1,10 @@
 package dev.panopticon.prometheus.internal.alerting;
 
-import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.internal.incident.FoundAlert;
 import dev.panopticon.core.rating.Rating;
-import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +22,6 @@ import java.util.stream.Stream;
  * @param seenAt when its fault was last measured; the epoch if that is not known
  */
 record Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence, Instant seenAt) {
-  /** The recommended {@code group_wait}, less the time that a request may take. */
-  private static final Duration FIRST_NOTIFICATION = Duration.ofSeconds(25);
 
   Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence) {
     this(name, startsAt, notes, evidence, Instant.EPOCH);
@@ -36,25 +35,42 @@ record Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence, I
    * The labels of an alert.
    *
    * @param component a component's id, or {@code source}
-   * @param nodes the lost nodes because of which the alert began; usually none
-   * @param cause the {@link #fault} of the cause whose group it shares; usually empty
-   * @param reopened the time of the acknowledgement that this alert overrides, or the start of a
-   *     later outage; usually empty
-   * @param hasGroup false only for an alert that an older release began without the group labels
+   * @param group its name is empty only if an older release began the alert without group labels
+   * @param reopened a time that has Alertmanager notify again; usually empty
    * @param custom the labels that the rules had when the alert began
    */
   record Name(
       String cluster,
       String component,
       Rating severity,
-      List<String> nodes,
-      String cause,
-      String reopened,
-      boolean hasGroup,
+      Incident.Grouping group,
+      Optional<Instant> reopened,
       Map<String, String> custom) {
 
+    Name {
+      if (custom.containsKey("cause")) { // the rules are free to use this name
+        group = new Incident.Grouping(group.name(), group.nodes(), "");
+      }
+    }
+
     Name(String cluster, String component, Rating severity) {
-      this(cluster, component, severity, List.of(), "", "", true, Map.of());
+      this(
+          cluster,
+          component,
+          severity,
+          new Incident.Grouping(component, List.of(), ""),
+          Optional.empty(),
+          Map.of());
+    }
+
+    static Name of(String cluster, Incident.Alert alert) {
+      return new Name(
+          cluster,
+          alert.component(),
+          alert.severity(),
+          alert.group(),
+          alert.reopened(),
+          alert.labels());
     }
 
     /**
@@ -76,52 +92,47 @@ record Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence, I
                       cluster,
                       component,
                       severity,
-                      node.isEmpty() ? List.of() : List.of(node.split(",", -1)),
-                      node.isEmpty() && !group.equals(component) ? group : "",
-                      labels.getOrDefault("reopened", ""),
-                      labels.containsKey("namespace"),
+                      new Incident.Grouping(
+                          group,
+                          node.isEmpty() ? List.of() : List.of(node.split(",", -1)),
+                          labels.getOrDefault("cause", "")),
+                      time(labels.getOrDefault("reopened", "")),
                       custom))
           .filter(name -> name.labels().equals(labels) && !name.nodes().contains(""))
           .findFirst();
     }
 
-    /** Returns a copy for the current round. A healthy severity stands for no alert. */
-    Name with(Rating newSeverity, List<String> lost, String guessed) {
-      return new Name(
-          cluster, component, newSeverity, List.copyOf(lost), guessed, reopened, true, custom);
+    private static Optional<Instant> time(String text) {
+      try {
+        return text.isEmpty() ? Optional.empty() : Optional.of(Instant.parse(text));
+      } catch (DateTimeParseException foreign) {
+        return Optional.empty();
+      }
     }
 
-    /** Returns the name of an alert that begins now, with the labels of the current rules. */
-    Name begun(Rating newSeverity, Optional<Instant> newFault, Cluster rules) {
-      String time = newFault.map(Instant::toString).orElse(reopened);
-      return new Name(
-          cluster, component, newSeverity, nodes, cause, time, true, rules.labelsOf(component));
+    List<String> nodes() {
+      return group.nodes();
     }
 
-    /** Returns the component or the lost nodes by which the alert is grouped. */
+    /** Returns the name by which the alert is grouped. */
     String fault() {
-      String own = nodes.isEmpty() ? component : "node/" + String.join(",", nodes);
-      return cause.isEmpty() ? own : cause;
-    }
-
-    boolean hasLabelsOf(String other, Cluster rules) {
-      return custom.equals(rules.labelsOf(other));
+      return group.name().isEmpty() ? component : group.name();
     }
 
     Map<String, String> labels() {
-      String node = String.join(",", nodes);
+      String node = String.join(",", nodes());
       Map<String, String> labels = new LinkedHashMap<>();
       labels.put("alertname", ActiveAlerts.ALERT_NAME);
       labels.put("cluster", cluster);
       labels.put("component", component);
       labels.put("severity", severity.word());
-      if (hasGroup) {
+      if (!group.name().isEmpty()) {
         labels.putAll(groupLabels(cluster, fault()));
       }
       labels.put("node", node);
-      labels.put("reopened", reopened);
+      labels.put("reopened", reopened.map(Instant::toString).orElse(""));
       custom.forEach(labels::putIfAbsent);
-      labels.putIfAbsent("cause", cause); // the rules are free to use this name
+      labels.putIfAbsent("cause", group.cause());
       labels.values().removeIf(String::isEmpty);
       return labels;
     }
@@ -152,14 +163,13 @@ record Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence, I
     return name.severity();
   }
 
-  /** Returns whether it is a symptom in the group of its cause. */
-  boolean hasJoined() {
-    return !name.cause().isEmpty();
-  }
-
-  /** Returns whether it is too late for another alert to share its first notification. */
-  boolean hasNotified(Instant now) {
-    return !now.isBefore(startsAt.plus(FIRST_NOTIFICATION));
+  /** Returns it in the form in which incidents take it over. */
+  FoundAlert asFound() {
+    return new FoundAlert(
+        new Incident.Alert(
+            name.component(), severity(), name.custom(), name.group(), startsAt, name.reopened()),
+        evidence.checks(),
+        evidence.targets());
   }
 
   Alert startedAt(Instant start) {

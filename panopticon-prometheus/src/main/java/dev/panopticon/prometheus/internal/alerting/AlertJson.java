@@ -68,7 +68,8 @@ final class AlertJson {
               annotations.get("explanation").text(),
               annotations.get("runbook").text(),
               annotations.get("links").text());
-      AlertEvidence evidence = AlertEvidence.parse(annotations.get("checks").text());
+      AlertEvidence evidence =
+          AlertEvidence.parse(annotations.get("checks").text(), annotations.get("targets").text());
       List<String> custom = List.of(annotations.get(RULE_LABELS).text().split(", ", -1));
       Alert.Name.of(labels, custom)
           .flatMap(
@@ -102,7 +103,8 @@ final class AlertJson {
 
   private void write(Alert alert, Instant endsAt) {
     Map<String, String> state = new LinkedHashMap<>();
-    state.put("checks", alert.evidence().text());
+    state.put("checks", alert.evidence().checksText());
+    state.put("targets", alert.evidence().targetsText());
     state.put(RULE_LABELS, String.join(", ", alert.name().custom().keySet()));
     state.put("last_seen", alert.seenAt().equals(Instant.EPOCH) ? "" : alert.seenAt().toString());
     write(alert.name().labels(), alert.notes(), state, alert.startsAt(), endsAt);

@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -150,7 +149,7 @@ public final class AlertSender {
       if (!reply.isSuccess()) {
         return Optional.of(api.rejects("the alerts", reply));
       }
-      alerts.markSent();
+      alerts.markAccepted(notice);
       sentChanges = notice.changes();
       sentAt = now;
       List<Alert> dropped = dropped(sent.firing());
@@ -182,12 +181,9 @@ public final class AlertSender {
             name -> (mayBeLost || alerts.wasSilenced(name)) && !alerts.isFailing(name),
             now);
     // The worst come first, in case that Alertmanager has a limit.
-    return summaries.shared(
-        due.withFiring(
-            due.firing().stream()
-                .sorted(Comparator.comparing(Alert::severity).reversed())
-                .toList()),
-        now);
+    ActiveAlerts.Notice shared = summaries.shared(due, now);
+    return shared.withFiring(
+        shared.firing().stream().sorted(Comparator.comparing(Alert::severity).reversed()).toList());
   }
 
   /** Alertmanager answers 200 even if a limit makes it drop alerts, so new ones are read back. */
@@ -287,9 +283,9 @@ public final class AlertSender {
     try {
       return AlertJson.read(api.send("GET", listPath(cluster), new byte[0]).text()).stream()
           .map(Alert::name)
-          .filter(name -> components.contains(name.component()) && !name.reopened().isEmpty())
-          .anyMatch(name -> Instant.parse(name.reopened()).isAfter(since));
-    } catch (IOException | DateTimeParseException unknown) {
+          .filter(name -> components.contains(name.component()))
+          .anyMatch(name -> name.reopened().filter(since.plusMillis(1)::isBefore).isPresent());
+    } catch (IOException unknown) {
       return false;
     }
   }

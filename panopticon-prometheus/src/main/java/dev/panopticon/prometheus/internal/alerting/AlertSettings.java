@@ -3,8 +3,6 @@ package dev.panopticon.prometheus.internal.alerting;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -20,35 +18,11 @@ public record AlertSettings(
   public static final AlertSettings DEFAULT =
       new AlertSettings(false, Optional.empty(), Duration.ofMinutes(1), false);
 
-  private static final Duration MAX_SOURCE_GRACE = Duration.ofSeconds(30);
-
-  /** The most common scrape interval. */
-  private static final Duration MAX_NODE_GRACE = Duration.ofSeconds(15);
-
-  /** An application that polls very often expects its alerts sooner. */
-  private static final int MAX_NODE_GRACE_ROUNDS = 3;
-
   /** Alertmanager reports an alert that expires as resolved, so a short stop must not cause it. */
   private static final int INTERVALS_UNTIL_END = 60;
 
   /** As Prometheus does: the heartbeat outlives three requests that are lost. */
   private static final int INTERVALS_UNTIL_HEARTBEAT_END = 4;
-
-  /** Returns how long the source may fail before it gets an alert. */
-  Duration sourceGrace() {
-    return resendEvery.compareTo(MAX_SOURCE_GRACE) < 0 ? resendEvery : MAX_SOURCE_GRACE;
-  }
-
-  /** Returns how long a source that answers again may take to scrape its first samples. */
-  Duration sourceWarmUp() {
-    return sourceGrace().multipliedBy(2);
-  }
-
-  /** Returns how long a warning about an instance waits for the other jobs of its node to fail. */
-  Duration nodeGrace(Duration betweenRounds) {
-    Duration rounds = betweenRounds.multipliedBy(MAX_NODE_GRACE_ROUNDS);
-    return Collections.min(List.of(MAX_NODE_GRACE, resendEvery, rounds));
-  }
 
   /** Returns how long a firing alert lasts if it is not sent again. */
   Duration lifetime() {

@@ -2,20 +2,19 @@ package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cause;
-import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.cluster.Failure;
+import dev.panopticon.core.cluster.Incident;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.cluster.StatusSummary;
+import dev.panopticon.core.insight.LostNode;
 import dev.panopticon.core.internal.incident.CauseRunbooks;
+import dev.panopticon.core.internal.incident.Summaries;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
-import dev.panopticon.core.watch.Since;
-import dev.panopticon.core.watch.Standing;
-import dev.panopticon.core.watch.Subject;
-import dev.panopticon.core.watch.TrackerState.Tracked;
 import dev.panopticon.prometheus.internal.exchange.OneLine;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,14 +24,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes the faults of one round: their annotations, and when they began. */
+/** Describes the faults of one round in annotations. */
 final class AlertTexts {
   private static final int MAX_SUMMARY = 300;
   private static final int MAX_REASON = 500;
   private static final int MAX_NAMED = 3;
+  private static final int MAX_NODES = 10;
 
   private static final String WAS_REMOVED =
       " was removed from the rules, and may still be failing.";
@@ -58,8 +59,54 @@ final class AlertTexts {
         .forEach(cause -> cause.explains().forEach(id -> causesByComponent.put(id, cause)));
   }
 
+  /**
+   * Returns the annotations of an alert. They stay as they were while its failures cannot be seen.
+   *
+   * @param failures its failures that last
+   */
+  Alert.Notes notes(
+      Incident incident,
+      Incident.Alert alert,
+      List<Failure> failures,
+      Optional<Alert.Notes> last,
+      Instant start) {
+    String id = alert.component();
+    Set<Failure.State> states =
+        failures.stream()
+            .filter(one -> one.severity() == alert.severity())
+            .map(Failure::state)
+            .collect(Collectors.toSet());
+    Alert.Notes kept = last.orElseGet(() -> notes(incident.summary(), List.of(), "", ""));
+    if (id.equals(RootCause.SOURCE)) {
+      return states.contains(Failure.State.FAILING)
+          ? source(Objects.requireNonNull(rootCauses.get(id)))
+          : kept;
+    }
+    ComponentStatus component = round.status().component(id).orElse(null);
+    if (component == null) {
+      return kept.startingWith(
+          id + (round.status().cluster().discovery().isPresent() ? IS_NOT_FOUND : WAS_REMOVED));
+    }
+    if (Set.of(Failure.State.UNSEEN, Failure.State.REMOVED).containsAll(states)) {
+      return states.contains(Failure.State.REMOVED)
+          ? kept.startingWith("A failing check of " + id + WAS_REMOVED)
+          : kept;
+    }
+    List<String> nodes = alert.group().nodes();
+    List<String> gone =
+        LostNode.in(round.status()).stream()
+            .filter(
+                one -> nodes.isEmpty() ? one.explains().contains(id) : nodes.contains(one.node()))
+            .map(LostNode::node)
+            .sorted()
+            .limit(MAX_NODES)
+            .toList();
+    Alert.Notes notes = notes(component, alert.severity(), gone, start);
+    return notes.startingWith(Summaries.ofTargets(failures, component));
+  }
+
   /** Returns the annotations of the alert about the source of samples. */
-  Alert.Notes source(RootCause cause) {
+  private Alert.Notes source(RootCause cause) {
     ClusterStatus status = round.status();
     List<ComponentStatus> unseen =
         status.components().stream().filter(one -> failures(one).findAny().isPresent()).toList();
@@ -89,7 +136,8 @@ final class AlertTexts {
   }
 
   /** Returns the annotations of an alert about a component that misses the given lost nodes. */
-  Alert.Notes notes(ComponentStatus component, Rating severity, List<String> gone, Instant start) {
+  private Alert.Notes notes(
+      ComponentStatus component, Rating severity, List<String> gone, Instant start) {
     Optional<RootCause> blamed = blamed(component, severity);
     Rating rating = blamed.map(RootCause::rating).orElse(component.rating());
     List<String> reasons =
@@ -116,39 +164,6 @@ final class AlertTexts {
         links(component.component(), start));
   }
 
-  /** Returns the last annotations of an alert whose fault cannot be seen at the moment. */
-  Alert.Notes held(Alert.Notes last, ComponentStatus component, AlertEvidence evidence) {
-    return evidence.removedSince().isEmpty()
-        ? last
-        : last.startingWith("A failing check of " + component.component().id() + WAS_REMOVED);
-  }
-
-  /** Returns the last annotations of an alert whose component is no longer in the cluster. */
-  static Alert.Notes removed(Alert.Notes last, String component, Cluster cluster) {
-    return last.startingWith(
-        component + (cluster.discovery().isPresent() ? IS_NOT_FOUND : WAS_REMOVED));
-  }
-
-  /** Returns the time at which a component got the rating for which it has an alert. */
-  Instant start(ComponentStatus component, Rating severity) {
-    Subject subject = Subject.component(component.component().id());
-    Tracked tracked = Objects.requireNonNull(round.state().subjects().get(subject));
-    Optional<RootCause> blamed = blamed(component, severity);
-    Optional<Instant> start =
-        component.isRecovering()
-            ? blamed.flatMap(cause -> tracked.before()).map(Standing::since)
-            : blamed.flatMap(round::since).map(Since::at);
-    // A dependency may have given the component this rating long before its own fault began.
-    Instant rated = tracked.standing().since();
-    // An outage that a gap has hidden is late already. Alertmanager does not delay an old alert.
-    boolean wasHidden =
-        severity == Rating.CRITICAL
-            && tracked.before().filter(before -> before.rating() == Rating.UNKNOWN).isPresent();
-    return start
-        .or(() -> component.since().filter(since -> wasHidden || rated.isBefore(since)))
-        .orElse(rated);
-  }
-
   /** An alert for a lesser or an ended fault must not describe the component's current rating. */
   private Optional<RootCause> blamed(ComponentStatus component, Rating severity) {
     return rootCause(component)
@@ -173,7 +188,7 @@ final class AlertTexts {
     }
     List<String> causes = component.explainedBy();
     String guess = "";
-    if (!causes.isEmpty() && IncidentGroups.planned(round).containsAll(causes)) {
+    if (!causes.isEmpty() && planned().containsAll(causes)) {
       guess =
           " %s of the maintenance of %s."
               .formatted(
@@ -185,6 +200,14 @@ final class AlertTexts {
     return component.checks().stream().anyMatch(check -> check.rating() == rating)
         ? summary.fault(new RootCause(id, rating, List.of(), List.of())) + guess
         : "%s is %s: %s".formatted(id, rating.word(), String.join("; ", component.because()));
+  }
+
+  /** Returns the ids of the root causes that maintenance mutes. */
+  private List<String> planned() {
+    return round.status().causes().stream()
+        .filter(round::isMuted)
+        .flatMap(cause -> cause.explains().stream())
+        .toList();
   }
 
   static Alert.Notes notes(String summary, List<String> reasons, String runbook, String links) {

@@ -3,7 +3,6 @@ package dev.panopticon.prometheus.internal.alerting;
 import dev.panopticon.core.internal.text.Text;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -13,9 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gives all alerts of a group the summary of their cause. Templates of pagers show {@code
- * CommonAnnotations.summary}, which is empty if any two alerts of a notification differ, even
- * resolved ones. An alert's own summary becomes the first line of its explanation. Not thread-safe.
+ * Gives all alerts of a group the summary of the first, which is their cause. Templates of pagers
+ * show {@code CommonAnnotations.summary}, which is empty if any two alerts of a notification
+ * differ, even resolved ones. An alert's own summary becomes the first line of its explanation. Not
+ * thread-safe.
  */
 final class GroupSummaries {
   private static final int MAX_NAMED = 5;
@@ -44,10 +44,10 @@ final class GroupSummaries {
                 .filter(
                     one -> one.change() == lastChanges.getOrDefault(one.alert().name().fault(), 0L))
                 .map(ActiveAlerts.Resolved::alert))
-        .forEach((group, alerts) -> summaries.put(group, leader(alerts).notes().summary()));
+        .forEach((group, alerts) -> summaries.put(group, alerts.get(0).notes().summary()));
     Map<String, List<Alert>> resolved =
         byGroup(notice.resolved().stream().map(ActiveAlerts.Resolved::alert));
-    byGroup(notice.firing().stream().sorted(Comparator.comparing(Alert::severity).reversed()))
+    byGroup(notice.firing().stream())
         .forEach(
             (group, alerts) ->
                 summaries.put(
@@ -97,19 +97,11 @@ final class GroupSummaries {
     return alerts.collect(Collectors.groupingBy(alert -> alert.name().fault()));
   }
 
-  /** Returns the first alert of a cause, or else the first of a symptom. */
-  private static Alert leader(List<Alert> group) {
-    return group.stream()
-        .filter(alert -> alert.name().cause().isEmpty())
-        .findFirst()
-        .orElse(group.get(0));
-  }
-
   /**
    * Adds the components that the cause does not name, because their team may see no other alert.
    */
   private static String ofFiring(List<Alert> group) {
-    Alert leader = leader(group);
+    Alert leader = group.get(0);
     String summary = leader.notes().summary();
     List<String> words = List.of(summary.toLowerCase(Locale.ROOT).split("[^a-z0-9-]+", -1));
     List<String> others =

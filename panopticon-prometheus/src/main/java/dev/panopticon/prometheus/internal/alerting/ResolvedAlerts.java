@@ -5,11 +5,11 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.rating.Rating;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -23,11 +23,11 @@ final class ResolvedAlerts {
    */
   static Alert of(Alert alert, Set<String> reported, ClusterStatus status) {
     String id = alert.name().component();
-    Map<String, AlertEvidence.Finding> checks = new HashMap<>();
+    Map<String, Rating> checks = new HashMap<>();
     List<String> reasons = new ArrayList<>();
     for (CheckStatus check : status.component(id).map(ComponentStatus::checks).orElse(List.of())) {
       if (alert.evidence().has(check) || reported.contains(check.check().id())) {
-        checks.put(check.check().id(), new AlertEvidence.Finding(check.rating(), false));
+        checks.put(check.check().id(), check.rating());
         reasons.add(
             check.rating().isHealthy() ? check.check().id() + " passes again" : check.toString());
       }
@@ -41,7 +41,7 @@ final class ResolvedAlerts {
                 reasons.isEmpty() ? List.of(summary) : reasons,
                 last.runbook(),
                 last.links()))
-        .with(new AlertEvidence(checks, Optional.empty()));
+        .with(new AlertEvidence(checks, Map.of()));
   }
 
   /** An alert also ends when another one replaces it, which must not read like a recovery. */

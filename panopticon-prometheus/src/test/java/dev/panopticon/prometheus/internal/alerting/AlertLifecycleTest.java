@@ -31,6 +31,7 @@ import dev.panopticon.testing.TestSize;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -341,7 +342,11 @@ class AlertLifecycleTest {
       List.of(step.split(" ", -1)).forEach(this::apply);
       round();
       String names =
-          firing().stream().map(AlertLifecycleTest::text).collect(Collectors.joining(", "));
+          firing().stream()
+              .sorted(
+                  Comparator.comparing((Alert one) -> one.name().component().replace("source", "")))
+              .map(AlertLifecycleTest::text)
+              .collect(Collectors.joining(", "));
       results.add(names.isEmpty() ? "none" : names);
     }
     return String.join("; ", results);
@@ -414,7 +419,7 @@ class AlertLifecycleTest {
     if (!faults.contains("offline")) {
       inAlertmanager.ifPresent(json -> alerts.adopt(AlertJson.read(json), now));
       inAlertmanager = Optional.empty();
-      alerts.markSent();
+      alerts.markAccepted(alerts.notice(now, now));
     }
     acknowledged.removeIf(one -> one.isExceededBy(last.status()) || one.isOver(last.status()));
   }

@@ -2,6 +2,7 @@ package dev.panopticon.prometheus.internal.alerting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.cluster.Incident;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,10 +21,8 @@ class GroupSummariesTest {
             "site",
             id,
             Rating.CRITICAL,
-            List.of(),
-            id.equals("db") ? "" : "db",
-            "",
-            true,
+            new Incident.Grouping("db", List.of(), id.equals("db") ? "" : "db"),
+            Optional.empty(),
             Map.of("team", id));
     return new Alert(name, Instant.EPOCH, new Alert.Notes(summary, "", "", ""), AlertEvidence.NONE);
   }

@@ -1,7 +1,6 @@
 package dev.panopticon.samples.statuspage.archive;
 
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.samples.statuspage.archive.AcknowledgementTable.Entry;
@@ -39,8 +38,8 @@ public final class AcknowledgementRepository {
   private final Map<Long, Entry> entries = new LinkedHashMap<>();
 
   /**
-   * The acknowledgements that a fault has exceeded, until their components recover. The page may
-   * stop before that fault reaches Alertmanager, and must then report it after the next start. One
+   * The acknowledgements that have ended before their faults, until their components recover. The
+   * page may stop before Alertmanager hears of that, and must then page after the next start. One
    * that goes on for its other components has its negated id here.
    */
   private final Map<Long, AcknowledgedFaults> exceeded = new LinkedHashMap<>();
@@ -139,10 +138,13 @@ public final class AcknowledgementRepository {
             if (entry.id() == id) {
               ended.add(entry.ended(now, actor));
               table.write(ended.get(0));
+              if (entry.faults().isPresent()) {
+                table.write(id, entry.faults().get());
+              }
             }
           }
         },
-        () -> put(ended));
+        () -> takeBack(ended));
     return !ended.isEmpty();
   }
 
@@ -151,19 +153,18 @@ public final class AcknowledgementRepository {
    * fault that is worse or new leaves its acknowledgement.
    *
    * @return what was acknowledged before this round. After a start, it includes once each
-   *     acknowledgement that was exceeded earlier and still is
+   *     acknowledgement that has ended before its faults
    */
   public synchronized List<AcknowledgedFaults> review(Round round, Instant now) {
     ClusterStatus status = round.status();
-    Incidents incidents = Incidents.of(round.state().faults());
+
     List<AcknowledgedFaults> before = new ArrayList<>();
     exceeded
         .values()
         .removeIf(one -> one.isOver(status) || one.at().plus(KEEPS_EXCEEDED).isBefore(status.at()));
     exceeded.forEach(
         (id, one) -> {
-          if (inherited.contains(id) && one.isExceededBy(status)) {
-            inherited.remove(id);
+          if (inherited.remove(id)) {
             before.add(one);
           }
         });
@@ -184,11 +185,8 @@ public final class AcknowledgementRepository {
           }
           before.add(faults);
           Entry known = entry.with(faults);
-          if (!faults.isExceededBy(status)) {
-            boolean isOver =
-                faults.isOver(status)
-                    && faults.components().stream().noneMatch(incidents::keepsReturning);
-            return isOver || given.isExpired(now) ? known.ended(now, "") : known;
+          if (faults.exceededIn(round).isEmpty() && !given.isExpired(now)) {
+            return faults.isOverIn(round) ? known.ended(now, "") : known;
           }
           Optional<AcknowledgedFaults> rest =
               unexceeded(faults, round).filter(any -> !given.isExpired(now));
@@ -205,7 +203,7 @@ public final class AcknowledgementRepository {
    */
   private static Optional<AcknowledgedFaults> unexceeded(AcknowledgedFaults faults, Round round) {
     ClusterStatus status = round.status();
-    List<String> exceeded = faults.exceeded(status);
+    List<String> exceeded = faults.exceededIn(round);
     List<String> rest =
         faults.components().stream()
             .filter(id -> !exceeded.contains(id))
@@ -261,6 +259,11 @@ public final class AcknowledgementRepository {
     table.replaceAll(saved, now);
     table.replaceExceeded(exceeded());
     return () -> forgetEnded(saved);
+  }
+
+  private synchronized void takeBack(List<Entry> ended) {
+    put(ended);
+    ended.forEach(entry -> entry.faults().ifPresent(faults -> exceeded.put(entry.id(), faults)));
   }
 
   private synchronized void forgetEnded(List<Entry> saved) {

@@ -130,7 +130,7 @@ final class AcknowledgementTable {
     }
   }
 
-  private void write(long id, AcknowledgedFaults faults) throws SQLException {
+  void write(long id, AcknowledgedFaults faults) throws SQLException {
     database.update("merge into acknowledged_faults values (?, ?)", id, faults.toString());
   }
 

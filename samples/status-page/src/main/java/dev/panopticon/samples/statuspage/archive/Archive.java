@@ -107,7 +107,7 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
       remembered = TrackerStateRepository.read(database);
       maintenance.load();
       acknowledgements.load();
-      remembered = incidents.resume(remembered);
+
       database.write(this::migrate);
       isMigrated = true;
       problem = "";
@@ -244,7 +244,10 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
     transitions.save(at, round.transitions());
     troubles.save(summary, at, removed);
     incidents.save(summary, alerting, at);
-    if (rounds % stride == 0 || failures > 0 || !round.transitions().isEmpty()) {
+    if (rounds % stride == 0
+        || failures > 0
+        || !round.transitions().isEmpty()
+        || !round.incidentEvents().isEmpty()) {
       TrackerStateRepository.save(database, round.state());
     }
     maintenance.save(now);

@@ -5,14 +5,11 @@ import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
-import dev.panopticon.core.internal.incident.Incidents;
-import dev.panopticon.core.internal.incident.TrackedFaults;
-import dev.panopticon.core.internal.incident.TrackedIncident;
+import dev.panopticon.core.internal.incident.ShownIncident;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.VisibleText;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Subject;
-import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.samples.statuspage.summary.CheckText;
 import dev.panopticon.samples.statuspage.summary.Headline;
 import dev.panopticon.samples.statuspage.summary.Nodes;
@@ -27,28 +24,23 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Stores the {@link Incidents} that the tracker derives: one for each cause. Thread-safe. */
+/** Stores the incidents of the tracker. Thread-safe. */
 public final class IncidentRepository {
   private static final int MAX_INCIDENTS = 200;
   private static final int MAX_VOTERS = 12;
+  private static final Duration NODES_SETTLING = Duration.ofMinutes(5);
   private static final Duration MAX_ALERT_LEAD = Duration.ofMinutes(15);
   private static final DateTimeFormatter NAME =
       DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private final Database database;
-
-  /** The stored id for each number of a tracked incident. It only changes in a transaction. */
-  private final Map<Integer, String> storedIds = new HashMap<>();
 
   IncidentRepository(Database database) {
     this.database = database;
@@ -128,75 +120,111 @@ public final class IncidentRepository {
     }
   }
 
-  /** Returns a state whose tracker continues the incidents that are stored as open. */
-  TrackerState resume(TrackerState saved) {
-    Incidents open =
-        Incidents.resumed(
-            open().stream().map(one -> new Incidents.Stored(one.from(), one.faults())).toList());
-    return new TrackerState(
-        saved.cluster(),
-        saved.at(),
-        saved.subjects(),
-        saved.checks(),
-        saved.maintenance(),
-        TrackedFaults.of(saved.faults(), open));
-  }
-
   /** Saves a round; part of a transaction. Earlier rounds may have been skipped, or have failed. */
   void save(Summary summary, Alerting alerting, Instant at) throws SQLException {
-    List<TrackedIncident> tracked = Incidents.of(summary.round().state().faults()).all();
     List<Incident> unclaimed = new ArrayList<>(open());
-    storedIds.values().removeIf(id -> find(id).isEmpty());
-    for (TrackedIncident now : tracked) {
-      if (now.to().isEmpty()) {
-        List<Incident> parts = storedParts(now, unclaimed);
-        unclaimed.removeAll(parts);
-        if (!parts.isEmpty() || shownCause(now, summary).isPresent()) {
-          saveOpen(now, parts, summary, alerting, at);
-        }
+    List<ShownIncident> unstored = new ArrayList<>();
+    for (var tracked : summary.round().state().incidents()) {
+      ShownIncident now = new ShownIncident(tracked, summary.status());
+      Optional<Incident> row =
+          now.lasts()
+              ? where(
+                      "id = (select incident from incident_tracked where tracked = ?)",
+                      tracked.id())
+                  .stream()
+                  .findFirst()
+              : Optional.empty();
+      if (row.isPresent()) {
+        unclaimed.remove(row.get());
+        update(row.get(), now, summary, alerting);
+      } else if (now.lasts() && shownCause(now, summary).isPresent()) {
+        unstored.add(now);
       }
     }
+    unclaimed.removeAll(inherited(unstored, unclaimed, summary, alerting, at));
     for (Incident over : unclaimed) {
-      end(over, alerting, at);
+      if (isTracked(over)
+          || over.faults().stream().noneMatch(id -> isHidden(id, summary.status()))) {
+        end(over, alerting, at);
+      }
     }
-    storedIds.keySet().retainAll(tracked.stream().flatMap(one -> one.numbers().stream()).toList());
   }
 
-  /** Returns the rows of an incident. Those of an earlier run are recognized by their faults. */
-  private List<Incident> storedParts(TrackedIncident now, List<Incident> open) {
-    Stream<Incident> inherited =
-        open.stream()
-            .filter(one -> !storedIds.containsValue(one.id()))
-            .filter(one -> !Collections.disjoint(one.faults(), now.faults()));
-    Stream<Incident> own =
-        now.numbers().stream()
-            .flatMap(number -> Stream.ofNullable(storedIds.get(number)))
-            .flatMap(id -> find(id).stream());
-    return Stream.concat(inherited, own).distinct().toList();
+  /** Gives rows to new incidents, and returns those that they continue from an older version. */
+  private List<Incident> inherited(
+      List<ShownIncident> unstored,
+      List<Incident> open,
+      Summary summary,
+      Alerting alerting,
+      Instant at)
+      throws SQLException {
+    List<Incident> continued = new ArrayList<>();
+    for (ShownIncident now : unstored) {
+      Optional<Incident> old =
+          open.stream()
+              .filter(one -> one.faults().contains(now.incident().cause()) && !isTracked(one))
+              .findFirst();
+      old.ifPresent(continued::add);
+      Incident row = old.isPresent() ? old.get() : begin(now, summary, at);
+      database.update(
+          "merge into incident_tracked values (?, ?)", now.incident().id(), row.number());
+      update(row, now, summary, alerting);
+    }
+    return continued;
+  }
+
+  private boolean isTracked(Incident row) {
+    return !database
+        .read("select 1 from incident_tracked where incident = ?", any -> true, row.number())
+        .isEmpty();
+  }
+
+  private static boolean isHidden(String component, ClusterStatus status) {
+    return status.component(component).stream()
+        .flatMap(one -> one.troubled().stream())
+        .anyMatch(check -> !check.measured().isAnswered());
+  }
+
+  private void update(Incident row, ShownIncident now, Summary summary, Alerting alerting)
+      throws SQLException {
+    if (row.to().isPresent()) {
+      database.update("update incident set to_at = null where id = ?", row.number());
+    }
+    if (isPeak(row, now) && shownCause(now, summary).isPresent()) {
+      describe(row.number(), peak(summary, now));
+    }
+    Set<String> involved = new TreeSet<>(row.involved());
+    if (!involved.isEmpty()) { // an older version did not store them
+      involved.addAll(involved(now));
+    }
+    if (!now.faults().equals(row.faults()) || !involved.equals(row.involved())) {
+      track(row.number(), now.faults(), involved);
+    }
+    tell(
+        row.number(),
+        Story.of(summary, involved(now), shownCause(now, summary))
+            .with(alerting, now.faults(), row.from()));
+  }
+
+  /** More targets of a node are often lost in the rounds after the first. */
+  private static boolean isPeak(Incident row, ShownIncident now) {
+    boolean isClearer =
+        !row.faults().contains(now.incident().cause())
+            || (now.cause().filter(Cause::isNodes).isPresent()
+                && now.status().at().isBefore(row.from().plus(NODES_SETTLING)));
+    return now.rating().isWorseThan(row.peak().rating())
+        || (isClearer && now.rating() == row.peak().rating());
   }
 
   /** Returns its cause as the page shows it. Without samples, only the source is shown. */
-  private static Optional<Cause> shownCause(TrackedIncident now, Summary summary) {
+  private static Optional<Cause> shownCause(ShownIncident now, Summary summary) {
     return now.cause()
         .flatMap(
             cause ->
                 summary.causes().stream().filter(one -> one.id().equals(cause.id())).findFirst());
   }
 
-  private void saveOpen(
-      TrackedIncident now, List<Incident> parts, Summary summary, Alerting alerting, Instant at)
-      throws SQLException {
-    Incident row = parts.isEmpty() ? begin(now, summary, at) : update(parts, summary, now);
-    now.numbers().forEach(number -> storedIds.putIfAbsent(number, row.id()));
-    Set<String> alerted = new HashSet<>(now.faults());
-    now.cause().map(Cause::components).ifPresent(alerted::addAll);
-    tell(
-        row.number(),
-        Story.of(summary, involved(now), shownCause(now, summary))
-            .with(alerting, alerted, row.from()));
-  }
-
-  private Incident begin(TrackedIncident now, Summary summary, Instant at) throws SQLException {
+  private Incident begin(ShownIncident now, Summary summary, Instant at) throws SQLException {
     long number = add(at, Optional.empty(), peak(summary, now));
     track(number, now.faults(), involved(now));
     return where("id = ?", number).get(0);
@@ -249,52 +277,7 @@ public final class IncidentRepository {
         .findFirst();
   }
 
-  /** Continues the first of these incidents. The addresses of the others lead to it from now on. */
-  private Incident update(List<Incident> parts, Summary summary, TrackedIncident now)
-      throws SQLException {
-    Incident kept = parts.get(0);
-    if (kept.to().isPresent()) {
-      database.update("update incident set to_at = null where id = ?", kept.number());
-    }
-    Peak peak = kept.peak();
-    Set<String> involved = involved(now);
-    parts.forEach(part -> involved.addAll(part.involved()));
-    for (Incident other : parts.subList(1, parts.size())) {
-      peak = other.peak().rating().isWorseThan(peak.rating()) ? other.peak() : peak;
-      tell(kept.number(), story(other).orElse(Story.EMPTY));
-      database.update("insert into incident_alias values (?, ?)", other.id(), kept.number());
-      database.update(
-          "update incident_alias set incident = ? where incident = ?",
-          kept.number(),
-          other.number());
-      database.update("delete from incident where id = ?", other.number());
-    }
-    boolean hasTakenIn =
-        parts.size() > 1
-            || (now.numbers().size() > 1 && !storedIds.keySet().containsAll(now.numbers()));
-    // More nodes and more of their targets are often lost in the rounds after the first.
-    boolean isClearer =
-        hasTakenIn || (now.isNew() && now.cause().filter(Cause::isNodes).isPresent());
-    boolean isPeak =
-        now.rating().isWorseThan(peak.rating()) || (isClearer && now.rating() == peak.rating());
-    if (isPeak && shownCause(now, summary).isPresent()) {
-      peak = peak(summary, now);
-    }
-    if (!peak.equals(kept.peak())) {
-      describe(kept.number(), peak);
-    }
-    if (kept.involved().isEmpty()) {
-      involved.clear();
-    }
-    // Its last faults stay while it only waits for the end of its symptoms.
-    Set<String> faults = now.faults().isEmpty() ? kept.faults() : now.faults();
-    if (!faults.equals(kept.faults()) || !involved.equals(kept.involved())) {
-      track(kept.number(), faults, involved);
-    }
-    return kept;
-  }
-
-  private static Set<String> involved(TrackedIncident now) {
+  private static Set<String> involved(ShownIncident now) {
     Set<String> ids = new TreeSet<>(now.faults());
     now.cause().map(Cause::components).ifPresent(ids::addAll);
     now.cause().map(Cause::affected).ifPresent(ids::addAll);
@@ -310,7 +293,7 @@ public final class IncidentRepository {
   }
 
   /** The headline of the page is about the worst cause, so others have their own sentence. */
-  private static Peak peak(Summary summary, TrackedIncident now) {
+  private static Peak peak(Summary summary, ShownIncident now) {
     Cause cause = shownCause(now, summary).orElseThrow();
     boolean isWorst = cause.id().equals(summary.causes().get(0).id());
     return new Peak(
@@ -439,7 +422,12 @@ public final class IncidentRepository {
   void deleteBefore(Instant before) throws SQLException {
     database.update("delete from incident where to_at < ?", before);
     for (String table :
-        List.of("incident_detail", "incident_cause", "incident_story", "incident_alias")) {
+        List.of(
+            "incident_detail",
+            "incident_cause",
+            "incident_story",
+            "incident_alias",
+            "incident_tracked")) {
       database.update("delete from " + table + " where incident not in (select id from incident)");
     }
   }

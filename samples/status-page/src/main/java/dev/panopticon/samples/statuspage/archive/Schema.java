@@ -36,6 +36,7 @@ final class Schema {
               + " users text not null, changed text not null, alerted_at bigint,"
               + " obstacle text not null)",
           "incident_alias (alias varchar primary key, incident bigint not null)",
+          "incident_tracked (tracked varchar primary key, incident bigint not null)",
           "trouble (subject varchar not null, name varchar not null, from_at bigint not null,"
               + " to_at bigint, word varchar not null)",
           "news (id bigint generated always as identity primary key, at bigint not null,"

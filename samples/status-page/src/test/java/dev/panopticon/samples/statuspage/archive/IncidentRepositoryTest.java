@@ -87,7 +87,7 @@ class IncidentRepositoryTest {
       page.skip(down, "", down, "");
       page.take(down, "", down);
 
-      assertThat(page.tracked().keepsReturning("load")).isTrue();
+      assertThat(page.tracked().incidents()).filteredOn(one -> one.isOpen()).hasSize(1);
       assertThat(describe(page.incidents())).containsExactly("20260101-120050 [load] critical 50-");
     }
   }
@@ -112,9 +112,9 @@ class IncidentRepositoryTest {
       page.restart();
       page.take(OUTAGE);
 
-      assertThat(page.tracked().all())
-          .map(one -> one.faults() + " " + second(one.from()))
-          .containsExactly("[disk] 10", "[load] 20");
+      assertThat(page.tracked().incidents())
+          .map(one -> one.cause() + " " + second(one.since()))
+          .containsExactly("disk 10", "load 20");
     }
   }
 

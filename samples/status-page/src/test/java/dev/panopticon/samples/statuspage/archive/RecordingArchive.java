@@ -2,11 +2,11 @@ package dev.panopticon.samples.statuspage.archive;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Given;
-import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
+import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.samples.statuspage.archive.AcknowledgementRepository.Acknowledgement;
 import dev.panopticon.samples.statuspage.archive.MaintenanceRepository.Period;
 import dev.panopticon.samples.statuspage.archive.MaintenanceRepository.Window;
@@ -81,8 +81,8 @@ final class RecordingArchive extends Clock implements AutoCloseable {
   }
 
   /** Returns the incidents that alerts and acknowledgements read in the last round. */
-  Incidents tracked() {
-    return Incidents.of(last.state().faults());
+  TrackerState tracked() {
+    return last.state();
   }
 
   Window maintain(String component) {

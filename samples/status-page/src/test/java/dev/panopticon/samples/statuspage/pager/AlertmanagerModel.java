@@ -168,6 +168,11 @@ final class AlertmanagerModel {
     return alerts.keySet().stream().filter(this::isFiring).toList();
   }
 
+  /** Returns an annotation of a firing alert. */
+  String annotation(Map<String, String> alert, String name) {
+    return alerts.get(alert).json().path("annotations").path(name).asString("");
+  }
+
   private boolean isFiring(Map<String, String> alert) {
     return alerts.get(alert).end().isAfter(clock.instant());
   }

@@ -48,13 +48,34 @@ final class Events {
           .lines()
           .toList();
 
+  /** The further choices for rules with a probe and a proxy. */
+  private static final List<String> OF_SITE =
+      """
+      fail probe blog
+      fail probe login; repair probe login
+      fail probe blog; fail probe login
+      fail proxy cart; repair proxy cart
+      fail proxy cart; fail proxy search
+      flap proxy search
+      release flawed
+      release flawed; release bad
+      acknowledge web
+      acknowledge probe
+      maintain probe
+      later
+      later
+      later
+      """
+          .lines()
+          .toList();
+
   /** Words that select the queries of one check, or of several. */
   private static final List<String> QUERIES =
       List.of("host", "db", "disk", "web", "failed", "cache");
 
   private Events() {}
 
-  static List<String> random(long seed) {
+  static List<String> random(Shop.Rules rules, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     List<List<String>> moments = new ArrayList<>();
     for (int i = 0; i < LENGTH; i++) {
@@ -62,7 +83,7 @@ final class Events {
     }
     for (int i = 0; i < LENGTH; i++) {
       String[] events =
-          pick(CHOICES, random)
+          pick(rules == Shop.Rules.SITE && random.nextBoolean() ? OF_SITE : CHOICES, random)
               .replace("COMPONENT", pick(Shop.COMPONENTS, random))
               .replace("QUERY", pick(QUERIES, random))
               .replace("NODE", pick(Shop.NODES, random))

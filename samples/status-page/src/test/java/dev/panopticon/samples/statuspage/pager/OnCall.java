@@ -57,6 +57,13 @@ final class OnCall {
     acknowledgements.put(component, new Acknowledgement(seen, shop.faults(), hidden, until));
   }
 
+  /** Returns the components whose acknowledgement runs out by a time. */
+  List<String> expiring(Instant time) {
+    return acknowledgements.keySet().stream()
+        .filter(id -> !acknowledgements.get(id).until().isAfter(time))
+        .toList();
+  }
+
   void endAcknowledgement(String component) {
     acknowledgements.remove(component);
   }

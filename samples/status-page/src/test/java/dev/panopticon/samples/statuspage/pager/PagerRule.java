@@ -2,8 +2,11 @@ package dev.panopticon.samples.statuspage.pager;
 
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.samples.statuspage.pager.Shop.Fault;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,30 +16,35 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The rule that the simulation asserts: an outage always reaches the receiver, as one firing alert
- * for each fault and severity, and is resolved only by evidence that it is over.
+ * The six promises, as the simulation asserts them. It compares the true faults with what
+ * Alertmanager and the pager have, and uses none of the code that makes alerts.
  *
- * <p>It compares the true faults with what Alertmanager and the pager have, and uses none of the
- * code that makes alerts. It allows these exceptions, which the documentation describes:
+ * <ol>
+ *   <li>Each failure reaches its team. Only the alert of a written dependency can stand in for it.
+ *   <li>An outage that begins over five minutes after an incident has paged opens another.
+ *   <li>A worse severity, a total failure and the end of flapping each page again.
+ *   <li>Only a person mutes. When that ends, what still fails pages.
+ *   <li>An alert stays in its group while its failure lasts or cannot be seen.
+ *   <li>A restart changes nothing, which {@link PagerSimulationTest} checks by comparing two runs.
+ *       {@link PairSimulationTest} has the second replica.
+ * </ol>
  *
- * <ul>
- *   <li>An alert of a component reports all its faults up to the alert's severity, even if the
- *       alert names a lost node. It also reports those of its dependents, but never by a guess.
- *   <li>The critical alert of a lost node reports the warnings on that node, which it inhibits.
- *   <li>An alert may go on while it is muted, or while a dependency affects its component.
- *   <li>An acknowledgement that was given while Prometheus was down may end early, if the pager is
- *       notified again.
- *   <li>A fault without a rule, or in maintenance, needs no alert.
- *   <li>If the page starts without the rule of a fault that has no alert, later alerts of the
- *       component are not about that fault, and may end.
- *   <li>The pager may get "resolved" for a fault that is acknowledged, or that moves to another
- *       receiver. Alertmanager must still have its alert.
- * </ul>
+ * <p>No alert may fire without a reason. Two exceptions are Alertmanager's own: the critical alert
+ * of a lost node can inhibit its warnings, and a group whose alerts are all silenced is resolved.
  */
 final class PagerRule {
   /** The steps that a change may take to reach the pager while everything runs. */
   static final int MAX_DELAY_STEPS = 4;
 
+  private static final Duration SAME_FAULT = Duration.ofMinutes(5);
+
+  /**
+   * For this long after a repair, an alert may wait for a return or for the rest of its incident.
+   */
+  private static final Duration AFTERMATH = Duration.ofMinutes(8);
+
+  private final InstantSource clock;
+  private final Routing routing;
   private final AlertmanagerModel alertmanager;
   private final boolean hasOneReceiver;
   private final Shop.Rules rules;
@@ -55,23 +63,25 @@ final class PagerRule {
   /** The faults of which the pager has heard that an alert is resolved. */
   private final Set<Fault> heardResolved = new HashSet<>();
 
-  /**
-   * The components that have had two different faults at once since their alerts began. One may be
-   * a symptom of another incident, so each may have an alert.
-   */
-  private final Set<String> withTwoFaults = new HashSet<>();
+  /** The outages that need a new critical alert at the pager, with the promise that says so. */
+  private final Map<Fault, String> owed = new HashMap<>();
+
+  /** When each fault was first and last measured. One that returns within minutes is the same. */
+  private final Map<Fault, Instant> firstSeen = new HashMap<>();
+
+  private final Map<Fault, Instant> lastSeen = new HashMap<>();
+
+  /** When each open incident of the pager became critical. */
+  private final Map<Routing.Group, Instant> pagedAt = new HashMap<>();
+
+  /** The groups whose alerts have named each fault. */
+  private final Map<Fault, Set<String>> groups = new HashMap<>();
 
   /** The components that were acknowledged while Prometheus was down. */
   private final Set<String> acknowledgedInGap = new HashSet<>();
 
-  /** The faults that had neither a rule nor an alert when the page started. */
-  private final Set<Fault> forgotten = new HashSet<>();
-
-  /** The faults that had no alert when the page stopped, until it gets samples again. */
-  private Set<Fault> withoutAlertAtStop = Set.of();
-
   private boolean isInGap;
-  private Set<Fault> inAlertmanager = Set.of();
+
   private Set<Fault> atPager = Set.of();
   private Set<Fault> hidden = Set.of();
   private Shop seen = Shop.HEALTHY;
@@ -89,7 +99,14 @@ final class PagerRule {
     }
   }
 
-  PagerRule(AlertmanagerModel alertmanager, Routing routing, Shop.Rules rules, OnCall onCall) {
+  PagerRule(
+      AlertmanagerModel alertmanager,
+      Routing routing,
+      Shop.Rules rules,
+      OnCall onCall,
+      InstantSource clock) {
+    this.clock = clock;
+    this.routing = routing;
     this.rules = rules;
     this.alertmanager = alertmanager;
     this.hasOneReceiver = routing != Routing.KUBE_PROMETHEUS;
@@ -103,6 +120,8 @@ final class PagerRule {
    */
   void see(Shop truth, Shop polled, Predicate<Fault> isRated, Predicate<Fault> isShown) {
     Shop shop = truth.only(isShown).with(seen.only(isShown.negate()).faults());
+    noteNews(shop, polled);
+    groups.keySet().retainAll(shop.faults());
     ages.keySet().retainAll(shop.faults());
     heardResolved.retainAll(shop.faults());
     newSinceAcknowledged.keySet().retainAll(shop.faults());
@@ -119,11 +138,42 @@ final class PagerRule {
                 onCall.hasAnnounced(fault.place()) && !onCall.hasAcknowledged(fault.component()));
     seen = shop;
     hidden = shop.only(isRated.negate()).faults();
-    forgotten.retainAll(hidden);
-    hidden.stream().filter(withoutAlertAtStop::contains).forEach(forgotten::add);
-    withoutAlertAtStop = Set.of();
+
     isInGap = false;
     onCall.see(shop, polled, hidden);
+  }
+
+  private void noteNews(Shop shown, Shop polled) {
+    Instant now = clock.instant();
+    seen.faults().forEach(fault -> lastSeen.put(fault, now));
+    lastSeen.values().removeIf(time -> time.plus(AFTERMATH).isBefore(now));
+    firstSeen.keySet().retainAll(lastSeen.keySet());
+    Set<Fault> faults = shown.with(polled.faults()).faults();
+    owed.keySet().retainAll(faults);
+    for (Fault fault : faults) {
+      lastSeen.put(fault, now);
+      if (firstSeen.putIfAbsent(fault, now) != null) {
+        continue;
+      }
+      if (fault.isOfTarget()) {
+        owed.put(fault, "a further target does not page");
+      } else if (fault.equals(Shop.TOTAL_ERRORS)
+          && ages.getOrDefault(Shop.ERRORS, 0) > MAX_DELAY_STEPS) {
+        owed.put(fault, "a total failure does not page");
+      }
+    }
+  }
+
+  void hasStoppedFlapping(Fault fault) {
+    owed.put(fault, "the end of flapping does not page");
+  }
+
+  /** Records that the acknowledgements are about to end that run out by a time. */
+  void acknowledgementsEnd(Instant time) {
+    onCall.expiring(time).stream()
+        .flatMap(id -> seen.faultsOf(id).stream())
+        .filter(fault -> seen.severity(fault) == Rating.CRITICAL)
+        .forEach(fault -> owed.put(fault, "the end of an acknowledgement does not page"));
   }
 
   /** Records a round without answers, in which the rules can change and hold times can run out. */
@@ -146,17 +196,14 @@ final class PagerRule {
     ages.replaceAll((fault, age) -> onCall.isInMaintenance(fault) ? age : age + 1);
   }
 
-  void pageStopped() {
-    withoutAlertAtStop = seen.only(fault -> !hasAlert(alertmanager.firing(), fault)).faults();
-  }
-
   void alertmanagerRestarted() {
-    inAlertmanager = Set.of();
+    groups.clear();
   }
 
   /** Checks what must hold at all times. */
   void checkStep(List<Notification> notifications) {
     for (Notification notification : notifications) {
+      notePages(notification);
       pager.receive(notification);
       heardResolved.addAll(
           seen.only(fault -> hasAlert(List.copyOf(notification.resolved()), fault)).faults());
@@ -169,20 +216,10 @@ final class PagerRule {
     }
     newSinceAcknowledged.entrySet().removeIf(one -> isReported(one.getValue(), one.getKey()));
     List<Map<String, String>> firing = alertmanager.firing();
-    inAlertmanager =
-        requireStillAlerted(inAlertmanager, firing, 1, fault -> !onCall.isInMaintenance(fault));
-    if (hasOneReceiver) { // otherwise a new severity moves the incident to another receiver
-      // Alertmanager reports a group as resolved if all its remaining alerts are silenced.
-      atPager =
-          requireStillAlerted(
-              atPager, pager.openAlerts(), MAX_DELAY_STEPS + 1, onCall.unexpected(seen)::contains);
-    }
-    noteSecondFaults(firing);
+    checkNothingIsResolvedEarly(firing);
     Set<String> names = new HashSet<>();
     for (Map<String, String> alert : firing) {
-      boolean isOfOtherFault =
-          alert.containsKey("cause") && withTwoFaults.contains(alert.get("component"));
-      if (!names.add(Notification.name(alert) + (isOfOtherFault ? " as a symptom" : ""))) {
+      if (!names.add(alert.get("service") + " " + Notification.name(alert))) {
         throw new Violation("two firing alerts", Notification.name(alert));
       }
       if (alert.get("severity").equals("unknown") != alert.get("component").equals("source")) {
@@ -191,37 +228,105 @@ final class PagerRule {
     }
   }
 
-  private void noteSecondFaults(List<Map<String, String>> firing) {
-    withTwoFaults.retainAll(firing.stream().map(alert -> alert.get("component")).toList());
-    Shop.COMPONENTS.stream()
-        .filter(id -> seen.faultsOf(id).stream().map(Fault::check).distinct().count() > 1)
-        .forEach(withTwoFaults::add);
+  private void notePages(Notification notification) {
+    List<Map<String, String>> pages =
+        notification.firing().stream().filter(alert -> severity(alert) == Rating.CRITICAL).toList();
+    if (pages.isEmpty()) {
+      pagedAt.remove(notification.group());
+    } else {
+      pagedAt.putIfAbsent(notification.group(), clock.instant());
+    }
+    pages.stream()
+        .filter(alert -> !pager.openAlerts().contains(alert))
+        .map(alert -> alert.get("component"))
+        .forEach(
+            id -> {
+              owed.keySet().removeIf(fault -> rules.isOrNeeds(fault.component(), id));
+              onCall.endAcknowledgement(id); // it covered only what had paged
+            });
   }
 
-  /**
-   * Returns the faults that have an alert.
-   *
-   * @param minAge a younger fault may match the alert of an earlier one, whose end is under way
-   * @param isRequired whether a fault that had an alert must still have one
-   */
-  private Set<Fault> requireStillAlerted(
-      Set<Fault> before,
-      List<Map<String, String>> alerts,
-      int minAge,
-      Predicate<Fault> isRequired) {
-    Set<Fault> now = new HashSet<>();
+  private void checkNothingIsResolvedEarly(List<Map<String, String>> firing) {
+    Set<Fault> heard = new HashSet<>();
     ages.forEach(
         (fault, age) -> {
-          if (age < minAge || forgotten.contains(fault)) {
-            return;
-          }
-          if (hasAlert(alerts, fault)) {
-            now.add(fault);
-          } else if (before.contains(fault) && isRequired.test(fault)) {
+          Set<String> own = groups.computeIfAbsent(fault, first -> new HashSet<>());
+          boolean hadAlert = !own.isEmpty();
+          own.removeIf(
+              group ->
+                  firing.stream()
+                      .noneMatch(one -> isAbout(one, fault) && group.equals(group(one))));
+          // A young fault may match the alert of an earlier one, whose end is under way.
+          boolean isHeard =
+              age > MAX_DELAY_STEPS
+                  && hadAlert
+                  && hasOneReceiver
+                  && hasAlert(pager.openAlerts(), fault);
+          if ((hadAlert && own.isEmpty() && !onCall.isInMaintenance(fault))
+              || (hadAlert
+                  && !isHeard
+                  && atPager.contains(fault)
+                  && onCall.unexpected(seen).contains(fault))) {
             throw new Violation("resolved while it lasts", fault);
           }
+          if (isHeard) {
+            heard.add(fault);
+          }
+          firing.stream()
+              .filter(alert -> age > 0 && names(alert, fault))
+              .forEach(alert -> own.add(group(alert)));
         });
-    return now;
+    atPager = heard;
+  }
+
+  private static String group(Map<String, String> alert) {
+    return alert.getOrDefault("service", "");
+  }
+
+  /** Returns whether the annotations of a firing alert name a fault. */
+  private boolean names(Map<String, String> alert, Fault fault) {
+    String targets = alertmanager.annotation(alert, "targets");
+    return isAbout(alert, fault)
+        && alertmanager.annotation(alert, "checks").contains(fault.check() + " is ")
+        && (!fault.isOfTarget() || targets.isEmpty() || targets.contains(fault.place()));
+  }
+
+  /** Checks promises 2 to 4 for an outage that nobody has muted. */
+  private void checkPaged(Fault fault, List<Map<String, String>> audible) {
+    boolean hasFailingDependency =
+        seen.faults().stream()
+            .map(Fault::component)
+            .anyMatch(
+                other ->
+                    !other.equals(fault.component()) && rules.isOrNeeds(fault.component(), other));
+    if (owed.containsKey(fault)
+        && (!hasFailingDependency
+            || audible.stream()
+                .anyMatch(alert -> names(alert, fault) && severity(alert) == Rating.CRITICAL))) {
+      throw new Violation(owed.get(fault), fault);
+    }
+    Instant start =
+        firstSeen.entrySet().stream()
+            .filter(
+                one ->
+                    fault.isOfTarget()
+                        ? one.getKey().equals(fault)
+                        : one.getKey().component().equals(fault.component())
+                            && one.getKey().check().equals(fault.check()))
+            .map(Map.Entry::getValue)
+            .min(Comparator.naturalOrder())
+            .orElse(Instant.EPOCH);
+    if (!hasFailingDependency
+        && audible.stream()
+            .filter(alert -> alert.get("component").equals(fault.component()))
+            .allMatch(
+                alert ->
+                    pagedAt
+                        .getOrDefault(routing.group(alert), Instant.EPOCH)
+                        .plus(SAME_FAULT)
+                        .isBefore(start))) {
+      throw new Violation("a later fault opens no incident", fault);
+    }
   }
 
   /**
@@ -244,6 +349,9 @@ final class PagerRule {
           && !isOfAcknowledgedNode(fault)
           && (!isReported(audible, fault) || newSinceAcknowledged.containsKey(fault))) {
         throw new Violation("not notified", fault);
+      }
+      if (isRated.test(fault) && seen.severity(fault) == Rating.CRITICAL) {
+        checkPaged(fault, audible);
       }
     }
   }
@@ -270,7 +378,9 @@ final class PagerRule {
   /** An alert may stay open while a dependency still affects its component. */
   private boolean hasReason(Map<String, String> alert) {
     String component = alert.get("component");
-    return seen.faultsOf(component).stream().anyMatch(fault -> isAbout(alert, fault))
+    Set<Fault> recent =
+        seen.with(severity(alert) == Rating.CRITICAL ? lastSeen.keySet() : Set.of()).faults();
+    return recent.stream().anyMatch(fault -> isAbout(alert, fault))
         || seen.faults().stream()
             .map(Fault::component)
             .anyMatch(other -> !other.equals(component) && rules.isOrNeeds(component, other));

@@ -7,8 +7,10 @@ import dev.panopticon.prometheus.internal.alerting.AlertmanagerApi;
 import dev.panopticon.samples.statuspage.pager.PagerRule.Violation;
 import dev.panopticon.samples.statuspage.pager.Shop.Rules;
 import dev.panopticon.testing.TestSize;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -27,14 +29,14 @@ class PagerSimulationTest {
   private static final long FIRST_SEED = Long.getLong("seed", 1);
   private static final int MAX_SHOWN = Integer.getInteger("shown", 5);
 
-  /** Most sequences are played with the draft, which reaches the code for blame. */
+  /** Most sequences are played with the site or the draft, which reach the code for blame. */
   @ParameterizedTest
-  @CsvSource({"DRAFT, 1", "PLAIN, 4"})
+  @CsvSource({"SITE, 1", "DRAFT, 2", "PLAIN, 4"})
   void randomSequences_keepTheRule(Rules rules, int divisor) {
     List<Long> failing =
         LongStream.range(FIRST_SEED, FIRST_SEED + SEQUENCES / divisor)
             .parallel()
-            .filter(seed -> play(rules, routing(seed), Events.random(seed)).isPresent())
+            .filter(seed -> play(rules, routing(seed), Events.random(rules, seed)).isPresent())
             .boxed()
             .toList();
 
@@ -44,6 +46,34 @@ class PagerSimulationTest {
             .flatMap(seed -> failure(rules, seed).stream())
             .collect(Collectors.joining("\n"));
     assertThat(failing).as("%s%nfailing seeds", shown).isEmpty();
+  }
+
+  @Test
+  void restart_atAnyMoment_changesNoNotification() {
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEQUENCES / 4; seed++) {
+      List<String> events = new ArrayList<>(Events.random(Rules.SITE, seed));
+      events.removeIf(event -> event.startsWith("writes") || event.startsWith("alertmanager"));
+      List<String> expected = received(events);
+      int moment = new Random(seed).nextInt(events.size() + 1);
+      // The page takes no acknowledgement between its start and its first round.
+      while (moment < events.size()
+          && !List.of("wait", "settle", "later").contains(events.get(moment))) {
+        moment++;
+      }
+      events.add(moment, "restart");
+
+      assertThat(received(events)).as("seed %d: %s", seed, events).isEqualTo(expected);
+    }
+  }
+
+  private static List<String> received(List<String> events) {
+    Simulation simulation =
+        new Simulation(Rules.SITE, Routing.DOCUMENTED, UnaryOperator.identity());
+    simulation.play(events);
+    return simulation.notifications().stream()
+        .map(one -> one.group() + " " + one)
+        .sorted()
+        .toList();
   }
 
   /** Kinds of sequences that are too rare for a short random run to find. */
@@ -109,8 +139,9 @@ class PagerSimulationTest {
             : List.of(Routing.values());
     for (Routing routing : routings) {
       for (Rules rules : Rules.values()) {
-        assertThat(play(rules, routing, List.of(events.split(", ", -1))))
-            .as("%s, %s", rules, routing)
+        Simulation simulation = new Simulation(rules, routing, UnaryOperator.identity());
+        assertThat(simulation.play(List.of(events.split(", ", -1))))
+            .as("%s, %s: %s", rules, routing, simulation.notifications())
             .isEmpty();
       }
     }
@@ -188,7 +219,7 @@ class PagerSimulationTest {
 
     assertThat(
             LongStream.rangeClosed(1, 1000)
-                .mapToObj(Events::random)
+                .mapToObj(seed -> Events.random(Rules.DRAFT, seed))
                 .filter(
                     events ->
                         new Simulation(Rules.DRAFT, routing, mistake::plant)
@@ -202,7 +233,7 @@ class PagerSimulationTest {
   /** Returns the violation of a seed, with a short sequence that has the same kind of violation. */
   private static Optional<String> failure(Rules rules, long seed) {
     Routing routing = routing(seed);
-    List<String> events = Events.random(seed);
+    List<String> events = Events.random(rules, seed);
     return play(rules, routing, events)
         .map(
             violation -> {

@@ -34,6 +34,11 @@ record Shop(Set<Fault> faults) {
   static final Fault LOW_DISK = new Fault("db", "low disk");
   static final Fault FULL_DISK = new Fault("db", "full disk");
   static final Fault ERRORS = new Fault("web", "errors");
+  static final Fault TOTAL_ERRORS = new Fault("web", "total errors");
+
+  /** The addresses of the probe, and the backends of the proxy. */
+  static final Map<String, List<String>> TARGETS =
+      Map.of("probe", List.of("blog", "login"), "proxy", List.of("cart", "search"));
 
   /** The rule files that describe the shop. */
   enum Rules {
@@ -41,7 +46,10 @@ record Shop(Set<Fault> faults) {
     PLAIN("shop", Map.of("db", Set.of("web"))),
 
     /** A file with hold times, a symptom, a guess, machines and exporters. */
-    DRAFT("draft", Map.of("db", Set.of("web"), "host", Set.of("db", "web", "cache")));
+    DRAFT("draft", Map.of("db", Set.of("web"), "host", Set.of("db", "web", "cache"))),
+
+    /** The draft with teams, a probe and a proxy. */
+    SITE("site", DRAFT.dependents);
 
     private final String file;
     private final Map<String, Set<String>> dependents;
@@ -56,7 +64,7 @@ record Shop(Set<Fault> faults) {
     }
 
     Cluster cutOff() {
-      return load(file + "-cut-off");
+      return load((this == SITE ? DRAFT : this).file + "-cut-off");
     }
 
     /** Returns whether a component is another one, or depends on it for certain. */
@@ -74,7 +82,14 @@ record Shop(Set<Fault> faults) {
   record Fault(String component, String place) {
     /** Returns the id of the check that finds it. */
     String check() {
+      if (isOfTarget()) {
+        return component.equals("probe") ? "reachable" : "backends";
+      }
       return NODES.contains(place) ? "up" : place.substring(place.indexOf(' ') + 1);
+    }
+
+    boolean isOfTarget() {
+      return TARGETS.containsKey(component);
     }
 
     @Override
@@ -113,13 +128,19 @@ record Shop(Set<Fault> faults) {
     return without(levels).with(levels.subList(0, List.of("ok", "low", "full").indexOf(state)));
   }
 
+  /** Returns a copy with a release that is {@code good}, {@code flawed} for 8 %, or {@code bad}. */
+  Shop withRelease(String state) {
+    List<Fault> levels = List.of(ERRORS, TOTAL_ERRORS);
+    return without(levels).with(levels.subList(0, List.of("good", "flawed", "bad").indexOf(state)));
+  }
+
   /** Returns a copy whose requests fail if the database or the cache is out. */
   Shop withEffects() {
     boolean isOut =
         faults.stream()
             .filter(fault -> List.of("db", "cache").contains(fault.component()))
             .anyMatch(fault -> severity(fault) == Rating.CRITICAL);
-    return isOut ? with(List.of(ERRORS)) : this;
+    return isOut ? with(List.of(ERRORS, TOTAL_ERRORS)) : this;
   }
 
   Shop only(Predicate<Fault> wanted) {
@@ -132,7 +153,7 @@ record Shop(Set<Fault> faults) {
 
   /** Returns the rating that a fault leads to, given the other faults of its component. */
   Rating severity(Fault fault) {
-    if (fault.equals(ERRORS)) {
+    if (fault.check().equals("errors") || fault.isOfTarget()) {
       return Rating.CRITICAL;
     }
     if (!NODES.contains(fault.place())) {
@@ -171,8 +192,20 @@ record Shop(Set<Fault> faults) {
       return Answer.of(Sample.of(Labels.of(query), level));
     }
     if (query.startsWith("web_")) {
-      boolean isZero = query.equals("web_failed") && !faults.contains(ERRORS);
-      return Answer.of(Sample.of(Labels.of(query), isZero ? 0 : 100));
+      int failed = faults.contains(TOTAL_ERRORS) ? 100 : faults.contains(ERRORS) ? 8 : 0;
+      return Answer.of(Sample.of(Labels.of(query), query.equals("web_failed") ? failed : 100));
+    }
+    String owner = query.split("_", 2)[0];
+    if (TARGETS.containsKey(owner)) {
+      String label = owner.equals("probe") ? "instance" : "backend";
+      return Answer.of(
+          TARGETS.get(owner).stream()
+              .map(
+                  one ->
+                      Sample.of(
+                          Labels.of(query, label, one),
+                          faults.contains(new Fault(owner, one)) ? 0 : 1))
+              .toList());
     }
     String job = COMPONENTS.stream().filter(query::contains).findFirst().orElseThrow();
     return Answer.of(NODES.stream().map(node -> up(job, node)).toArray(Sample[]::new));

@@ -71,7 +71,7 @@ final class Simulation {
     rules = files.whole();
     onCall = new OnCall(files);
     alertmanager = new AlertmanagerModel(routing, STEP, clock);
-    rule = new PagerRule(alertmanager, routing, files, onCall);
+    rule = new PagerRule(alertmanager, routing, files, onCall, clock);
     page = new SimulatedPage(mistake.apply(this::answer), clock.withZone(ZoneOffset.UTC));
   }
 
@@ -102,6 +102,14 @@ final class Simulation {
   private void perform(String event) {
     if (event.equals("wait")) {
       step();
+    } else if (event.equals("later")) {
+      steps(14);
+    } else if (event.startsWith("flap ")) {
+      flap(event.substring("flap ".length()));
+    } else if (event.equals("restart")) {
+      boolean isRunning = page.isRunning();
+      page.setRunning(false);
+      page.setRunning(isRunning);
     } else if (event.equals("settle")) {
       Instant limit = now.plus(VALIDITY.multipliedBy(3));
       do {
@@ -116,6 +124,30 @@ final class Simulation {
     }
   }
 
+  /** Lets a target come and go for six minutes, and then stay away. */
+  private void flap(String target) {
+    for (int episode = 0; episode < 3; episode++) {
+      perform("fail " + target);
+      steps(3);
+      perform("repair " + target);
+      step();
+    }
+    perform("fail " + target);
+    steps(6);
+    Fault fault = new Fault(target.split(" ", 2)[0], target.split(" ", 2)[1]);
+    if (page.isRunning() && isCurrent(fault)) {
+      rule.hasStoppedFlapping(fault);
+    }
+    calmSteps = -PagerRule.MAX_DELAY_STEPS;
+    steps(PagerRule.MAX_DELAY_STEPS);
+  }
+
+  private void steps(int count) {
+    for (int i = 0; i < count; i++) {
+      step();
+    }
+  }
+
   private void change(String[] words) {
     switch (words[0]) {
       case "fail" -> shop = shop.with(List.of(new Fault(words[1], words[2])));
@@ -124,11 +156,7 @@ final class Simulation {
       case "return" -> shop = shop.without(Shop.lost(words[1]));
       case "repair-all" -> shop = Shop.HEALTHY;
       case "disk" -> shop = shop.withDisk(words[1]);
-      case "release" ->
-          shop =
-              words[1].equals("bad")
-                  ? shop.with(List.of(Shop.ERRORS))
-                  : shop.without(List.of(Shop.ERRORS));
+      case "release" -> shop = shop.withRelease(words[1]);
       case "timeout" -> slowQueries.add(words[1]);
       case "answer" -> slowQueries.remove(words[1]);
       case "acknowledge" -> {
@@ -140,6 +168,7 @@ final class Simulation {
       }
       case "take-back" -> {
         if (page.takeBackAcknowledgements()) {
+          rule.acknowledgementsEnd(Instant.MAX);
           onCall.takeBackAcknowledgements();
         }
       }
@@ -158,9 +187,6 @@ final class Simulation {
       case "alertmanager" -> changeAlertmanager(words[1]);
       case "page" -> {
         page.setRunning(words[1].equals("up"));
-        if (!page.isRunning()) {
-          rule.pageStopped();
-        }
       }
       case "writes" -> page.setWritable(words[1].equals("work"));
       default -> throw new IllegalArgumentException("unknown event " + words[0]);
@@ -177,6 +203,7 @@ final class Simulation {
 
   private void step() {
     now = now.plus(STEP);
+    rule.acknowledgementsEnd(now);
     calmSteps = onCall.expire(now) ? 1 : calmSteps + 1;
     if (page.isRunning()) {
       poll();

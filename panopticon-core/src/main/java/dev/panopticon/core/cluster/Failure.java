@@ -1,0 +1,96 @@
+package dev.panopticon.core.cluster;
+
+import dev.panopticon.core.rating.Rating;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A check that fails at one place with one severity, as part of an {@link Incident}. If a warning
+ * turns critical, that is a second failure, and the first one lasts too.
+ *
+ * @param place where it is
+ * @param severity the rating that the check has there, or exceeds
+ * @param since when samples first showed it, before any hold time
+ * @param notice whether its team has been told
+ * @param state what the latest round shows of it
+ * @param course what is remembered to tell whether it has got much worse, or is likely to return
+ */
+public record Failure(
+    Place place, Rating severity, Instant since, Notice notice, State state, Course course) {
+
+  /**
+   * The place of a failure.
+   *
+   * @param component the id of the component, or {@link RootCause#SOURCE}
+   * @param check the id of the check; empty if the rating comes from dependencies or members
+   * @param target the address, backend or machine, if each fails on its own; otherwise empty
+   * @param nodes the lost nodes that explain it; usually none
+   * @param family the id of the family that the component was discovered in; usually empty
+   * @param isWorkload whether Kubernetes lists the component, so that it ends when it is deleted
+   */
+  public record Place(
+      String component,
+      String check,
+      String target,
+      List<String> nodes,
+      String family,
+      boolean isWorkload) {
+
+    /** Creates a place with an unmodifiable copy of the nodes. */
+    public Place {
+      nodes = List.copyOf(nodes);
+    }
+  }
+
+  /** Whether the team of a failure has been told of it. */
+  public enum Notice {
+    /** Not yet, because it has not lasted long enough. */
+    WAITING,
+    /** No, because a person has planned maintenance for it. */
+    MUTED,
+    /** No, because the alert of its cause reports it. */
+    COVERED,
+    /** Yes, by the alert of its component. This is final. */
+    ANNOUNCED
+  }
+
+  /** What a round shows of a failure. */
+  public enum State {
+    /** The samples show it. */
+    FAILING,
+    /** The check keeps its rating without new samples, as it does while no requests arrive. */
+    HELD,
+    /** The samples pass, but not yet for long enough, or its symptoms go on. */
+    PASSING,
+    /** Its query fails, its samples are missing, or maintenance hides it. */
+    UNSEEN,
+    /** Its check is no longer in the rules, and may still be failing. */
+    REMOVED,
+    /** It has ended. */
+    OVER
+  }
+
+  /**
+   * The course of a failure so far.
+   *
+   * @param changedAt when it got its state
+   * @param returnedAt when it took effect, or last returned after passing
+   * @param returns how often it has returned
+   * @param longestPause the longest time for which it has passed in between
+   * @param percent the share of requests or instances that failed when it paged, from 0 to 100
+   * @param percentSeenAt when about that share last failed
+   */
+  public record Course(
+      Instant changedAt,
+      Instant returnedAt,
+      int returns,
+      Duration longestPause,
+      int percent,
+      Instant percentSeenAt) {}
+
+  /** Returns whether nothing has shown yet that it is over. */
+  public boolean lasts() {
+    return state != State.OVER;
+  }
+}

@@ -1,0 +1,118 @@
+package dev.panopticon.core.cluster;
+
+import dev.panopticon.core.rating.Rating;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * One fault together with the failures that it explains, from its first round until it is over. A
+ * tracker keeps the incidents in its state, so they are saved and restored with it.
+ *
+ * @param id identifies it within its cluster, also after a restart
+ * @param cause the {@linkplain Cause#id() id of its cause}. It can change in the first minutes, if
+ *     a symptom was noticed before its cause
+ * @param since the time of its first round
+ * @param pagedAt when its {@link #severity()} last rose
+ * @param summary a few sentences for people. Their wording may change in any release
+ * @param failures those that last, and those that ended in the last minutes
+ * @param alerts what the teams have been told, with at most one alert for each component. It is
+ *     empty while maintenance mutes the incident, and once that is resolved
+ * @param ended the alerts that have just ended, each with the time of its end as {@code since}
+ * @param assignee the person who has acknowledged it
+ */
+public record Incident(
+    String id,
+    String cause,
+    Instant since,
+    Instant pagedAt,
+    String summary,
+    List<Failure> failures,
+    List<Alert> alerts,
+    List<Alert> ended,
+    Optional<Assignee> assignee) {
+
+  /** Creates an incident with unmodifiable copies of the lists. */
+  public Incident {
+    failures = List.copyOf(failures);
+    alerts = List.copyOf(alerts);
+    ended = List.copyOf(ended);
+  }
+
+  /**
+   * What the team of one component has been told about an incident.
+   *
+   * @param component the id of the component, or {@link RootCause#SOURCE}
+   * @param severity the worst severity of its failures
+   * @param labels the {@linkplain Cluster#labelsOf labels from the rules}, such as the team
+   * @param group where it belongs at a pager, which never changes
+   * @param since when it began, got worse or was reopened
+   * @param reopened a time that changes whenever the team must be notified again at the same
+   *     severity
+   */
+  public record Alert(
+      String component,
+      Rating severity,
+      Map<String, String> labels,
+      Grouping group,
+      Instant since,
+      Optional<Instant> reopened) {
+
+    /** Creates an alert with an unmodifiable copy of the labels. */
+    public Alert {
+      labels = Collections.unmodifiableMap(new TreeMap<>(labels));
+    }
+  }
+
+  /**
+   * The group of an alert, and why the alert is in it.
+   *
+   * @param name such as {@code db}, {@code node/node3}, or {@code db/2} while {@code db} is taken
+   * @param nodes the lost nodes because of which the alert began; usually none
+   * @param cause the cause of which the alert was a symptom when it began; otherwise empty
+   */
+  public record Grouping(String name, List<String> nodes, String cause) {
+
+    /** Creates a grouping with an unmodifiable copy of the nodes. */
+    public Grouping {
+      nodes = List.copyOf(nodes);
+    }
+  }
+
+  /**
+   * A person who has acknowledged an incident.
+   *
+   * @param name the name of the person
+   * @param since the time of the last round before the acknowledgement
+   * @param until when the incident pages again if it still lasts
+   */
+  public record Assignee(String name, Instant since, Instant until) {
+
+    /** Creates an assignee, whose name must not be blank. */
+    public Assignee {
+      Objects.requireNonNull(until, "until");
+      if (name.isBlank()) {
+        throw new IllegalArgumentException("an acknowledgement must name its author, was blank");
+      }
+    }
+  }
+
+  /** Returns the worst severity of its alerts; healthy if it has none. */
+  public Rating severity() {
+    return alerts.stream().map(Alert::severity).reduce(Rating.HEALTHY, Rating::worst);
+  }
+
+  /** Returns whether a failure lasts, or an alert stays because its failure may return. */
+  public boolean isOpen() {
+    return !alerts.isEmpty() || failures.stream().anyMatch(Failure::lasts);
+  }
+
+  /** Returns a copy with another assignee, or without one. */
+  public Incident withAssignee(Optional<Assignee> person) {
+    return new Incident(id, cause, since, pagedAt, summary, failures, alerts, ended, person);
+  }
+}

@@ -1,0 +1,131 @@
+package dev.panopticon.core.internal.incident;
+
+import dev.panopticon.core.cluster.Failure.Place;
+import dev.panopticon.core.cluster.Incident.Alert;
+import dev.panopticon.core.cluster.Incident.Grouping;
+import dev.panopticon.core.rating.Rating;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Begins and reopens the alerts of incidents. An alert never leaves its group. */
+final class Alerts {
+
+  private final Observation round;
+  private final Blame blame;
+
+  private final Set<String> takenGroups = new HashSet<>();
+
+  /** A pager may not have closed these yet, and would take another outage for the old one. */
+  private final Set<String> closingGroups = new HashSet<>();
+
+  Alerts(Observation round, Blame blame, List<TrackedIncident> incidents) {
+    this.round = round;
+    this.blame = blame;
+    incidents.forEach(
+        one -> one.alerts.values().forEach(alert -> takenGroups.add(alert.group().name())));
+    incidents.stream()
+        .flatMap(one -> one.ended.stream())
+        .filter(alert -> alert.severity() == Rating.CRITICAL)
+        .forEach(alert -> closingGroups.add(alert.group().name()));
+  }
+
+  /** Begins the alert of a failure, or raises it to the severity of that failure. */
+  void raise(TrackedIncident incident, TrackedFailure failure, Instant since) {
+    String id = failure.component();
+    Optional<Alert> old = Optional.ofNullable(incident.alerts.get(id));
+    Grouping group =
+        old.map(Alert::group)
+            .filter(one -> !one.name().isEmpty())
+            .orElseGet(() -> group(incident, failure));
+    if (failure.severity.isWorseThan(incident.severity())) {
+      incident.pagedAt = since;
+    }
+    incident.put(
+        new Alert(id, failure.severity, labels(id), group, since, old.flatMap(Alert::reopened)));
+  }
+
+  /** Has the team of an alert notified again. */
+  void reopen(TrackedIncident incident, Alert alert, Instant label) {
+    String id = alert.component();
+    incident.put(
+        new Alert(
+            id,
+            alert.severity(),
+            labels(id),
+            alert.group(),
+            round.at,
+            Optional.of(label.truncatedTo(ChronoUnit.MILLIS))));
+  }
+
+  private Map<String, String> labels(String component) {
+    return round.status.cluster().labelsOf(component);
+  }
+
+  private Grouping group(TrackedIncident incident, TrackedFailure failure) {
+    Place place = failure.place;
+    String id = place.component();
+    List<String> nodes = place.nodes();
+    // Alertmanager is often set up to inhibit the milder alerts of a group.
+    boolean standsAlone =
+        place.check().isEmpty()
+            || incident.severity().isWorseThan(failure.severity)
+            || (round.options.withAffected() && !blame.facts(place).isEmpty());
+    if (blame.isSymptom(place) && standsAlone) {
+      return new Grouping(newGroup(id, failure), nodes, "");
+    }
+    String cause =
+        incident.failures.stream()
+            .map(one -> one.place.nodes())
+            .filter(lost -> !lost.isEmpty())
+            .map(lost -> "node/" + String.join(",", lost))
+            .findFirst()
+            .orElse(incident.cause);
+
+    String name =
+        incident.alerts.values().stream()
+            .filter(one -> !one.group().name().isEmpty())
+            .filter(one -> mayShareGroup(failure, one, incident))
+            .max(Comparator.comparing(Alert::severity))
+            .map(one -> one.group().name())
+            .orElseGet(
+                () ->
+                    newGroup(takenGroups.contains(cause) && nodes.isEmpty() ? id : cause, failure));
+    return new Grouping(name, nodes, nodes.isEmpty() && !cause.equals(id) ? cause : "");
+  }
+
+  /** A failure may inhibit a milder alert only of its own node, or of its cause in its own team. */
+  private boolean mayShareGroup(TrackedFailure failure, Alert other, TrackedIncident incident) {
+    return !failure.severity.isWorseThan(other.severity())
+        || !Collections.disjoint(failure.place.nodes(), other.group().nodes())
+        || (other.component().equals(incident.cause)
+            && other.labels().equals(labels(failure.component())));
+  }
+
+  private String newGroup(String name, TrackedFailure failure) {
+    boolean isOtherOutage = failure.isCritical() && failure.returns == 0;
+    String group =
+        TrackedIncident.unique(
+            name,
+            "/",
+            one -> takenGroups.contains(one) || (isOtherOutage && closingGroups.contains(one)));
+    takenGroups.add(group);
+    return group;
+  }
+
+  /** Promise 4: reopens an alert that has not paged since an acknowledgement, if it still fails. */
+  void reopenAfter(Instant acknowledgedAt, TrackedIncident incident, Alert alert) {
+    if (alert.reopened().filter(acknowledgedAt::isBefore).isEmpty()
+        && incident.announced(alert.component()).stream()
+            .anyMatch(one -> one.isFailing() && !round.isMuted(one))) {
+      // After a restart, the same acknowledgement must give the same label.
+      reopen(incident, alert, acknowledgedAt.plusMillis(1));
+    }
+  }
+}

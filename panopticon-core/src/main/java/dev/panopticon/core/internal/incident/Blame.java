@@ -1,0 +1,196 @@
+package dev.panopticon.core.internal.incident;
+
+import dev.panopticon.core.cluster.Cause;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.cluster.Failure.Place;
+import dev.panopticon.core.cluster.Fault;
+import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.insight.LostNode;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.rating.Vote;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Looks up what the diagnosis of one round says about a place. */
+final class Blame {
+
+  /** The loss of more nodes is not a fault of these nodes, and would make a long label. */
+  private static final int MAX_NODES = 10;
+
+  private final Observation round;
+  private final ClusterStatus status;
+  private final List<LostNode> lost;
+  private final Map<String, Cause> causes = new HashMap<>();
+  private final Map<Place, List<String>> roots = new HashMap<>();
+
+  Blame(Observation round) {
+    this.round = round;
+    status = round.status;
+    // After a gap, a hold time can keep a check unanswered, which would hide all lost nodes.
+    lost = LostNode.in(round.isSourceFailing() ? round.measured() : status);
+    status.causes().stream()
+        .filter(cause -> !cause.isNodes())
+        .forEach(cause -> cause.roots().forEach(root -> causes.put(root.id(), cause)));
+  }
+
+  /** Returns the other components that are the root causes of a failure; none if it is one. */
+  List<String> roots(Place place) {
+    return roots.computeIfAbsent(place, this::findRoots);
+  }
+
+  private List<String> findRoots(Place place) {
+    String id = place.component();
+    Stream<String> found =
+        place.check().isEmpty()
+            ? status.rootCauses().stream()
+                .filter(one -> one.takesDown().contains(id))
+                .map(RootCause::id)
+            : round.check(place).stream()
+                .flatMap(one -> status.component(id).orElseThrow().explainedBy(one).stream());
+    return found.filter(root -> !root.equals(id) && !root.equals(RootCause.SOURCE)).toList();
+  }
+
+  boolean isSymptom(Place place) {
+    return place.nodes().isEmpty() && !roots(place).isEmpty();
+  }
+
+  /** Returns the root causes of a failure, or else its own component. */
+  List<String> origins(Place place) {
+    return isSymptom(place) ? roots(place) : List.of(place.component());
+  }
+
+  /** Returns the id of the cause that an incident for this failure has. */
+  String causeId(Place place) {
+    return place.nodes().isEmpty() ? origins(place).get(0) : Cause.NODES;
+  }
+
+  /** Returns the cause that a root cause is, or is part of, unless that is a lost node. */
+  Optional<Cause> cause(String root) {
+    return Optional.ofNullable(causes.get(root));
+  }
+
+  /** Returns the components that fail for the same reason as a root cause, including its own. */
+  Set<String> peers(Place place) {
+    Set<String> peers = new HashSet<>(Set.of(place.component()));
+    cause(place.component()).map(Cause::components).ifPresent(peers::addAll);
+    lost.stream()
+        .filter(one -> place.nodes().contains(one.node()))
+        .forEach(one -> peers.addAll(one.explains()));
+    return peers;
+  }
+
+  /** Returns the components that a written dependency or a proxy's route ties a failure to. */
+  List<String> facts(Place place) {
+    List<String> tied = new ArrayList<>(roots(place));
+    if (tied.isEmpty() || place.check().isEmpty()) {
+      return tied;
+    }
+    tied.retainAll(
+        round.fault(place).stream()
+            .flatMap(fault -> fault.causes().stream())
+            .filter(cause -> !cause.isGuess())
+            .map(Fault.Cause::component)
+            .toList());
+    if (kind(place) == Kind.PROXY) {
+      status.components().stream()
+          .filter(service -> isRoutedTo(service, place))
+          .forEach(service -> tied.add(service.component().id()));
+    }
+    return tied;
+  }
+
+  /** A service has copies of the checks of its proxy, whose voters are its own backends. */
+  private boolean isRoutedTo(ComponentStatus service, Place proxy) {
+    String copy = Position.Proxy.copyId(proxy.component(), proxy.check());
+    return service.checks().stream()
+        .filter(check -> check.check().id().equals(copy) && !check.measured().rating().isHealthy())
+        .anyMatch(
+            check -> proxy.target().isEmpty() || round.voter(check, proxy.target()).isPresent());
+  }
+
+  Kind kind(Place place) {
+    return status
+        .cluster()
+        .component(place.component())
+        .map(one -> one.position().kind())
+        .orElse(Kind.UNKNOWN);
+  }
+
+  /** Returns whether a repaired failure is still blamed for symptoms that take longer to end. */
+  boolean hasLastingSymptoms(TrackedFailure failure) {
+    String id = failure.component();
+    return status.rootCauses().stream()
+            .anyMatch(root -> root.id().equals(id) && !failure.severity.isWorseThan(root.rating()))
+        && status.faults().stream()
+            .flatMap(fault -> fault.causes().stream())
+            .filter(
+                cause -> cause.ended().isPresent() && !failure.severity.isWorseThan(cause.rating()))
+            .anyMatch(
+                cause ->
+                    cause.component().equals(id) && cause.check().equals(failure.place.check()));
+  }
+
+  /** Returns the lost nodes that explain a failure, without those in maintenance. */
+  List<String> lostNodes(Place place, Rating severity) {
+    String id = place.component();
+    List<String> nodes =
+        lost.stream()
+            .filter(
+                node ->
+                    node.explains().contains(id)
+                        || (place.check().isEmpty() && node.affected().contains(id))
+                        || (severity == Rating.WARNING
+                            && node.components().contains(id)
+                            && onlyReportsNodes(id)))
+            .map(LostNode::node)
+            .filter(node -> !round.ratings.nodesInMaintenance().containsKey(node))
+            .sorted()
+            .toList();
+    return nodes.size() > MAX_NODES ? List.of() : nodes;
+  }
+
+  /** Kubernetes reports a lost node without having a target on it, and warns about its pods too. */
+  private boolean onlyReportsNodes(String component) {
+    return status.component(component).orElseThrow().troubled().stream()
+        .filter(check -> !status.nodes().missedBy(check).isEmpty())
+        .noneMatch(check -> Signs.isLiveness(check.check()));
+  }
+
+  /** Returns whether the lost nodes of a failure are back, and pass its check. */
+  boolean areNodesBack(Place place) {
+    return !place.nodes().isEmpty()
+        && lost.stream().noneMatch(one -> place.nodes().contains(one.node()))
+        && round.check(place).filter(one -> one.check().countsNodes().isEmpty()).isPresent()
+        && nodes(place, /* isHealthy= */ true).containsAll(place.nodes())
+        && Collections.disjoint(nodes(place, /* isHealthy= */ false), place.nodes());
+  }
+
+  /** Returns whether a check fails on a node that has lost some targets, and may lose the rest. */
+  boolean mayLoseNode(Place place) {
+    return place.nodes().isEmpty()
+        && nodes(place, /* isHealthy= */ false).stream()
+            .anyMatch(
+                node ->
+                    status.nodes().answering().contains(node) && status.nodes().isPartlyDown(node));
+  }
+
+  private Set<String> nodes(Place place, boolean isHealthy) {
+    return round.check(place).stream()
+        .flatMap(check -> check.voters().stream())
+        .filter(voter -> (voter.vote() == Vote.HEALTHY) == isHealthy)
+        .map(status.nodes()::of)
+        .collect(Collectors.toSet());
+  }
+}

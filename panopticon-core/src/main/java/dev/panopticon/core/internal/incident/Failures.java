@@ -1,0 +1,232 @@
+package dev.panopticon.core.internal.incident;
+
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.cluster.Failure.Notice;
+import dev.panopticon.core.cluster.Failure.Place;
+import dev.panopticon.core.cluster.Failure.State;
+import dev.panopticon.core.cluster.Fault;
+import dev.panopticon.core.internal.incident.Observation.Reading;
+import dev.panopticon.core.rating.Rating;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Opens a failure when new samples show it, and ends it only on evidence. */
+final class Failures {
+
+  /** Further failing targets of one check are not told apart, which limits the saved state. */
+  private static final int MAX_TARGETS = 500;
+
+  private final Observation round;
+  private final Blame blame;
+  private final Map<List<String>, List<TrackedFailure>> byCheck = new LinkedHashMap<>();
+
+  Failures(Observation round, Blame blame) {
+    this.round = round;
+    this.blame = blame;
+  }
+
+  /** Updates the known failures, and returns them followed by the new ones. */
+  List<TrackedFailure> update(List<TrackedFailure> known) {
+    known.forEach(failure -> ofCheck(failure.place).add(failure));
+    List<TrackedFailure> lasted = known.stream().filter(TrackedFailure::lasts).toList();
+    lasted.forEach(failure -> change(failure, state(failure)));
+    lasted.stream()
+        .filter(one -> !one.lasts() && one.isAnnounced())
+        .forEach(this::continueIfMilder);
+    round.troubledPlaces().forEach(this::openIfNew);
+    return byCheck.values().stream().flatMap(List::stream).toList();
+  }
+
+  private State state(TrackedFailure failure) {
+    Reading reading = round.read(failure.place).orElse(null);
+    if (reading == null) {
+      return stateWithoutRule(failure);
+    }
+    Rating severity = failure.severity;
+    if (!severity.isWorseThan(reading.fresh())) {
+      // If its nodes are back, the check fails for another reason, which is a new failure.
+      return blame.areNodesBack(failure.place) ? State.OVER : State.FAILING;
+    }
+    if (reading.isHidden() || (severity == Rating.WARNING && isExcusedLater(failure))) {
+      return State.UNSEEN;
+    }
+    if (!severity.isWorseThan(reading.measured())) {
+      return State.HELD;
+    }
+    boolean isInEffect = !severity.isWorseThan(reading.inEffect()) && !hasRecoveredAlone(failure);
+    return isInEffect || blame.hasLastingSymptoms(failure) ? State.PASSING : State.OVER;
+  }
+
+  /** A rule that is merely missing shows no recovery, unlike one that was switched off. */
+  private State stateWithoutRule(TrackedFailure failure) {
+    Place place = failure.place;
+    Cluster rules = round.status.cluster();
+    Optional<ComponentStatus> component = round.status.component(place.component());
+    boolean isSwitchedOff =
+        rules.isDisabled(place.component() + "/" + place.check())
+            || (!place.family().isEmpty() && rules.isDisabled(place.family()));
+    boolean isDeleted =
+        component
+            .map(ComponentStatus::isRemoved)
+            .orElse(
+                place.isWorkload()
+                    && rules.discovery().filter(found -> found.problems().isEmpty()).isPresent());
+    Duration limit = component.isPresent() ? Times.OUTLIVES_CHECK : Times.OUTLIVES_COMPONENT;
+    boolean hasExpired =
+        failure.state == State.REMOVED && !round.isWithin(limit, failure.changedAt);
+    return isSwitchedOff
+            || isDeleted
+            || hasExpired
+            || !failure.isAnnounced()
+            || place.check().isEmpty()
+        ? State.OVER
+        : State.REMOVED;
+  }
+
+  /** Maintenance that begins after a failure has paged makes its check healthy without a repair. */
+  private boolean isExcusedLater(TrackedFailure failure) {
+    return failure.isAnnounced()
+        && round.check(failure.place).filter(check -> !check.maintenance().isEmpty()).isPresent()
+        && !blame.areNodesBack(failure.place)
+        && round.ratings.nodesInMaintenance().values().stream()
+            .anyMatch(from -> !from.isBefore(failure.since));
+  }
+
+  /** While other targets keep a check critical, its hold times do not apply to this one. */
+  private boolean hasRecoveredAlone(TrackedFailure failure) {
+    return !failure.place.target().isEmpty()
+        && failure.state == State.PASSING
+        && round
+            .check(failure.place)
+            .filter(check -> check.measured().rating() == Rating.CRITICAL)
+            .map(check -> check.check().holdTimes())
+            .filter(
+                hold ->
+                    !round.isWithin(
+                        Times.max(hold.better(), hold.worse().dividedBy(2)), failure.changedAt))
+            .isPresent();
+  }
+
+  private void change(TrackedFailure failure, State next) {
+    State last = failure.state;
+    if ((last == State.PASSING || last == State.OVER)
+        && (next == State.FAILING || next == State.HELD)) {
+      noteReturn(failure, failure);
+    } else if (last == State.UNSEEN && next != last) {
+      // A gap does not show that a failure has lasted without a pause.
+      failure.returnedAt = failure.returnedAt.plus(Duration.between(failure.changedAt, round.at));
+    }
+    failure.state = next;
+    failure.changedAt = next == last ? failure.changedAt : round.at;
+  }
+
+  private void noteReturn(TrackedFailure failure, TrackedFailure earlier) {
+    failure.longestPause =
+        Times.max(earlier.longestPause, Duration.between(earlier.changedAt, round.at));
+    failure.returns = earlier.returns + 1;
+    failure.returnedAt = round.at;
+  }
+
+  /** A check that has only improved stays in its incident, so that this is not resolved. */
+  private void continueIfMilder(TrackedFailure ended) {
+    Place place = ended.place;
+    Rating rest =
+        round
+            .read(place)
+            .map(one -> Rating.worst(one.inEffect(), one.measured()))
+            .orElse(Rating.HEALTHY);
+    if (isExcusedLater(ended)) {
+      rest = Rating.worst(rest, Rating.WARNING);
+    }
+    boolean hasFailure =
+        ofCheck(place).stream()
+            .anyMatch(
+                one ->
+                    one.lasts()
+                        && one.isAnnounced()
+                        && one.place.nodes().containsAll(place.nodes()));
+    if (!rest.isHealthy()
+        && ended.severity.isWorseThan(rest)
+        && !hasFailure
+        && !blame.areNodesBack(place)) {
+      TrackedFailure milder =
+          TrackedFailure.open(with(place, "", place.nodes()), rest, ended.since, round.at);
+      milder.notice = Notice.ANNOUNCED;
+      milder.state = state(milder);
+      milder.moveTo(ended.incident);
+      ofCheck(place).add(milder);
+    }
+  }
+
+  private void openIfNew(Place found) {
+    Rating severity = round.read(found).orElseThrow().fresh();
+    if (severity.isHealthy()) {
+      return;
+    }
+    List<TrackedFailure> lasting = ofCheck(found).stream().filter(TrackedFailure::lasts).toList();
+    List<String> lost = blame.lostNodes(found, severity);
+    List<String> newlyLost = new ArrayList<>(lost);
+    lasting.forEach(one -> newlyLost.removeAll(one.place.nodes()));
+    Place place =
+        with(
+            found,
+            severity == Rating.CRITICAL ? found.target() : "",
+            newlyLost.isEmpty() ? lost : newlyLost);
+    for (TrackedFailure known : lasting) {
+      boolean includesIt =
+          known.severity.isWorseThan(severity) || (known.severity == severity && known.isAt(place));
+      if (includesIt && (known.place.nodes().isEmpty() || newlyLost.isEmpty())) {
+        if (!known.isAnnounced() && known.place.nodes().isEmpty()) {
+          known.place = with(known.place, known.place.target(), place.nodes());
+        }
+        return;
+      }
+    }
+    if (lasting.size() < MAX_TARGETS) {
+      open(place, severity, lasting);
+    }
+  }
+
+  private void open(Place place, Rating severity, List<TrackedFailure> lasting) {
+    Optional<TrackedFailure> earlier =
+        ofCheck(place).stream()
+            .filter(
+                one ->
+                    !one.lasts()
+                        && one.isAnnounced()
+                        && one.severity == severity
+                        && one.isAt(place))
+            .filter(
+                one ->
+                    round.isWithin(Times.MAX_PAUSE, one.changedAt)
+                        && !blame.areNodesBack(one.place))
+            .reduce((first, later) -> later);
+    if (earlier.filter(TrackedFailure::hasAlert).isPresent()) {
+      change(earlier.get(), State.FAILING);
+      return;
+    }
+    boolean isFurtherTarget =
+        lasting.stream().anyMatch(one -> one.isCritical() && one.incident != null);
+    Instant since =
+        round.fault(place).filter(any -> !isFurtherTarget).map(Fault::since).orElse(round.at);
+    TrackedFailure failure = TrackedFailure.open(place, severity, since, round.at);
+    earlier.ifPresent(one -> noteReturn(failure, one));
+    ofCheck(place).add(failure);
+  }
+
+  private List<TrackedFailure> ofCheck(Place place) {
+    return byCheck.computeIfAbsent(
+        List.of(place.component(), place.check()), key -> new ArrayList<>());
+  }
+
+  static Place with(Place place, String target, List<String> nodes) {
+    return new Place(
+        place.component(), place.check(), target, nodes, place.family(), place.isWorkload());
+  }
+}

@@ -1,0 +1,175 @@
+package dev.panopticon.core.internal.incident;
+
+import dev.panopticon.core.cluster.Cause;
+import dev.panopticon.core.cluster.Failure.Notice;
+import dev.panopticon.core.cluster.Failure.Place;
+import dev.panopticon.core.cluster.Failure.State;
+import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.cluster.Incident.Alert;
+import dev.panopticon.core.cluster.Incident.Grouping;
+import dev.panopticon.core.rating.Rating;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * Promise 6: an alert that an earlier run or another replica has sent. It becomes part of the
+ * incidents, which then continue or resolve it like their own.
+ *
+ * @param checks its failing checks; empty if it does not name them
+ * @param targets the failing targets of each check, if it names them
+ */
+public record FoundAlert(
+    Alert alert, Map<String, Rating> checks, Map<String, List<String>> targets) {
+
+  /** Returns whether an alert of an incident reports the same failure, or is in the same group. */
+  public boolean matches(Incident incident, Alert own) {
+    return own.component().equals(alert.component())
+        && (own.group().name().equals(alert.group().name())
+            || incident.failures().stream().anyMatch(one -> one.lasts() && reports(one.place())));
+  }
+
+  private boolean reports(Place place) {
+    List<String> nodes = alert.group().nodes();
+    return place.component().equals(alert.component())
+        && ((checks.isEmpty() && nodes.isEmpty()) || checks.containsKey(place.check()))
+        && targets.getOrDefault(place.check(), List.of(place.target())).contains(place.target())
+        && (nodes.isEmpty()
+            || place.nodes().isEmpty()
+            || !Collections.disjoint(nodes, place.nodes()));
+  }
+
+  /**
+   * Returns the incidents with this alert. The next step finds out whether its failures last.
+   *
+   * @param isReplaceable whether an alert may give way to this one, because nobody has got it
+   */
+  public List<Incident> addTo(List<Incident> before, Predicate<Alert> isReplaceable, Instant at) {
+    List<TrackedIncident> all = new ArrayList<>();
+    before.forEach(one -> all.add(new TrackedIncident(one, at)));
+    String group = alert.group().name();
+    TrackedIncident home =
+        all.stream()
+            .filter(
+                one ->
+                    one.alerts.values().stream()
+                        .anyMatch(own -> own.group().name().equals(group) && !group.isEmpty()))
+            .findFirst()
+            .or(
+                () ->
+                    all.stream()
+                        .filter(
+                            one ->
+                                hasReplaceable(one, isReplaceable)
+                                    && one.alerts.values().stream().allMatch(isReplaceable))
+                        .findFirst())
+            .orElseGet(() -> TrackedIncident.open(cause(), Times.min(alert.since(), at), all));
+    for (TrackedIncident incident : all) {
+      boolean isReplaced = incident.equals(home) || hasReplaceable(incident, isReplaceable);
+      for (TrackedFailure failure : List.copyOf(incident.failures)) {
+        if (failure.component().equals(alert.component())
+            && (isReplaced || !failure.isAnnounced() || hasEndedSince(failure))) {
+          assign(failure, home);
+        }
+      }
+      if (isReplaced && !incident.equals(home)) {
+        incident.alerts.remove(alert.component());
+      }
+    }
+    addUnseenFailures(home, at);
+    replaceAlert(home, isReplaceable);
+    return all.stream().map(TrackedIncident::toIncident).toList();
+  }
+
+  private boolean hasReplaceable(TrackedIncident incident, Predicate<Alert> isReplaceable) {
+    Alert own = incident.alerts.get(alert.component());
+    return own != null && isReplaceable.test(own) && matches(incident.toIncident(), own);
+  }
+
+  private boolean hasEndedSince(TrackedFailure failure) {
+    return !failure.lasts() && failure.changedAt.isAfter(alert.since()) && reports(failure.place);
+  }
+
+  private String cause() {
+    Grouping group = alert.group();
+    if (!group.nodes().isEmpty()) {
+      return Cause.NODES;
+    }
+    return group.cause().isEmpty() ? alert.component() : group.cause();
+  }
+
+  /** A failure that this alert does not report is yet to be announced. */
+  private void assign(TrackedFailure failure, TrackedIncident home) {
+    if (reports(failure.place) && !failure.severity.isWorseThan(alert.severity())) {
+      failure.place = Failures.with(failure.place, failure.place.target(), alert.group().nodes());
+      failure.since = Times.min(failure.since, alert.since());
+      failure.notice = Notice.ANNOUNCED;
+      failure.moveTo(home);
+    } else if (failure.isAnnounced() && (failure.isFailing() || !home.equals(failure.incident))) {
+      failure.notice = Notice.WAITING;
+    }
+  }
+
+  private void addUnseenFailures(TrackedIncident home, Instant at) {
+    List<TrackedFailure> known = home.announced(alert.component());
+    Map<String, Rating> named =
+        checks.isEmpty() && known.isEmpty() && alert.group().nodes().isEmpty()
+            ? Map.of("", alert.severity())
+            : checks;
+    named.forEach(
+        (check, severity) -> {
+          for (String target : targets.getOrDefault(check, List.of(""))) {
+            Place place =
+                new Place(
+                    alert.component(),
+                    check,
+                    target,
+                    alert.group().nodes(),
+                    "",
+                    /* isWorkload= */ false);
+            if (known.stream()
+                .noneMatch(
+                    one ->
+                        one.severity == severity
+                            && one.place.check().equals(check)
+                            && (target.isEmpty() || one.isAt(place)))) {
+              TrackedFailure failure = TrackedFailure.open(place, severity, alert.since(), at);
+              failure.notice = Notice.ANNOUNCED;
+              failure.state = State.UNSEEN;
+
+              failure.returnedAt = failure.since;
+              failure.moveTo(home);
+            }
+          }
+        });
+  }
+
+  /** The other alerts that nobody has got follow into its group. An unsent page is not lost. */
+  private void replaceAlert(TrackedIncident home, Predicate<Alert> isReplaceable) {
+    Alert own = home.alerts.getOrDefault(alert.component(), alert);
+    Instant told =
+        alert.since().plus(alert.reopened().isEmpty() ? Duration.ZERO : Times.REPLICA_LAG);
+    boolean hasNews = own.reopened().filter(told::isBefore).isPresent();
+    for (Alert other : List.copyOf(home.alerts.values())) {
+      Grouping old = other.group();
+      if (isReplaceable.test(other) && old.name().equals(own.group().name())) {
+        home.put(inGroup(other, new Grouping(alert.group().name(), old.nodes(), old.cause())));
+      }
+    }
+    home.put(hasNews ? inGroup(own, alert.group()) : alert);
+    home.cause = alert.group().nodes().isEmpty() ? home.cause : Cause.NODES;
+    home.since = Times.min(home.since, alert.since());
+    if (alert.severity() == home.severity()) {
+      home.pagedAt = Times.min(home.pagedAt, alert.since());
+    }
+  }
+
+  private static Alert inGroup(Alert one, Grouping group) {
+    return new Alert(
+        one.component(), one.severity(), one.labels(), group, one.since(), one.reopened());
+  }
+}

@@ -1,0 +1,100 @@
+package dev.panopticon.core.internal.incident;
+
+import dev.panopticon.core.cluster.Cause;
+import dev.panopticon.core.cluster.Failure.Notice;
+import dev.panopticon.core.cluster.Failure.Place;
+import dev.panopticon.core.rating.Rating;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Chooses the incident of a failure. The choice is final once the failure is announced. */
+record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> incidents) {
+
+  /** Returns the incident that a failure belongs to; empty if it needs a new one. */
+  Optional<TrackedIncident> find(TrackedFailure failure) {
+    Place place = failure.place;
+    if (blame.isSymptom(place)) {
+      List<String> roots = blame.roots(place);
+      return withFailure(
+              failure, one -> roots.contains(one.component()) && !blame.isSymptom(one.place))
+          .or(
+              () ->
+                  withFailure(
+                      failure, one -> !Collections.disjoint(blame.roots(one.place), roots)));
+    }
+    Set<String> peers = blame.peers(place);
+    Predicate<TrackedFailure> hasSameCause =
+        place.nodes().isEmpty()
+            ? one ->
+                peers.contains(one.component())
+                    && peers.contains(Objects.requireNonNull(one.incident).cause)
+            : one ->
+                !Collections.disjoint(one.place.nodes(), place.nodes())
+                    && Objects.requireNonNull(one.incident).cause.equals(Cause.NODES);
+    return withFailure(failure, hasSameCause).or(() -> ofEarlySymptoms(failure, peers));
+  }
+
+  /** Returns the incident with the worst and newest of the related failures. */
+  private Optional<TrackedIncident> withFailure(
+      TrackedFailure failure, Predicate<TrackedFailure> isRelated) {
+    return incidents.stream()
+        .flatMap(
+            incident ->
+                incident.failures.stream()
+                    .filter(one -> isRelated.test(one) && (one.lasts() || one.hasAlert()))
+                    .max(Comparator.comparing(one -> one.severity))
+                    .filter(one -> !isLaterFault(failure, incident))
+                    .stream())
+        .max(
+            Comparator.comparing((TrackedFailure one) -> one.severity)
+                .thenComparing(one -> one.since))
+        .map(one -> one.incident);
+  }
+
+  /** Symptoms often show before their cause, which then takes over their incident. */
+  private Optional<TrackedIncident> ofEarlySymptoms(TrackedFailure cause, Set<String> peers) {
+    Optional<TrackedIncident> found =
+        incidents.stream()
+            .filter(
+                incident ->
+                    round.isWithin(sameFault(), incident.since)
+                        && !incident.cause.equals(Cause.NODES))
+            .filter(
+                incident ->
+                    !incident.failures.isEmpty()
+                        && incident.failures.stream()
+                            .allMatch(
+                                one ->
+                                    one.lasts()
+                                        && !Collections.disjoint(blame.origins(one.place), peers)))
+            .max(Comparator.comparing(TrackedIncident::severity));
+    found.ifPresent(incident -> incident.cause = blame.causeId(cause.place));
+    return found;
+  }
+
+  /** Promise 2: a late outage that no fact ties to an incident that has paged is a new incident. */
+  private boolean isLaterFault(TrackedFailure failure, TrackedIncident incident) {
+    return failure.isCritical()
+        && failure.notice == Notice.ANNOUNCED
+        && incident.severity() == Rating.CRITICAL
+        && isLate(failure, incident.pagedAt)
+        && failure.place.nodes().isEmpty()
+        && blame.facts(failure.place).stream().noneMatch(incident.alerts::containsKey);
+  }
+
+  /** Returns whether a failure began too long after a page to be a part of the same fault. */
+  boolean isLate(TrackedFailure failure, Instant pagedAt) {
+    return failure.since.isAfter(pagedAt.plus(sameFault()));
+  }
+
+  private Duration sameFault() {
+    return Times.min(Times.SAME_FAULT, round.status.cluster().together());
+  }
+}

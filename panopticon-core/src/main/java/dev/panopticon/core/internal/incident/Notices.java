@@ -1,0 +1,109 @@
+package dev.panopticon.core.internal.incident;
+
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Failure.Notice;
+import dev.panopticon.core.cluster.Failure.Place;
+import dev.panopticon.core.cluster.Fault;
+import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
+import dev.panopticon.core.rating.Rating;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Promise 1: the only reasons for which the team of a failure is not told at once. */
+record Notices(Observation round, Blame blame, List<TrackedIncident> incidents) {
+
+  Notice of(TrackedFailure failure) {
+    if (round.isMuted(failure)) {
+      return Notice.MUTED;
+    }
+    if (round.isWithin(delay(failure), failure.since)) {
+      return Notice.WAITING;
+    }
+    return !round.options.withAffected() && isCovered(failure) ? Notice.COVERED : Notice.ANNOUNCED;
+  }
+
+  private Duration delay(TrackedFailure failure) {
+    Place place = failure.place;
+    Duration grace = round.options.grace();
+    if (place.component().equals(RootCause.SOURCE)) {
+      return grace;
+    }
+    if (round.isSourceEmpty() && hasSourceFailedBefore(failure)) {
+      return grace.multipliedBy(2); // Prometheus is back without its data, and has yet to scrape
+    }
+    if (!place.target().isEmpty()
+        && failure.since.isAfter(round.ratings.since(place.component(), place.check()))) {
+      return round.holdTime(place); // the check was critical already, so nothing has held this one
+    }
+    boolean isNew = round.fault(place).filter(Fault::isFirstSeen).isEmpty();
+    return failure.severity == Rating.WARNING && isNew && blame.mayLoseNode(place)
+        ? Times.min(grace, Times.NODE_GRACE)
+        : Duration.ZERO;
+  }
+
+  private boolean hasSourceFailedBefore(TrackedFailure failure) {
+    return incidents.stream()
+        .filter(one -> one.cause.equals(RootCause.SOURCE))
+        .flatMap(TrackedIncident::lasting)
+        .anyMatch(one -> one.since.isBefore(failure.since));
+  }
+
+  /**
+   * Returns whether the alert of a cause reports a failure. It must be as severe, and nobody must
+   * have acknowledged it before the failure showed. A guess is enough only for a milder failure.
+   */
+  private boolean isCovered(TrackedFailure failure) {
+    List<String> causes =
+        failure.isCritical() ? blame.facts(failure.place) : blame.roots(failure.place);
+    for (String cause : causes) {
+      for (TrackedIncident incident : incidents) {
+        if (!failure.severity.isWorseThan(incident.severityOf(cause))
+            && !isNewSinceAcknowledged(failure, cause, incident)
+            && !isProbeOfOtherTeam(failure, cause)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private boolean isNewSinceAcknowledged(
+      TrackedFailure failure, String cause, TrackedIncident incident) {
+    Optional<Acknowledged> own =
+        Optional.ofNullable(round.options.acknowledged().get(failure.component()));
+    if (own.filter(one -> !one.hasEnded()).isPresent()) {
+      return false; // the person has seen this component too
+    }
+    Optional<Fault> fault = round.fault(failure.place);
+    Instant shownAt = Times.max(failure.returnedAt, fault.map(Fault::since).orElse(failure.since));
+    return fault.filter(Fault::isFirstSeen).isEmpty()
+        && silencedAt(cause)
+            .or(() -> own.map(Acknowledged::at))
+            .or(() -> incident.assignee.map(Incident.Assignee::since))
+            .or(() -> round.ratings.acknowledgedAt(cause))
+            .filter(at -> shownAt.toEpochMilli() > at.toEpochMilli())
+            .isPresent();
+  }
+
+  private Optional<Instant> silencedAt(String component) {
+    return Optional.ofNullable(round.options.acknowledged().get(component))
+        .filter(one -> !one.hasEnded())
+        .map(Acknowledged::at);
+  }
+
+  /** A team that watches an address wants to hear of its outage, whoever has caused it. */
+  private boolean isProbeOfOtherTeam(TrackedFailure failure, String cause) {
+    Cluster rules = round.status.cluster();
+    return failure.isCritical()
+        && blame.kind(failure.place) == Kind.PROBE
+        && !rules
+            .labelsOf(cause)
+            .entrySet()
+            .containsAll(rules.labelsOf(failure.component()).entrySet());
+  }
+}

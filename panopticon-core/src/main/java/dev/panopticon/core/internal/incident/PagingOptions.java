@@ -1,0 +1,46 @@
+package dev.panopticon.core.internal.incident;
+
+import dev.panopticon.core.rating.Rating;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+
+/**
+ * What a host can tell its delivery of alerts, but not its tracker.
+ *
+ * @param withAffected whether a component has an alert even if that of its cause reports it
+ * @param grace how long a failing source, or a warning on a node, waits at most
+ * @param acknowledged the latest acknowledgement of each component, even if it has ended
+ */
+public record PagingOptions(
+    boolean withAffected, Duration grace, Map<String, Acknowledged> acknowledged) {
+
+  /** The options of a tracker. */
+  public static final PagingOptions DEFAULT =
+      new PagingOptions(false, Times.SOURCE_GRACE, Map.of());
+
+  /** Limits the grace, and copies the map. */
+  public PagingOptions {
+    grace = Times.min(grace, Times.SOURCE_GRACE);
+    acknowledged = Map.copyOf(acknowledged);
+  }
+
+  /**
+   * An acknowledgement.
+   *
+   * @param at the time of the status that the person saw
+   * @param silences the worst severity that it silences; healthy once it has ended
+   */
+  public record Acknowledged(Instant at, Rating silences) {
+
+    /** Returns one that has ended. */
+    public static Acknowledged ended(Instant at) {
+      return new Acknowledged(at, Rating.HEALTHY);
+    }
+
+    /** Returns whether it no longer silences anything. */
+    public boolean hasEnded() {
+      return silences.isHealthy();
+    }
+  }
+}

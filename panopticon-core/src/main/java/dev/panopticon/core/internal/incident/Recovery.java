@@ -1,0 +1,109 @@
+package dev.panopticon.core.internal.incident;
+
+import dev.panopticon.core.cluster.Incident.Alert;
+import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
+import dev.panopticon.core.rating.Rating;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Promise 5: lowers or ends an alert only when its failures are over, and not expected back. */
+record Recovery(Observation round, Blame blame, TrackedIncident incident) {
+
+  void lowerAlerts() {
+    Map<Alert, Rating> needed = new LinkedHashMap<>();
+    Set<String> criticalGroups = new HashSet<>();
+    for (Alert alert : incident.alerts.values()) {
+      needed.put(alert, neededSeverity(alert));
+      if (needed.get(alert) == Rating.CRITICAL) {
+        criticalGroups.add(alert.group().name());
+      }
+    }
+    needed.forEach(
+        (alert, severity) -> {
+          String id = alert.component();
+          if (severity.isHealthy()) {
+            incident.end(alert, round.at);
+          } else if (severity != alert.severity()
+              && !criticalGroups.contains(alert.group().name())) {
+            // In a critical group, the milder alert could be inhibited, and would seem resolved.
+            incident.put(
+                new Alert(
+                    id, severity, alert.labels(), alert.group(), alert.since(), alert.reopened()));
+          }
+        });
+  }
+
+  private Rating neededSeverity(Alert alert) {
+    if (isSilenced(alert.component(), alert.severity())) {
+      return alert.severity(); // Alertmanager would not report the end of a silenced alert
+    }
+    List<TrackedFailure> own = incident.announced(alert.component());
+    // A milder alert notifies, which is needless for failures that are only held.
+    boolean isFading =
+        own.stream().anyMatch(TrackedFailure::lasts)
+            && own.stream().noneMatch(TrackedFailure::isFailing);
+    return own.stream()
+        .filter(one -> one.lasts() || isFading || mayReturn(one) || waitsForTheRest(one))
+        .map(one -> Rating.best(one.severity, alert.severity()))
+        .reduce(Rating.HEALTHY, Rating::worst);
+  }
+
+  /**
+   * An outage that ends before anybody could have repaired it gets one and a half hold times to
+   * return, and one that has returned before gets one and a half of its pauses. Once it is measured
+   * again, its hold time decides.
+   */
+  private boolean mayReturn(TrackedFailure ended) {
+    Optional<Observation.Reading> reading = round.read(ended.place);
+    if (!ended.isCritical()
+        || !ended.hasAlert()
+        || reading.isEmpty()
+        || !round.isWithin(Times.MAX_PAUSE, ended.changedAt)) {
+      return false;
+    }
+    Duration first =
+        Times.min(Times.oneAndAHalf(round.holdTime(ended.place)), Times.MAX_FIRST_PAUSE);
+    boolean wasBrief =
+        isOfCause(ended) && !ended.changedAt.isAfter(incident.pagedAt.plus(first.multipliedBy(2)));
+    // A check without a hold time is meant to follow each sample.
+    boolean hasReturned = ended.returns >= (first.isZero() ? Worsening.FLAPPING_RETURNS : 1);
+    return ((wasBrief || hasReturned) && round.isWithin(first, ended.changedAt))
+        || (hasReturned && round.isWithin(Times.oneAndAHalf(ended.longestPause), ended.changedAt))
+        || (reading.get().measured() == Rating.CRITICAL && !blame.areNodesBack(ended.place));
+  }
+
+  /**
+   * The parts of an outage end together, because each end would notify the rest as firing. A
+   * repaired cause does not wait for a symptom that has turned out to have another.
+   */
+  private boolean waitsForTheRest(TrackedFailure ended) {
+    return ended.isCritical()
+        && round.read(ended.place).isPresent()
+        && incident.failures.stream()
+            .filter(one -> one.isCritical() && one.isAnnounced())
+            .filter(
+                one ->
+                    !isOfCause(ended)
+                        || !one.isFailing()
+                        || blame.roots(one.place).contains(incident.cause))
+            .anyMatch(
+                one ->
+                    one.lasts()
+                        || mayReturn(one)
+                        || (one.hasAlert() && isSilenced(one.component(), one.severity)));
+  }
+
+  private boolean isSilenced(String component, Rating severity) {
+    Acknowledged acknowledged = round.options.acknowledged().get(component);
+    return acknowledged != null && !severity.isWorseThan(acknowledged.silences());
+  }
+
+  private boolean isOfCause(TrackedFailure failure) {
+    return failure.component().equals(incident.cause);
+  }
+}

@@ -1,0 +1,55 @@
+package dev.panopticon.core.internal.incident;
+
+import dev.panopticon.core.cluster.Cause;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.Failure;
+import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.rating.Rating;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * An incident as timelines and the status page show it in one round. They count the time for which
+ * the cluster is rated unhealthy, and not the time for which an alert waits for a return.
+ */
+public record ShownIncident(Incident incident, ClusterStatus status) {
+
+  private Stream<Failure> failures() {
+    return incident.failures().stream()
+        .filter(one -> one.lasts() && one.state() != Failure.State.REMOVED && !status.isHealthy());
+  }
+
+  /** Returns whether it counts as going on. */
+  public boolean lasts() {
+    return failures().findAny().isPresent();
+  }
+
+  /** Returns the ids of its cause, and of the components that fail. */
+  public Set<String> faults() {
+    Set<String> ids = new TreeSet<>(Set.of(incident.cause()));
+    failures().forEach(one -> ids.add(one.place().component()));
+    return ids;
+  }
+
+  /** Returns the cause of the status that it stands for; empty while that is hidden. */
+  public Optional<Cause> cause() {
+    Set<String> faults = faults();
+    return status.causes().stream()
+        .filter(one -> one.id().equals(incident.cause()))
+        .findFirst()
+        .or(
+            () ->
+                status.causes().stream()
+                    .filter(one -> !Collections.disjoint(one.explains(), faults))
+                    .findFirst());
+  }
+
+  /** Returns the rating of its worst failure, but none that is worse than that of the cluster. */
+  public Rating rating() {
+    return Rating.best(
+        status.rating(), failures().map(Failure::severity).reduce(Rating.HEALTHY, Rating::worst));
+  }
+}

@@ -1,0 +1,57 @@
+package dev.panopticon.core.internal.incident;
+
+import java.time.Duration;
+
+/** All fixed times between a failing check and its alert. Hold times come from the rules. */
+final class Times {
+
+  /** The effects of one fault show within this time. What begins later may be another fault. */
+  static final Duration SAME_FAULT = Duration.ofMinutes(5);
+
+  /** A failure that returns after a longer pause is a new one. */
+  static final Duration MAX_PAUSE = Duration.ofMinutes(5);
+
+  /** A failure that came and went has become a lasting outage after this time without a pause. */
+  static final Duration LASTING = Duration.ofMinutes(4);
+
+  /** Limits how long the possible return of a brief failure delays the news of its end. */
+  static final Duration MAX_FIRST_PAUSE = Duration.ofSeconds(90);
+
+  /**
+   * How long a repaired part waits for the rest of its incident. After a gap, ranges take five
+   * minutes to fill, and then the hold times apply.
+   */
+  static final Duration LINGER = Duration.ofMinutes(7);
+
+  /** The most common scrape interval, in which the other targets of a lost node fail too. */
+  static final Duration NODE_GRACE = Duration.ofSeconds(15);
+
+  /** A restart of Prometheus takes about this long, and its first scrapes twice as long. */
+  static final Duration SOURCE_GRACE = Duration.ofSeconds(30);
+
+  /** Alertmanager may take this long to report an end, with the recommended group_interval. */
+  static final Duration UNREPORTED = Duration.ofSeconds(90);
+
+  /** Two replicas see the same change within this time. */
+  static final Duration REPLICA_LAG = Duration.ofMinutes(1);
+
+  /** A rule file that was cut off looks like one from which a component was removed on purpose. */
+  static final Duration OUTLIVES_COMPONENT = Duration.ofHours(24);
+
+  /** Shorter, because checks are often renamed, or removed to end a false alarm. */
+  static final Duration OUTLIVES_CHECK = Duration.ofHours(1);
+
+  private Times() {}
+
+  static <T extends Comparable<T>> T min(T one, T other) {
+    return one.compareTo(other) <= 0 ? one : other;
+  }
+
+  static <T extends Comparable<T>> T max(T one, T other) {
+    return one.compareTo(other) >= 0 ? one : other;
+  }
+
+  static Duration oneAndAHalf(Duration time) {
+    return time.plus(time.dividedBy(2));
+  }
+}

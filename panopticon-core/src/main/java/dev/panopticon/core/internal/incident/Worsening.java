@@ -1,0 +1,111 @@
+package dev.panopticon.core.internal.incident;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.cluster.Failure.Place;
+import dev.panopticon.core.evidence.Signs;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Promise 3: finds the critical failures that have got much worse since their page. */
+record Worsening(Observation round) {
+
+  /** From this share on, a failure counts as total. */
+  private static final int TOTAL_PERCENT = 80;
+
+  /** A failure is much worse if only this part of what still worked is left. */
+  private static final double MUCH_LESS = 0.25;
+
+  /** A failure that has returned this often comes and goes. */
+  static final int FLAPPING_RETURNS = 2;
+
+  /** Returns whether a failure that came and went no longer pauses. It then counts anew. */
+  boolean hasBecomeLasting(TrackedFailure failure, Instant pagedAt) {
+    if (round.isWithin(Times.LASTING, failure.returnedAt)) {
+      return false;
+    }
+    boolean wasFlapping = failure.returns >= FLAPPING_RETURNS;
+    failure.returns = 0;
+    failure.longestPause = Duration.ZERO;
+    return wasFlapping && pagedAt.isBefore(failure.returnedAt);
+  }
+
+  /** Returns whether a long outage is back after a repair that its team must have seen succeed. */
+  boolean hasRelapsed(TrackedFailure failure, Instant pagedAt) {
+    return failure.returns == 1
+        && failure.returnedAt.equals(round.at)
+        && failure.longestPause.compareTo(Times.MAX_FIRST_PAUSE) > 0
+        && !round.isWithin(Times.SAME_FAULT.plus(failure.longestPause), pagedAt);
+  }
+
+  /** Returns whether a partial failure has become total, and notes the share that is now known. */
+  boolean hasBecomeTotal(TrackedFailure failure, Instant pagedAt) {
+    int known = failure.percent;
+    int now = percent(failure.place);
+    boolean isFilling = known == 0 || isFilling(failure.place, Times.max(pagedAt, failure.since));
+    boolean isWorse = !isFilling && isMuchWorse(now, known);
+    boolean isBetter = isMuchWorse(known, now);
+    if (isFilling) {
+      failure.percent = Math.max(known, now);
+    } else if (isWorse || (isBetter && !round.isWithin(Times.MAX_PAUSE, failure.percentSeenAt))) {
+      failure.percent = now;
+    }
+    failure.percentSeenAt = isBetter ? failure.percentSeenAt : round.at;
+    return isWorse;
+  }
+
+  /** Returns whether a new failure is total, while those of its alert so far were all partial. */
+  boolean isFirstTotal(TrackedFailure failure, List<TrackedFailure> others, Instant pagedAt) {
+    int percent = percent(failure.place);
+    return others.stream()
+        .filter(TrackedFailure::isCritical)
+        .allMatch(one -> isMuchWorse(percent, one.percent) && !isFilling(one.place, pagedAt));
+  }
+
+  private static boolean isMuchWorse(int percent, int before) {
+    return before < TOTAL_PERCENT && 100 - percent <= (100 - before) * MUCH_LESS;
+  }
+
+  /**
+   * A share rises by itself until the range of its query, and all scrapes, lie within the fault.
+   */
+  private boolean isFilling(Place place, Instant since) {
+    Duration range =
+        round.check(place).map(one -> Signs.shortestRange(one.check())).orElse(Duration.ZERO);
+    return since.equals(round.at)
+        || round.isWithin(
+            Times.oneAndAHalf(
+                range.isZero() ? Times.min(round.holdTime(place), Times.SOURCE_GRACE) : range),
+            since);
+  }
+
+  /** Returns the share of the requests that fail at a place, or else that of its instances. */
+  private int percent(Place place) {
+    CheckStatus check = round.check(place).orElse(null);
+    if (check == null) {
+      return 100;
+    }
+    Stream<VoterStatus> voters =
+        place.target().isEmpty()
+            ? check.voters().stream()
+            : round.voter(check, place.target()).stream();
+    double share =
+        voters
+            .filter(one -> !one.isIdle())
+            .mapToDouble(one -> share(check.check(), one))
+            .average()
+            .orElse(1);
+    return (int) Math.ceil(100 * share);
+  }
+
+  private static double share(Check check, VoterStatus voter) {
+    if (voter.rating().isHealthy()) {
+      return 0;
+    }
+    double value = voter.value().orElse(0);
+    return Signs.countsFailures(check) && value > 0 && value < 1 ? value : 1;
+  }
+}

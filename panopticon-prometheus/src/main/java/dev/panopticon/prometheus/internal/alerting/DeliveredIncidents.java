@@ -1,0 +1,131 @@
+package dev.panopticon.prometheus.internal.alerting;
+
+import dev.panopticon.core.cluster.Failure;
+import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.internal.incident.Incidents;
+import dev.panopticon.core.internal.incident.PagingOptions;
+import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
+import dev.panopticon.core.watch.AcknowledgedFaults;
+import dev.panopticon.core.watch.Round;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+
+/**
+ * The incidents whose alerts a delivery sends. Not thread-safe.
+ *
+ * <p>These are the tracker's, unless the delivery knows more: its settings, the acknowledgements of
+ * the host, or alerts that it has found in Alertmanager. It then passes that to the same function
+ * of the core, and keeps the result until it agrees with the tracker again.
+ */
+final class DeliveredIncidents {
+
+  private final AlertSettings settings;
+  private final Map<String, Acknowledged> acknowledged = new HashMap<>();
+
+  /** Those that are over or exceeded. The host may pass them again if it fails to delete them. */
+  private final Set<AcknowledgedFaults> ended = new HashSet<>();
+
+  private List<Incident> incidents = List.of();
+  private boolean hasStarted;
+
+  DeliveredIncidents(AlertSettings settings) {
+    this.settings = settings;
+  }
+
+  List<Incident> all() {
+    return incidents;
+  }
+
+  /** Takes a round, and the acknowledgements that were in effect before it. */
+  void update(Round round, Collection<AcknowledgedFaults> given) {
+    review(given, round);
+    List<Incident> tracked = round.earlierIncidents();
+    List<Incident> before = hasStarted ? Incidents.withAssigneesOf(tracked, incidents) : tracked;
+    hasStarted = true;
+    incidents =
+        before.equals(tracked) && options().equals(PagingOptions.DEFAULT)
+            ? round.state().incidents()
+            : round.incidentsAfter(before, options());
+  }
+
+  private void review(Collection<AcknowledgedFaults> given, Round round) {
+    ended.retainAll(new HashSet<>(given));
+    acknowledged.replaceAll((id, one) -> Acknowledged.ended(one.at()));
+    Comparator<Acknowledged> strongest =
+        Comparator.comparing(Acknowledged::silences).thenComparing(Acknowledged::at);
+    for (AcknowledgedFaults one : given) {
+      if (ended.contains(one)) {
+        continue;
+      }
+      boolean isExceeded = !one.exceededIn(round).isEmpty();
+      Acknowledged now =
+          isExceeded ? Acknowledged.ended(one.at()) : new Acknowledged(one.at(), one.severity());
+      one.components().forEach(id -> acknowledged.merge(id, now, BinaryOperator.maxBy(strongest)));
+      if (isExceeded || one.isOverIn(round)) {
+        ended.add(one);
+      }
+    }
+  }
+
+  /** Forgets the past acknowledgements of the components whose outage is over. */
+  void forgetAcknowledgements() {
+    Set<String> open = new HashSet<>();
+    for (Incident incident : incidents) {
+      incident.alerts().forEach(alert -> open.add(alert.component()));
+      incident.failures().stream()
+          .filter(Failure::lasts)
+          .forEach(one -> open.add(one.place().component()));
+    }
+    acknowledged
+        .entrySet()
+        .removeIf(one -> one.getValue().hasEnded() && !open.contains(one.getKey()));
+  }
+
+  /** Has the next alert of a component notify, although Alertmanager has not reported an end. */
+  void endedUnreported(String component, Instant at) {
+    acknowledged.merge(
+        component,
+        Acknowledged.ended(at),
+        BinaryOperator.maxBy(Comparator.comparing(Acknowledged::at)));
+  }
+
+  /** Returns whether an alert that Alertmanager lacks reports the same as one that it has. */
+  boolean wouldRepeat(Alert found, Predicate<Incident.Alert> isUnlisted) {
+    return incidents.stream()
+        .anyMatch(
+            incident ->
+                incident.alerts().stream()
+                    .anyMatch(
+                        own ->
+                            own.severity() == found.severity()
+                                && isUnlisted.test(own)
+                                && found.asFound().matches(incident, own)));
+  }
+
+  /** Continues the alerts of another process, and repeats the latest round with them. */
+  void takeOver(List<Alert> found, Predicate<Incident.Alert> isUnlisted, Round round) {
+    for (Alert alert : found) {
+      // An alert that began well after an acknowledgement has notified by itself.
+      acknowledged.computeIfPresent(
+          alert.name().component(),
+          (id, one) ->
+              one.hasEnded() && one.at().plus(options().grace()).isBefore(alert.startsAt())
+                  ? null
+                  : one);
+      incidents = alert.asFound().addTo(incidents, isUnlisted, round.status().at());
+    }
+    incidents = round.incidentsAfter(incidents, options());
+  }
+
+  private PagingOptions options() {
+    return new PagingOptions(settings.withAffected(), settings.resendEvery(), acknowledged);
+  }
+}

@@ -1,0 +1,111 @@
+package dev.panopticon.prometheus.internal.alerting;
+
+import dev.panopticon.core.cluster.Failure;
+import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.Subject;
+import dev.panopticon.core.watch.TrackerState;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Gives the alerts of incidents the form that Alertmanager takes. It decides nothing. */
+final class IncidentAlerts {
+
+  private final Round round;
+  private final AlertTexts texts;
+  private final Map<Alert.Name, Alert> before;
+  private final Instant now;
+
+  /**
+   * Reads a round.
+   *
+   * @param before the alerts that were firing
+   * @param now the time on this machine at which the round arrived
+   */
+  IncidentAlerts(Round round, Map<Alert.Name, Alert> before, Instant now) {
+    this.round = round;
+    this.texts = new AlertTexts(round);
+    this.before = before;
+    this.now = now;
+  }
+
+  /** Returns the alerts of an incident. The first one has the summary for their group. */
+  List<Alert> of(Incident incident) {
+    Set<String> roots =
+        round.status().rootCauses().stream().map(RootCause::id).collect(Collectors.toSet());
+    return incident.alerts().stream()
+        .sorted(
+            Comparator.comparing((Incident.Alert one) -> failures(incident, one).isEmpty())
+                .thenComparing(
+                    one ->
+                        !one.component().equals(incident.cause()) && one.group().nodes().isEmpty())
+                .thenComparing(one -> !roots.contains(one.component()))
+                .thenComparing(Incident.Alert::severity, Comparator.reverseOrder()))
+        .map(alert -> of(incident, alert))
+        .toList();
+  }
+
+  private Alert of(Incident incident, Incident.Alert alert) {
+    Alert.Name name = Alert.Name.of(round.status().cluster().id(), alert);
+    List<Failure> failures = failures(incident, alert);
+    Optional<Alert> open = Optional.ofNullable(before.get(name));
+    Optional<Alert> last =
+        open.or(
+            () ->
+                before.values().stream()
+                    .filter(
+                        one ->
+                            one.name().component().equals(name.component())
+                                && one.name().group().equals(name.group()))
+                    .findFirst());
+    Instant start =
+        open.map(Alert::startsAt)
+            .orElseGet(() -> last.isPresent() ? now : start(incident, alert, failures));
+    boolean isMeasured =
+        failures.stream()
+            .anyMatch(
+                one -> one.state() == Failure.State.FAILING && one.severity() == alert.severity());
+    return new Alert(
+        name,
+        start,
+        texts.notes(incident, alert, failures, last.map(Alert::notes), start),
+        AlertEvidence.of(failures),
+        isMeasured ? now : last.map(Alert::seenAt).orElse(Instant.EPOCH));
+  }
+
+  private static List<Failure> failures(Incident incident, Incident.Alert alert) {
+    return incident.failures().stream()
+        .filter(one -> one.lasts() && one.notice() == Failure.Notice.ANNOUNCED)
+        .filter(one -> one.place().component().equals(alert.component()))
+        .toList();
+  }
+
+  /**
+   * Alertmanager skips {@code group_wait} for an old alert. So one that shares its notification
+   * starts now, and an outage that a gap has delayed starts when it was first measured.
+   */
+  private Instant start(Incident incident, Incident.Alert alert, List<Failure> failures) {
+    if (incident.alerts().size() > 1 || !alert.group().nodes().isEmpty()) {
+      return now;
+    }
+    boolean wasHidden =
+        alert.severity() == Rating.CRITICAL
+            && Optional.ofNullable(
+                    round.state().subjects().get(Subject.component(alert.component())))
+                .flatMap(TrackerState.Tracked::before)
+                .filter(one -> one.rating() == Rating.UNKNOWN)
+                .isPresent();
+    return failures.stream()
+        .filter(one -> wasHidden)
+        .map(Failure::since)
+        .max(Comparator.naturalOrder())
+        .orElse(alert.since());
+  }
+}
