@@ -350,6 +350,7 @@
               <includes>
                 <include>dev.panopticon.core.check</include>
                 <include>dev.panopticon.core.cluster</include>
+                <include>dev.panopticon.core.incident</include>
                 <include>dev.panopticon.core.insight</include>
                 <include>dev.panopticon.core.rating</include>
                 <include>dev.panopticon.core.sample</include>

@@ -10,6 +10,7 @@ module dev.panopticon.core {
       dev.panopticon.rules;
   exports dev.panopticon.core.internal.incident to
       dev.panopticon.prometheus;
+  exports dev.panopticon.core.incident;
   exports dev.panopticon.core.insight;
   exports dev.panopticon.core.internal.lazy to
       dev.panopticon.prometheus,

@@ -1,6 +1,6 @@
 package dev.panopticon.core.watch;
 
-import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.internal.incident.Incidents;
 import java.time.Instant;
 import java.util.ArrayList;

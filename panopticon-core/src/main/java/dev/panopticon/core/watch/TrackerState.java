@@ -5,7 +5,7 @@ import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Fault;
-import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;

@@ -1,7 +1,7 @@
 package dev.panopticon.core.watch;
 
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.incident.Incident;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

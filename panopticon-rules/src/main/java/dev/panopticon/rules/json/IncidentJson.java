@@ -1,7 +1,7 @@
 package dev.panopticon.rules.json;
 
-import dev.panopticon.core.cluster.Failure;
-import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.incident.Failure;
+import dev.panopticon.core.incident.Incident;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;

@@ -3,7 +3,7 @@ package dev.panopticon.rules.json;
 import dev.panopticon.core.check.CheckStatus.Evidence;
 import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.cluster.Fault;
-import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Acknowledgement;
 import dev.panopticon.core.watch.Maintenance;

@@ -1,8 +1,8 @@
 package dev.panopticon.core.internal.incident;
 
-import dev.panopticon.core.cluster.Failure.Place;
-import dev.panopticon.core.cluster.Incident.Alert;
-import dev.panopticon.core.cluster.Incident.Grouping;
+import dev.panopticon.core.incident.Failure.Place;
+import dev.panopticon.core.incident.Incident.Alert;
+import dev.panopticon.core.incident.Incident.Grouping;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -2,10 +2,10 @@ package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ComponentStatus;
-import dev.panopticon.core.cluster.Failure.Notice;
-import dev.panopticon.core.cluster.Failure.Place;
-import dev.panopticon.core.cluster.Failure.State;
 import dev.panopticon.core.cluster.Fault;
+import dev.panopticon.core.incident.Failure.Notice;
+import dev.panopticon.core.incident.Failure.Place;
+import dev.panopticon.core.incident.Failure.State;
 import dev.panopticon.core.internal.incident.Observation.Reading;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.cluster.Cause;
-import dev.panopticon.core.cluster.Failure.Notice;
-import dev.panopticon.core.cluster.Failure.Place;
-import dev.panopticon.core.cluster.Failure.State;
-import dev.panopticon.core.cluster.Incident;
-import dev.panopticon.core.cluster.Incident.Alert;
-import dev.panopticon.core.cluster.Incident.Grouping;
+import dev.panopticon.core.incident.Failure.Notice;
+import dev.panopticon.core.incident.Failure.Place;
+import dev.panopticon.core.incident.Failure.State;
+import dev.panopticon.core.incident.Incident;
+import dev.panopticon.core.incident.Incident.Alert;
+import dev.panopticon.core.incident.Incident.Grouping;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.cluster.Cause;
-import dev.panopticon.core.cluster.Failure.Notice;
-import dev.panopticon.core.cluster.Failure.Place;
+import dev.panopticon.core.incident.Failure.Notice;
+import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.time.Instant;

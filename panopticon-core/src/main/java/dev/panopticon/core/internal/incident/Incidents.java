@@ -1,11 +1,11 @@
 package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.cluster.Failure;
-import dev.panopticon.core.cluster.Failure.Notice;
-import dev.panopticon.core.cluster.Incident;
-import dev.panopticon.core.cluster.Incident.Alert;
 import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.incident.Failure;
+import dev.panopticon.core.incident.Failure.Notice;
+import dev.panopticon.core.incident.Incident;
+import dev.panopticon.core.incident.Incident.Alert;
 import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;

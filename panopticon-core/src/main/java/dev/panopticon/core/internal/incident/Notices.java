@@ -1,12 +1,12 @@
 package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.core.cluster.Failure.Notice;
-import dev.panopticon.core.cluster.Failure.Place;
 import dev.panopticon.core.cluster.Fault;
-import dev.panopticon.core.cluster.Incident;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.incident.Failure.Notice;
+import dev.panopticon.core.incident.Failure.Place;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;

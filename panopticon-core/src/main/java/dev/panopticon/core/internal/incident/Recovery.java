@@ -1,6 +1,6 @@
 package dev.panopticon.core.internal.incident;
 
-import dev.panopticon.core.cluster.Incident.Alert;
+import dev.panopticon.core.incident.Incident.Alert;
 import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;

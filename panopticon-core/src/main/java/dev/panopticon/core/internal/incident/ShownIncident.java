@@ -2,8 +2,8 @@ package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.cluster.Failure;
-import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.incident.Failure;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.rating.Rating;
 import java.util.Collections;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.panopticon.core.internal.incident;
 
-import dev.panopticon.core.cluster.Failure;
-import dev.panopticon.core.cluster.Failure.Course;
-import dev.panopticon.core.cluster.Failure.Notice;
-import dev.panopticon.core.cluster.Failure.Place;
-import dev.panopticon.core.cluster.Failure.State;
+import dev.panopticon.core.incident.Failure;
+import dev.panopticon.core.incident.Failure.Course;
+import dev.panopticon.core.incident.Failure.Notice;
+import dev.panopticon.core.incident.Failure.Place;
+import dev.panopticon.core.incident.Failure.State;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.panopticon.core.internal.incident;
 
-import dev.panopticon.core.cluster.Incident;
-import dev.panopticon.core.cluster.Incident.Alert;
+import dev.panopticon.core.incident.Incident;
+import dev.panopticon.core.incident.Incident.Alert;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.time.Instant;

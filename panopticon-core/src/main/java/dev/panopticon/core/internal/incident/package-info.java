@@ -1,6 +1,6 @@
 /**
  * Decides what pages. Alerts, listeners, timelines and the status page read the result, which is a
- * list of {@link dev.panopticon.core.cluster.Incident}s. The code keeps six promises:
+ * list of {@link dev.panopticon.core.incident.Incident}s. The code keeps six promises:
  *
  * <ol>
  *   <li>Each critical failure reaches its team. A guess never withholds an alert ({@code Notices}).

@@ -1,7 +1,7 @@
 package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
 import java.time.Duration;

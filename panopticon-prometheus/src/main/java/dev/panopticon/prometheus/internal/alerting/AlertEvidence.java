@@ -1,7 +1,7 @@
 package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.check.CheckStatus;
-import dev.panopticon.core.cluster.Failure;
+import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import java.util.ArrayList;

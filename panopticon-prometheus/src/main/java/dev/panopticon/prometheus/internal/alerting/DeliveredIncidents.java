@@ -1,7 +1,7 @@
 package dev.panopticon.prometheus.internal.alerting;
 
-import dev.panopticon.core.cluster.Failure;
-import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.incident.Failure;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.internal.incident.PagingOptions;
 import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;

@@ -1,8 +1,8 @@
 package dev.panopticon.prometheus.internal.alerting;
 
-import dev.panopticon.core.cluster.Failure;
-import dev.panopticon.core.cluster.Incident;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.incident.Failure;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Subject;

@@ -1,6 +1,6 @@
 package dev.panopticon.prometheus.internal.alerting;
 
-import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
 import java.util.Comparator;

@@ -178,21 +178,16 @@ class ActiveAlertsTest {
   }
 
   @Test
-  void take_deeperCauseComesToLight_takesTheAlertIntoItsGroup() {
+  void take_deeperCauseComesToLight_joinsTheGroupOfItsSymptom() {
     take("healthy", "critical");
     take("critical", "critical");
     assertThat(standing())
-        .containsExactly(
-            "firing consul critical since 2",
-            "firing application critical since 1",
-            "resolved application critical since 1 at 2");
+        .containsExactly("firing consul critical since 2", "firing application critical since 1");
 
     take("healthy", "healthy");
     assertThat(standing())
         .containsExactly(
-            "resolved application critical since 1 at 2",
-            "resolved consul critical since 2 at 3",
-            "resolved application critical since 1 at 3");
+            "resolved consul critical since 2 at 3", "resolved application critical since 1 at 3");
   }
 
   @Test
@@ -271,7 +266,7 @@ class ActiveAlertsTest {
     assertThat(standing()).isEmpty();
 
     take("critical", "healthy");
-    assertThat(standing()).containsExactly("firing consul critical since 1");
+    assertThat(standing()).containsExactly("firing consul critical since 3");
   }
 
   @Test

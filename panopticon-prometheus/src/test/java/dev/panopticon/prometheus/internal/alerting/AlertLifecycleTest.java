@@ -88,7 +88,7 @@ class AlertLifecycleTest {
           two nodes at once      | n2 n3                                 | db critical n2 n3, web critical n2 n3
           node is half back      | n3; -n3 db@n3; -db@n3                 | db warning n3, web warning n3; db warning n3; none
           node is lost in steps  | db@n3; n3                             | none; db warning n3, web warning n3
-          node is lost slowly    | db@n3; .; n3                          | none; db warning; db warning n3, web warning n3
+          node is lost slowly    | db@n3; .; n3                          | none; db warning; db warning, web warning n3
           outage does not wait   | db@n2 db@n3                           | db critical
           node and a gap         | n3; gap; -gap                         | db warning n3, web warning n3; db warning n3, web warning n3; db warning n3, web warning n3
           node and another fault | n3; leader; -leader                   | db warning n3, web warning n3; db warning n3, db critical, web warning n3; db warning n3, web warning n3
@@ -105,13 +105,13 @@ class AlertLifecycleTest {
           new during maintenance | disk@n1; ack mute disk@n2; +1         | db warning; db warning; db warning*
           another instance       | disk@n1; ack disk@n2; .               | db warning; db warning*; db warning*
           another check          | disk@n1; ack db@n1                    | db warning; db warning*
-          new fault downstream   | needs db@n1 .; ack web@n1             | db warning; db warning, web warning
-          milder one downstream  | needs db@n1 db@n2; ack web@n1         | db critical; db critical, web warning
+          new fault downstream   | needs db@n1 .; ack web@n1 .           | db warning; db warning, web warning
+          milder one downstream  | needs db@n1 db@n2; ack web@n1 .       | db critical; db critical, web warning
           seen check is removed  | leader; ack cut:leader .; disk@n1     | db critical; db critical; db critical*
           old fault downstream   | needs db@n1 web@n1 .; ack .             | db warning; db warning
-          acknowledged effect    | needs db@n1 db@n2; ack:web web@n1     | db critical; db critical, web warning*
+          acknowledged effect    | needs db@n1 db@n2; ack:web web@n1 .   | db critical; db critical, web warning*
           no acknowledgement     | disk@n1; disk@n2                      | db warning; db warning
-          outage after an hour   | leader; +1 db@n1 db@n2; +1            | db critical; db critical*; db critical*
+          outage after an hour   | leader; +1 db@n1 db@n2; +1            | db critical; db critical, db critical; db critical, db critical
           outage right after     | leader; db@n1 db@n2; +1               | db critical; db critical; db critical
           warning after an hour  | leader; +1 disk@n1                    | db critical; db critical
           behind an old warning  | disk@n1; +1 db@n2 .; +1               | db warning; db warning*; db warning*
@@ -123,14 +123,14 @@ class AlertLifecycleTest {
           seen again when better | disk@n1 leader; ack -leader; unack ack | db critical; db critical; db warning
           cause notifies again   | needs disk@n1; ack db@n1 db@n2 web@n3 . | db warning; db critical*
           seen, then excused     | db@n1 .; ack plan:n1 .; disk@n2       | db warning; db warning; db warning*
-          seen, then taken back  | disk@n1; ack . unack .; disk@n2       | db warning; db warning; db warning*
+          seen, then taken back  | disk@n1; ack . unack .; disk@n2       | db warning; db warning*; db warning*
           seen in an old outage  | disk@n1; ack -disk@n1 . .; disk@n1; disk@n2 | db warning; none; db warning; db warning
-          over within maintenance | disk@n1; ack mute disk@n2; -disk@n2 +1; disk@n3 | db warning; db warning; db warning; db warning*
+          over within maintenance | disk@n1; ack mute disk@n2; -disk@n2 +1; disk@n3 | db warning; db warning; db warning*; db warning*
           returns after a gap    | disk@n1 disk@n2; -disk@n1; gap; ack -gap disk@n1 | db warning; db warning; db warning; db warning*
           recovered and removed  | leader; ack -leader; cut:db           | db critical; db critical; none
           hidden and removed     | leader; gap; cut:db; -gap             | db critical; db critical; db critical; db critical
-          recovered, then found  | leader; restart offline -leader; cut:leader -offline | db critical; none; none
-          removed behind a node  | strict n3; disk@n1; cut:disk leader; -leader | db warning n3, web critical n3; db warning n3, web critical n3; db warning n3, db critical, web critical n3; db warning n3, db warning, web critical n3
+          recovered, then found  | leader; restart offline -leader; cut:leader -offline | db critical; none; db critical
+          removed behind a node  | strict n3; disk@n1; cut:disk leader; -leader | db warning n3, web critical n3; db warning n3, web critical n3; db warning n3, db critical, web critical n3; db warning n3, web critical n3
           own fault is repaired  | needs db@n1 web@n1 .; ack:web -web@n1 ack .; web@n1 . | db warning; db warning; db warning, web warning
           restart of both        | disk@n1; ack restart lose disk@n2     | db warning; db warning*
           restart                | n3; restart                           | db warning n3, web warning n3; db warning n3, web warning n3

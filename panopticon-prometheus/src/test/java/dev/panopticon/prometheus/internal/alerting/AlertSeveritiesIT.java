@@ -90,7 +90,7 @@ class AlertSeveritiesIT {
           old disk elsewhere     | disk=1 +180; memcached@3=1 +1            | host warning; host warning, memcached warning
           new disk elsewhere     | disk=1 memcached@3=1 +1                  | host warning, memcached warning
           new disk on its node   | disk@3=1 memcached@3=1 +1                | host warning
-          old fault, new outage  | heap=1 +30; db=2 +1; db=0 +1             | app warning; db critical, app warning; app warning
+          old fault, new outage  | heap=1 +30; db=2 +1; db=0 +1             | app warning; app warning, db critical; app warning
           former root cause      | heap=1 +1; db=2 +1; db=0 heap=0 +1       | app warning; db critical, app warning; none
           guess                  | redis=2 errors=2 +3                      | redis critical, app critical with redis
           silent exporter        | db=2 errors=2 +1; search=2 +1             | db critical; db critical, search critical
@@ -103,11 +103,11 @@ class AlertSeveritiesIT {
           guess in maintenance   | mute:redis redis=2 errors=2 +3; redis=0 +1 | app critical with redis; app critical with redis
           cause in maintenance   | mute:queue queue=2 errors=2 +5           | app critical with queue
           acknowledged before    | redis=2 +1 ack:redis; errors=2 +3        | redis critical; redis critical, app critical with redis
-          certain, acknowledged before | db=2 +1 ack:db; errors=2 +3       | db critical; db critical, app critical
+          certain, acknowledged before | db=2 +1 ack:db; errors=2 +3       | db critical; db critical, app critical with db
           certain, acknowledged after | db=2 errors=2 +3; ack:db +1        | db critical; db critical
           guess of a warning     | redis=2 errors=1 +3                      | redis critical
           guess and restart      | redis=2 errors=2 +3; restart +1          | redis critical, app critical with redis; redis critical, app critical with redis
-          guess was wrong        | redis=2 errors=2 +3; redis=0 +5          | redis critical, app critical with redis; app critical
+          guess was wrong        | redis=2 errors=2 +3; redis=0 +5          | redis critical, app critical with redis; app critical with redis
           guess and own fault    | redis=2 errors=2 +3; heap=1 +1           | redis critical, app critical with redis; redis critical, app critical with redis, app warning
           acknowledged after     | redis=2 errors=2 +3; ack:redis +1        | redis critical, app critical with redis; redis critical, app critical with redis
           cause of another check | queue=2 heap=1 +30; mute:redis redis=2 errors=2 +3 | queue critical, app warning; queue critical, app critical
@@ -146,7 +146,7 @@ class AlertSeveritiesIT {
   void lesserRootCause_describesItsOwnFault() {
     List.of("+1", "heap=1", "+30", "db=2", "+1").forEach(this::run);
 
-    assertThat(firing().get(1).notes().summary()).contains("heap").doesNotContain("critical");
+    assertThat(firing().get(0).notes().summary()).contains("heap").doesNotContain("critical");
   }
 
   @Test

@@ -2,7 +2,7 @@ package dev.panopticon.prometheus.internal.alerting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.core.cluster.Incident;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -43,7 +43,7 @@ class IncidentRepositoryTest {
   }
 
   @Test
-  void incidents_thatTurnOutToHaveOneCause_becomeOne_andKeepTheirAddresses() {
+  void incidents_thatHavePaged_stayApart_whenTheirCauseIsFound() {
     try (RecordingArchive page = new RecordingArchive(folder)) {
       page.rules =
           Given.cluster(
@@ -55,11 +55,13 @@ class IncidentRepositoryTest {
       page.take("a: critical, b: critical, db: critical", "");
       page.restart();
 
-      assertThat(describe(page.incidents())).containsExactly("20260101-120010 [db] critical 10-40");
+      assertThat(describe(page.incidents()))
+          .containsExactly(
+              "20260101-120020 [b] critical 20-40", "20260101-120010 [db] critical 10-40");
       assertThat(ids)
           .hasSize(2)
           .map(id -> page.archive.incidents().find(id).orElseThrow())
-          .containsOnly(page.incidents().get(0));
+          .isEqualTo(page.incidents());
     }
   }
 
@@ -135,14 +137,15 @@ class IncidentRepositoryTest {
       assertThat(describe(page.incidents()))
           .containsExactly(
               "20260101-120130 [load] critical 90-100",
-              "20260101-120040 [load, disk] critical 40-100",
+              "20260101-120110 [disk] warning 70-100",
+              "20260101-120040 [load, disk] critical 40-80",
               "20260101-120020 [load] critical 20-30");
       assertThat(page.archive.incidents().find("20260101-120020").orElseThrow().peak().check())
           .isPresent();
       assertThat(page.incidents())
           .map(one -> page.archive.incidents().story(one).isPresent())
           .as("only those that this version saw have a story")
-          .containsExactly(true, true, false);
+          .containsExactly(true, true, true, false);
     }
   }
 

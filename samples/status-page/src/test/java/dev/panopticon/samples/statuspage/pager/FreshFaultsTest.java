@@ -88,7 +88,7 @@ class FreshFaultsTest {
       textBlock =
           """
       a timeout after the repair       | answers=00 15 requests=00 90 answers=11 requests=11 45 requests=? 30 requests=11 300 | store critical, web critical
-      a symptom that outlasts it       | answers=00 15 requests=00 90 answers=11 900                   | store critical, web critical, web critical
+      a symptom that outlasts it       | answers=00 15 requests=00 90 answers=11 900                   | store critical, web critical
       a held rating after a restart    | requests=00 90 requests=11 restart 300                        | web critical
       a remembered vote after one      | requests=00 90 requests=22 restart 300                        | web critical
       a measured fault after one       | requests=00 90 restart 300                                    | web critical, web critical
@@ -103,7 +103,7 @@ class FreshFaultsTest {
       it never fills again             | answers=00 300 rejected=-- 90 answers=11 300                  | store critical, store unknown
       another instance falls silent    | answers=01 90 acknowledge 300 rejected=1- 300                 | store warning, store warning
       another instance has a fault     | answers=01 90 acknowledge 300 rejected=-0 300                 | store warning, store warning
-      a good sample after a restart    | disk=00 900 reboot disk=11 30 disk=00 300                     | store critical
+      a pause just after a restart     | disk=00 120 reboot disk=11 30 disk=00 200                     | store critical
       silence without an outage        | rejected=-- 90                                                | store unknown
       """)
   void script_givesThesePages(String name, String script, String expected) {

@@ -56,9 +56,7 @@ class PairSimulationTest {
       Pair pair = new Pair(rules);
 
       assertThat(pair.play(List.of(events.split(", ", -1)))).isEmpty();
-      assertThat(pair.told(group, 0))
-          .as("%s: %s", rules, pair.received)
-          .matches(expected);
+      assertThat(pair.told(group, 0)).as("%s: %s", rules, pair.received).matches(expected);
     }
   }
 

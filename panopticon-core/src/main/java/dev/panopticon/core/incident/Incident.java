@@ -1,5 +1,8 @@
-package dev.panopticon.core.cluster;
+package dev.panopticon.core.incident;
 
+import dev.panopticon.core.cluster.Cause;
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
 import java.util.Collections;

@@ -1,5 +1,6 @@
-package dev.panopticon.core.cluster;
+package dev.panopticon.core.incident;
 
+import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,0 +1,10 @@
+/**
+ * Incidents: what has broken, and who has been told. A watch passes their changes to the listeners
+ * of {@link dev.panopticon.core.watch.Panopticon#onIncident}.
+ *
+ * <p>Start with {@link dev.panopticon.core.incident.Incident}.
+ */
+@NullMarked
+package dev.panopticon.core.incident;
+
+import org.jspecify.annotations.NullMarked;
