@@ -1,7 +1,6 @@
 package dev.panopticon.prometheus;
 
 import dev.panopticon.core.internal.plan.QueryAges;
-import dev.panopticon.core.internal.plan.ReplayedStep;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -72,13 +71,16 @@ public final class Replay {
    */
   public Stream<Snapshot> snapshots(Collection<Query> queries) {
     Set<Query> distinct = new LinkedHashSet<>(List.copyOf(queries));
-    if (queries instanceof ReplayedStep.Queries step) {
-      return Stream.of(
-          new Snapshot(
-              step.at(),
-              fetch.merge(at(step.at(), fetch::replayed, distinct), distinct).answers()));
-    }
     return steps.parts(STEPS_A_REQUEST).flatMap(part -> snapshots(part, distinct).stream());
+  }
+
+  /**
+   * Returns the results of queries for a single instant, which costs the server far less than the
+   * whole period. Failures are not thrown, and empty results stay empty.
+   */
+  public Snapshot snapshot(Collection<Query> queries, Instant time) {
+    Set<Query> distinct = new LinkedHashSet<>(List.copyOf(queries));
+    return new Snapshot(time, fetch.merge(at(time, fetch::replayed, distinct), distinct).answers());
   }
 
   private List<Snapshot> snapshots(Steps part, Set<Query> queries) {

@@ -8,7 +8,6 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
-import dev.panopticon.core.evidence.UnratedProtocols;
 import dev.panopticon.core.internal.traffic.FailureGuard;
 import dev.panopticon.core.internal.traffic.RequestDefinition;
 import dev.panopticon.core.rating.Rating;
@@ -608,8 +607,7 @@ class WorkloadDiscoveryTest {
 
     round(0, CART + ofCart("up{} 1") + ofCart(known + "{code='200'} 1") + ofCart(series));
 
-    assertThat(((UnratedProtocols) found.discovery().orElseThrow()).unratedProtocols().keySet())
-        .hasToString(unrated);
+    assertThat(found.discovery().orElseThrow().unratedProtocols().keySet()).hasToString(unrated);
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleList;
 import dev.panopticon.core.sample.Snapshot;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,6 +30,7 @@ final class CheckEvaluator {
   private final Snapshot snapshot;
   private final HostLabel hosts;
   private final Set<String> remarks = new LinkedHashSet<>();
+  private final Set<Answer.Gap> gaps = EnumSet.noneOf(Answer.Gap.class);
 
   CheckEvaluator(Check check, Snapshot snapshot, HostLabel hosts) {
     this.check = check;
@@ -43,7 +45,7 @@ final class CheckEvaluator {
     }
     if (!failures.isEmpty()) {
       CheckStatus unanswered =
-          CheckStatus.unanswered(check, List.copyOf(failures), List.copyOf(remarks));
+          CheckStatus.unanswered(check, List.copyOf(failures), List.copyOf(remarks)).withGaps(gaps);
       return isRejected() ? unanswered.rejected() : outageInShortWindow().orElse(unanswered);
     }
     Optional<String> objection =
@@ -89,7 +91,7 @@ final class CheckEvaluator {
   private CheckStatus rated(Votes votes, Supplier<List<VoterStatus>> voters) {
     Rating rating = check.combination().rate(votes, check.silence());
     Rating capped = check.atMost().map(cap -> Rating.best(cap, rating)).orElse(rating);
-    return CheckStatus.answered(check, capped, votes, voters, List.copyOf(remarks));
+    return CheckStatus.answered(check, capped, votes, voters, List.copyOf(remarks)).withGaps(gaps);
   }
 
   /** Returns the status of each voter, computed when it is first read. */
@@ -128,6 +130,9 @@ final class CheckEvaluator {
     Set<String> failures = new LinkedHashSet<>();
     for (Query query : check.question().queries()) {
       Answer answer = snapshot.answer(query);
+      if (answer.gap() != Answer.Gap.NONE) {
+        gaps.add(answer.gap());
+      }
       if (answer instanceof Answer.Failed failed) {
         failures.add(failed.cause());
       } else if (answer instanceof Answer.Samples samples) {

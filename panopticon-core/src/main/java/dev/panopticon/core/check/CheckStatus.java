@@ -1,10 +1,10 @@
 package dev.panopticon.core.check;
 
-import dev.panopticon.core.internal.traffic.SteadyRule;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Distance;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Votes;
+import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -52,9 +53,10 @@ public final class CheckStatus {
    *
    * @param isRejected whether the failed queries are wrong
    */
-  private record Notes(List<String> failures, List<String> remarks, boolean isRejected) {
+  private record Notes(
+      List<String> failures, List<String> remarks, boolean isRejected, Set<Answer.Gap> gaps) {
     Notes(List<String> failures, List<String> remarks) {
-      this(List.copyOf(failures), List.copyOf(remarks), false);
+      this(List.copyOf(failures), List.copyOf(remarks), false, Set.of());
     }
   }
 
@@ -159,7 +161,7 @@ public final class CheckStatus {
    */
   public CheckStatus held(Rating inEffect, Evidence evidence, String why) {
     List<String> failures = evidence == Evidence.UNANSWERED ? List.of(why) : List.of();
-    return with(new Notes(failures, and(why), notes.isRejected() && !failures.isEmpty()))
+    return with(new Notes(failures, and(why), notes.isRejected() && !failures.isEmpty(), gaps()))
         .revised(inEffect, new Revision.Held(this, evidence, why));
   }
 
@@ -186,7 +188,7 @@ public final class CheckStatus {
     if (check.idle().isEmpty() || votes.isEmpty()) {
       return this;
     }
-    boolean mayRecover = !SteadyRule.lacksPast(remarks());
+    boolean mayRecover = !gaps().contains(Answer.Gap.UNREAD_PAST);
     List<VoterStatus> kept =
         voters().stream().map(one -> one.after(last.apply(one), mayRecover)).toList();
     if (kept.equals(voters())) {
@@ -284,7 +286,7 @@ public final class CheckStatus {
    * Returns a copy with the given note added to its {@link #remarks()}. The rating is unchanged.
    */
   public CheckStatus withRemark(String remark) {
-    return with(new Notes(notes.failures(), and(remark), notes.isRejected()));
+    return with(new Notes(notes.failures(), and(remark), notes.isRejected(), gaps()));
   }
 
   /**
@@ -317,7 +319,22 @@ public final class CheckStatus {
 
   /** Returns a copy that is marked as having invalid queries. */
   CheckStatus rejected() {
-    return with(new Notes(notes.failures(), notes.remarks(), true));
+    return with(new Notes(notes.failures(), notes.remarks(), true, gaps()));
+  }
+
+  CheckStatus withGaps(Set<Answer.Gap> gaps) {
+    return gaps.isEmpty()
+        ? this
+        : with(new Notes(notes.failures(), notes.remarks(), notes.isRejected(), Set.copyOf(gaps)));
+  }
+
+  /**
+   * Returns the gaps in the answers to its queries.
+   *
+   * @hidden
+   */
+  public Set<Answer.Gap> gaps() {
+    return notes.gaps();
   }
 
   /** Returns a copy with the rating and votes that apply during maintenance. */

@@ -91,10 +91,11 @@ final class ReplicaSplitter {
       if (answer instanceof Answer.Samples samples) {
         answer =
             new Answer.Samples(
-                of(servers, samples.samples()),
-                samples.warnings(),
-                samples.missing(),
-                of(servers, samples.lost()));
+                    of(servers, samples.samples()),
+                    samples.warnings(),
+                    samples.missing(),
+                    of(servers, samples.lost()))
+                .withGap(samples.gap());
       }
       answers.put(query, answer);
     }

@@ -1,11 +1,13 @@
 package dev.panopticon.core.cluster;
 
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.cluster.LostNodeFinder.Loss;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -250,6 +252,23 @@ public final class Cause {
     String node = lost.get(0).node();
     return "First: %s. If it does not respond, restart it from its console."
         .formatted(PLAIN.matcher(node).matches() ? "`ssh " + node + " uptime`" : "log in to it");
+  }
+
+  /**
+   * Returns the first step if it knows more than the runbook of a failing check can, because it is
+   * for a {@link #reason()} or for objects of Kubernetes. Otherwise the result is empty.
+   *
+   * @hidden
+   */
+  public String specificStep() {
+    boolean isInKubernetes =
+        status.cluster().component(id()).stream()
+            .flatMap(one -> one.checks().stream())
+            .anyMatch(
+                check ->
+                    check.meaning() == Meaning.PODS
+                        || !Collections.disjoint(check.voters().by(), List.of("namespace", "pod")));
+    return isInKubernetes || !reason().isEmpty() ? sentences.firstStep(root(), "") : "";
   }
 
   /** Returns a sentence on its effects on other components; empty if there are none. */

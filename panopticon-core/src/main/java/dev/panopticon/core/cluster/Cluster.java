@@ -6,7 +6,6 @@ import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.ProbeSteps;
-import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.internal.plan.PlannedQueries;
 import dev.panopticon.core.internal.plan.QuerySet;
 import dev.panopticon.core.internal.plan.RetiredChecks;
@@ -287,7 +286,7 @@ public final class Cluster {
   }
 
   private boolean isRetired(String path) {
-    return discovery.orElse(null) instanceof RetiredChecks found && found.isRetired(path);
+    return discovery.filter(found -> found.isRetired(path)).isPresent();
   }
 
   /**
@@ -304,7 +303,7 @@ public final class Cluster {
    * generated from them so far. The result is empty if the rules have no such template.
    */
   public Optional<Discovery> discovery() {
-    return discovery.filter(one -> !(one instanceof CatchAll));
+    return discovery.filter(Discovery::hasFamilies);
   }
 
   /**

@@ -25,6 +25,37 @@ public interface Discovery {
   Set<Query> queries();
 
   /**
+   * Returns the queries with which every {@link #refresh} begins. A watch sends those of several
+   * clusters together. The default is all {@link #queries()}.
+   */
+  default Set<Query> firstQueries() {
+    return queries();
+  }
+
+  /**
+   * Returns whether the cluster needs this discovery for its components, which is the default. One
+   * that only adds checks for jobs without rules returns false, and {@link Cluster#discovery()}
+   * omits it.
+   */
+  default boolean hasFamilies() {
+    return true;
+  }
+
+  /**
+   * Returns the ids of the components that serve requests which their checks do not count, by the
+   * name of the protocol. The default is none.
+   */
+  default Map<String, List<String>> unratedProtocols() {
+    return Map.of(); }
+
+/**
+ * Returns whether a missing component or check is no longer needed, so that its alert may end. The default is false.
+ *
+ * @param path the id of a component, or the path of a check
+ */
+default boolean isRetired(String path) { return false; }
+
+  /**
    * Returns the ids of the generated components (members), keyed by the id of their template
    * (family). The list of a family is empty before its first discovery.
    */

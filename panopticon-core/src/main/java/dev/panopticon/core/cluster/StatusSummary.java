@@ -149,12 +149,17 @@ public final class StatusSummary {
    * </ul>
    */
   public String firstStep(RootCause cause) {
+    return firstStep(cause, "Runbook: ");
+  }
+
+  /** Returns the first step, or else the whole runbook after a prefix. */
+  String firstStep(RootCause cause, String prefix) {
     String runbook =
         faults(cause).map(ComponentFaults::runbook).orElse("").strip().replaceAll("\\s+", " ");
     if (!runbook.startsWith("First:")) {
       // A single word is a link, and only links to the web are safe to follow.
       boolean isUsable = runbook.contains(" ") || runbook.matches("(?i)https?://.+");
-      return isUsable ? Text.visible("Runbook: " + runbook) : "";
+      return isUsable ? Text.visible(prefix + runbook) : "";
     }
     return Text.visible(SENTENCE.matcher(runbook).results().findFirst().orElseThrow().group());
   }

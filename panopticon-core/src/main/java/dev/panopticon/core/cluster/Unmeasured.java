@@ -7,7 +7,6 @@ import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.ReadJobs;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.SwitchedOff;
-import dev.panopticon.core.evidence.UnratedProtocols;
 import dev.panopticon.core.internal.lazy.WeakCache;
 import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.internal.text.Text;
@@ -19,6 +18,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -59,15 +59,16 @@ final class Unmeasured {
                   ? " that the rules know (`panopticon init --update` looks for one)"
                   : ""));
     }
-    if (status.cluster().discovery().orElse(null) instanceof UnratedProtocols found) {
-      found
-          .unratedProtocols()
-          .forEach(
-              (protocol, ids) ->
-                  clauses.add(
-                      "no rule rates the %s requests of %s (run `panopticon init --update`)"
-                          .formatted(protocol, names(ids))));
-    }
+    status
+        .cluster()
+        .discovery()
+        .map(Discovery::unratedProtocols)
+        .orElse(Map.of())
+        .forEach(
+            (protocol, ids) ->
+                clauses.add(
+                    "no rule rates the %s requests of %s (run `panopticon init --update`)"
+                        .formatted(protocol, names(ids))));
     if (!guessed.isEmpty()) {
       clauses.add("the failures of " + names(guessed) + " have no counter so far");
     }

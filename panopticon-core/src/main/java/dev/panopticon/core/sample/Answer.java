@@ -48,6 +48,11 @@ public sealed interface Answer {
     return new Failed(cause, Trouble.NO_VECTOR);
   }
 
+  /** Returns the kind of samples that the source knows to be missing. */
+  default Gap gap() {
+    return Gap.NONE;
+  }
+
   /**
    * A successful answer with the samples that the query returned. The list may be empty.
    *
@@ -61,13 +66,15 @@ public sealed interface Answer {
    *     instances that reported them are still expected by the check.
    * @param hints the source's advice on how the query is written, for example that a metric might
    *     not be a counter. Hints are for the author of the rules, and do not appear in a status.
+   * @param gap the kind of samples that the source knows to be missing
    */
   record Samples(
       List<Sample> samples,
       List<String> warnings,
       List<Labels> missing,
       List<Sample> lost,
-      List<String> hints)
+      List<String> hints,
+      Gap gap)
       implements Answer {
     /**
      * Creates the result of a query that succeeded. The lists are copied. See {@link Samples} for
@@ -79,6 +86,17 @@ public sealed interface Answer {
       missing = List.copyOf(missing);
       lost = List.copyOf(lost);
       hints = List.copyOf(hints);
+      Objects.requireNonNull(gap, "gap");
+    }
+
+    /** Creates a successful query result without a known {@link Gap}. */
+    public Samples(
+        List<Sample> samples,
+        List<String> warnings,
+        List<Labels> missing,
+        List<Sample> lost,
+        List<String> hints) {
+      this(samples, warnings, missing, lost, hints, Gap.NONE);
     }
 
     /**
@@ -144,7 +162,7 @@ public sealed interface Answer {
 
     /** Returns a copy of this answer with the samples replaced and everything else unchanged. */
     public Samples with(List<Sample> others) {
-      return new Samples(others, warnings, missing, lost, hints);
+      return new Samples(others, warnings, missing, lost, hints, gap);
     }
 
     /**
@@ -152,7 +170,7 @@ public sealed interface Answer {
      * advice on how the query is written, for example that a metric might not be a counter.
      */
     public Samples withHints(List<String> others) {
-      return new Samples(samples, warnings, missing, lost, others);
+      return new Samples(samples, warnings, missing, lost, others, gap);
     }
 
     /**
@@ -164,8 +182,25 @@ public sealed interface Answer {
     public Samples withLost(List<Sample> more) {
       List<Sample> all = new ArrayList<>(lost);
       all.addAll(more);
-      return new Samples(samples, warnings, missing, all, hints);
+      return new Samples(samples, warnings, missing, all, hints, gap);
     }
+
+    /** Returns a copy of this answer that says which kind of samples is missing. */
+    public Samples withGap(Gap other) {
+      return new Samples(samples, warnings, missing, lost, hints, other);
+    }
+  }
+
+  /** The kind of samples that a source knows to be missing. Messages say the same for people. */
+  enum Gap {
+    /** The source knows of no gap. */
+    NONE,
+    /** The newest samples are too old to be rated. */
+    LATE,
+    /** Samples have resumed after a gap, and are still too few to be rated. */
+    REFILLING,
+    /** Earlier traffic could not be read, so the answer cannot end an open fault. */
+    UNREAD_PAST
   }
 
   /** The reason why a query failed, such as an unreachable server or a rejected query. */
@@ -187,17 +222,25 @@ public sealed interface Answer {
    * @param trouble what kind of failure it is
    * @param isWrongQuery whether the query itself is known to be invalid, as opposed to a valid
    *     query that this source cannot answer
+   * @param gap the kind of missing samples that made the query fail, if any
    */
-  record Failed(String cause, Trouble trouble, boolean isWrongQuery) implements Answer {
+  record Failed(String cause, Trouble trouble, boolean isWrongQuery, Gap gap) implements Answer {
+    /** Creates the result of a query that did not fail for a {@link Gap}. */
+    public Failed(String cause, Trouble trouble, boolean isWrongQuery) {
+      this(cause, trouble, isWrongQuery, Gap.NONE);
+    }
+
     /**
      * Creates the result of a failed query.
      *
      * @param cause a message for operators; must not be blank
      * @param trouble the kind of failure, such as a server that does not answer
      * @param isWrongQuery whether the query itself is invalid, so that no source can answer it
+     * @param gap the kind of missing samples that made the query fail, if any
      */
     public Failed {
       Objects.requireNonNull(trouble, "trouble");
+      Objects.requireNonNull(gap, "gap");
       if (cause.isBlank()) {
         throw new IllegalArgumentException("cause must say something, was \"" + cause + "\"");
       }

@@ -71,4 +71,13 @@ public interface SampleSource {
   default Stream<Snapshot> history(Set<Query> queries, Instant from, Instant to, Duration step) {
     return Stream.empty();
   }
+
+  /**
+   * Runs queries that a discovery sends only now and then, and whose text depends on earlier
+   * answers. The default is {@link #fetch}. A source that has read the usual queries in advance, as
+   * a replay does, overrides this to answer the others.
+   */
+  default Snapshot search(Collection<Query> queries) {
+    return fetch(queries);
+  }
 }

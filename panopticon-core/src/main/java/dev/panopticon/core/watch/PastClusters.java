@@ -1,8 +1,8 @@
 package dev.panopticon.core.watch;
 
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.core.internal.plan.ReplayedStep;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import java.time.Instant;
 import java.util.Collection;
@@ -10,29 +10,45 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The components that a watch would have discovered at each step of a replay. */
 final class PastClusters {
   private final Cluster rules;
-  private final Function<Collection<Query>, Stream<Snapshot>> past;
+  private final BiFunction<Collection<Query>, Instant, Snapshot> single;
   private final NavigableMap<Instant, Cluster> since = new TreeMap<>();
   private final Set<Query> queries;
-  private boolean answersSingleSteps = true;
 
-  private PastClusters(Cluster rules, Function<Collection<Query>, Stream<Snapshot>> past) {
+  /** The source of a discovery at one step, whose usual queries were read in advance. */
+  private record Step(Snapshot known, BiFunction<Collection<Query>, Instant, Snapshot> single)
+      implements SampleSource {
+    @Override
+    public Snapshot fetch(Collection<Query> queries) {
+      return known;
+    }
+
+    @Override
+    public Snapshot search(Collection<Query> queries) {
+      return queries.isEmpty() ? known.with(Map.of()) : single.apply(queries, known.at());
+    }
+  }
+
+  private PastClusters(Cluster rules, BiFunction<Collection<Query>, Instant, Snapshot> single) {
     this.rules = rules;
-    this.past = past;
+    this.single = single;
     this.queries = new LinkedHashSet<>(rules.queries());
     since.put(Instant.MIN, rules);
   }
 
-  static PastClusters discover(Cluster rules, Function<Collection<Query>, Stream<Snapshot>> past) {
-    PastClusters clusters = new PastClusters(rules, past);
+  static PastClusters discover(
+      Cluster rules,
+      Function<Collection<Query>, Stream<Snapshot>> past,
+      BiFunction<Collection<Query>, Instant, Snapshot> single) {
+    PastClusters clusters = new PastClusters(rules, single);
     Set<Query> known = queriesOfDiscovery(rules);
     if (!known.isEmpty()) {
       past.apply(known).sequential().forEachOrdered(clusters::add);
@@ -57,24 +73,11 @@ final class PastClusters {
 
   private void add(Snapshot step) {
     Cluster previous = since.lastEntry().getValue();
-    Cluster found =
-        rules.discover(new ReplayedStep(step, asked -> further(asked, step.at())), previous);
+    Cluster found = rules.discover(new Step(step, single), previous);
     if (!found.equals(previous)) {
       since.put(step.at(), found);
       queries.addAll(found.queries());
     }
-  }
-
-  /** A function that can only start at the first step is not asked again. */
-  private Snapshot further(Collection<Query> asked, Instant at) {
-    Optional<Snapshot> answers =
-        answersSingleSteps
-            ? past.apply(new ReplayedStep.Queries(asked, at))
-                .findFirst()
-                .filter(first -> first.at().equals(at))
-            : Optional.empty();
-    answersSingleSteps = answers.isPresent();
-    return answers.orElseGet(() -> new Snapshot(at, Map.of()));
   }
 
   /** Returns the queries of the clusters of all steps. */

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -134,8 +135,8 @@ public final class Timeline {
    *
    * @param past returns the snapshots for a set of queries, such as {@code replay::snapshots}. If
    *     the rules generate components, it is called twice: first to find the components, and then
-   *     to rate them. With {@code warn-unrated-jobs: failing}, it is also called for single steps,
-   *     and must pass on the collection that it gets
+   *     to rate them. With {@code warn-unrated-jobs: failing}, it is also called for each search
+   *     for jobs and counters
    * @param atMost the longest time for which the ratings of one snapshot count; normally the
    *     interval between the snapshots
    * @throws IllegalArgumentException if there is no snapshot, or {@code atMost} is not positive
@@ -154,9 +155,25 @@ public final class Timeline {
       Function<Collection<Query>, Stream<Snapshot>> past,
       Duration atMost,
       Consumer<Round> listener) {
+    return discovering(rules, past, new SingleSteps(past)::snapshot, atMost, listener);
+  }
+
+  /**
+   * Builds the same timeline as {@link #discovering(Cluster, Function, Duration, Consumer)} with
+   * less work for the source, because searches for unrated jobs read only the steps that need them.
+   *
+   * @param single returns the snapshot of one step, such as {@code replay::snapshot}
+   */
+  public static Timeline discovering(
+      Cluster rules,
+      Function<Collection<Query>, Stream<Snapshot>> past,
+      BiFunction<Collection<Query>, Instant, Snapshot> single,
+      Duration atMost,
+      Consumer<Round> listener) {
     return revising(
         rules,
         past,
+        single,
         atMost,
         round -> {
           listener.accept(round);
@@ -175,8 +192,22 @@ public final class Timeline {
       Function<Collection<Query>, Stream<Snapshot>> past,
       Duration atMost,
       UnaryOperator<Round> reviser) {
+    return revising(rules, past, new SingleSteps(past)::snapshot, atMost, reviser);
+  }
+
+  /**
+   * Builds a timeline of revised rounds from a source that can also answer single steps.
+   *
+   * @hidden
+   */
+  public static Timeline revising(
+      Cluster rules,
+      Function<Collection<Query>, Stream<Snapshot>> past,
+      BiFunction<Collection<Query>, Instant, Snapshot> single,
+      Duration atMost,
+      UnaryOperator<Round> reviser) {
     TimelineBuilder builder = new TimelineBuilder(rules, atMost, reviser);
-    PastClusters clusters = PastClusters.discover(rules, past);
+    PastClusters clusters = PastClusters.discover(rules, past, single);
     past.apply(clusters.queries())
         .sequential()
         .forEachOrdered(snapshot -> builder.add(clusters.at(snapshot.at()), snapshot));

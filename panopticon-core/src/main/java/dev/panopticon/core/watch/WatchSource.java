@@ -4,7 +4,6 @@ import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Discovery;
-import dev.panopticon.core.internal.plan.StagedDiscovery;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
@@ -51,7 +50,7 @@ sealed interface WatchSource {
       List<Set<Query>> queries =
           requests.stream()
               .flatMap(request -> request.rules().discovery().stream())
-              .map(Samples::aboutThePresent)
+              .map(Discovery::firstQueries)
               .toList();
       Iterator<Snapshot> fetched =
           queries.size() > 1 ? fetch(queries).iterator() : Collections.emptyIterator();
@@ -67,13 +66,6 @@ sealed interface WatchSource {
     private SampleSource preferring(Snapshot fetched) {
       return queries ->
           fetched.answers().keySet().containsAll(queries) ? fetched : source.fetch(queries);
-    }
-
-    /** Discovery asks for the past itself, in the few rounds in which it needs that. */
-    private static Set<Query> aboutThePresent(Discovery discovery) {
-      return discovery instanceof StagedDiscovery staged
-          ? staged.firstQueries()
-          : discovery.queries();
     }
 
     private List<Snapshot> fetch(List<? extends Collection<Query>> queries) {

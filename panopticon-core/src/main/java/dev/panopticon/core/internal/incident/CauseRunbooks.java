@@ -14,10 +14,7 @@ public final class CauseRunbooks {
    * failing check already has it.
    */
   public static Optional<String> insteadOf(String runbook, Cause cause) {
-    String step = cause.firstStep().replaceFirst("^Runbook: ", "");
-    boolean isSpecific = !cause.reason().isEmpty() || step.startsWith("First: `kubectl ");
-    return isSpecific && !cause.isNodes() && !runbook.replaceAll("\\s+", " ").contains(step)
-        ? Optional.of(step)
-        : Optional.empty();
+    String step = cause.specificStep();
+    return !runbook.replaceAll("\\s+", " ").contains(step) ? Optional.of(step) : Optional.empty();
   }
 }

@@ -3,7 +3,6 @@ package dev.panopticon.core.internal.plan;
 import dev.panopticon.core.internal.promql.ExcusedTargets;
 import dev.panopticon.core.internal.promql.RangeDurations;
 import dev.panopticon.core.internal.traffic.Need;
-import dev.panopticon.core.internal.traffic.SteadyRule;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
@@ -20,7 +19,9 @@ import java.util.Set;
 
 /** Decides, one {@link Stage} after the other, which queries of a fetch must be sent. */
 public final class QueryPlan {
-  private static final Answer UNREAD = new Answer.Samples(List.of(), List.of(SteadyRule.UNREAD));
+  private static final Answer UNREAD =
+      new Answer.Samples(List.of(), List.of("some earlier traffic could not be read"))
+          .withGap(Answer.Gap.UNREAD_PAST);
 
   private final Map<Stage, List<Query>> unconditional = new EnumMap<>(Stage.class);
   private final Map<Query, Age> unconditionalAges = new HashMap<>();
@@ -108,7 +109,7 @@ public final class QueryPlan {
 
   /**
    * Returns empty answers about the past for the checks with a failed query that could not have
-   * shown a new fault. Their warning keeps an open fault from ending.
+   * shown a new fault. Their gap keeps an open fault from ending.
    */
   public Map<Query, Answer> withoutUnreadPast(Snapshot complete) {
     Map<Query, Answer> standIns = new HashMap<>();

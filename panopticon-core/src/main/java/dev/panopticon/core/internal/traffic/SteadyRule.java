@@ -2,7 +2,6 @@ package dev.panopticon.core.internal.traffic;
 
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -34,9 +33,6 @@ public record SteadyRule(Duration window, Limits limits, double criticalFrom)
 
   /** The name of the optional query for the requests a second in the last day's quietest hours. */
   public static final String QUIETEST = "quietest";
-
-  /** The warning of an empty answer that stands in for one about the past. */
-  public static final String UNREAD = "some earlier traffic could not be read";
 
   /** The inputs that read earlier hours or days. */
   public static final Set<String> ABOUT_THE_PAST =
@@ -116,11 +112,6 @@ public record SteadyRule(Duration window, Limits limits, double criticalFrom)
     return numbers.get(UNLESS) > 0
         || (numbers.has(USUAL)
             && (usual < limits.healthy() || value(numbers) >= COLLAPSED * usual));
-  }
-
-  /** Returns whether the remarks of a check say that it was rated without the past. */
-  public static boolean lacksPast(List<String> remarks) {
-    return remarks.stream().anyMatch(remark -> remark.endsWith(UNREAD));
   }
 
   @Override

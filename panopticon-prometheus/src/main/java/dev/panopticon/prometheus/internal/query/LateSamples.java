@@ -1,6 +1,5 @@
 package dev.panopticon.prometheus.internal.query;
 
-import dev.panopticon.core.evidence.RefillingWindows;
 import dev.panopticon.core.internal.promql.ExcusedTargets;
 import dev.panopticon.core.internal.promql.RangeDurations;
 import dev.panopticon.core.internal.text.Durations;
@@ -48,7 +47,8 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
   private static final Duration SCRAPE_TIME = Duration.ofSeconds(15);
 
   private static final String LATE = "samples are late: ";
-  private static final String REFILLING = RefillingWindows.CAUSE;
+  private static final String REFILLING =
+      LATE + "they have resumed after a gap, and are still too few to be rated";
 
   private final Instant now;
   private final Store next;
@@ -92,8 +92,9 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
     Map<Query, Answer> answers = new LinkedHashMap<>(snapshot.answers());
     answers.replaceAll(
         (query, answer) ->
-            answer instanceof Answer.Failed gap && gap.cause().startsWith(LATE)
-                ? Answer.noData(gap.cause())
+            answer instanceof Answer.Failed failed && failed.gap() != Answer.Gap.NONE
+                ? new Answer.Failed(
+                    failed.cause(), Answer.Trouble.NO_DATA, /* isWrongQuery= */ false, failed.gap())
                 : answer);
     return snapshot.with(answers);
   }
@@ -137,7 +138,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
       if (overdue.contains(job)) {
         answers.put(query, failure(time));
       } else if (!isFilled(query, job)) {
-        answers.put(query, Answer.failed(REFILLING));
+        answers.put(query, failure(Answer.Gap.REFILLING, REFILLING));
       } else {
         byTime.computeIfAbsent(time, first -> new LinkedHashSet<>()).add(query);
       }
@@ -294,7 +295,8 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
     if (last.isEmpty() || resumed.filter(at -> hadTheirTurn(stopped, last.get(), at)).isPresent()) {
       return false;
     }
-    Answer failure = resumed.isPresent() ? Answer.failed(REFILLING) : failure(last.get());
+    Answer failure =
+        resumed.isPresent() ? failure(Answer.Gap.REFILLING, REFILLING) : failure(last.get());
     for (Query query : cluster.queries()) {
       if (stopped.containsAll(cluster.of(query)) && !isSharedWithPunctual(query, cluster)) {
         answers.put(query, failure);
@@ -329,8 +331,13 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
     return new Answer.Samples(found.samples(), warnings, found.missing());
   }
 
+  private static Answer failure(Answer.Gap gap, String cause) {
+    return new Answer.Failed(cause, Answer.Trouble.NO_ANSWER, /* isWrongQuery= */ false, gap);
+  }
+
   private Answer failure(Instant last) {
-    return Answer.failed(
+    return failure(
+        Answer.Gap.LATE,
         LATE
             + "the newest are %s old, and the limit is one scrape interval plus %s; check scraping and remote write"
                 .formatted(minutesSince(last), Durations.print(LIMIT)));

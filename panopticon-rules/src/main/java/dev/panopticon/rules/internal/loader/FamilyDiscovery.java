@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * {@link FamilyFindings} judges the answers, and {@link Expansion} builds the components if the
  * findings have changed.
  */
-final class FamilyDiscovery implements Discovery, StagedDiscovery, UnratedProtocols, RetiredChecks {
+final class FamilyDiscovery implements Discovery {
   private final FamilyRules rules;
   private final Map<String, FamilyFindings> findings;
   private final Optional<WorkloadDiscovery> workloads;

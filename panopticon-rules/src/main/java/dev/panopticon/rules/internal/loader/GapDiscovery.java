@@ -18,7 +18,9 @@ import java.util.Set;
  *     sources
  */
 record GapDiscovery(RuleGaps rules, Optional<GapSurvey> survey, BasicRating rating)
-    implements Discovery, CatchAll, RetiredChecks {
+    implements Discovery {
+@Override public boolean hasFamilies() { return false; }
+
 
   @Override
   @SuppressWarnings("ReferenceEquality") // each load of the files has its own rules

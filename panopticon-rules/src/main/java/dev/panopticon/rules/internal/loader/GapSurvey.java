@@ -1,7 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.cluster.Component;
-import dev.panopticon.core.internal.plan.ReplayedStep;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -49,7 +48,7 @@ final class GapSurvey {
             .anyMatch(Answer.Samples.class::isInstance);
     Set<Target> current = new HashSet<>();
     targets.values().forEach(current::addAll);
-    SampleSource further = source instanceof ReplayedStep step ? step.further() : source;
+    SampleSource further = source::search;
     pushes.forgetScraped(current);
     if (isAnswered && isSearchDue) {
       pushes.refresh(rules, current, further, snapshot.at());

@@ -81,6 +81,7 @@ class KubernetesWeekIT {
           Timeline.discovering(
               cluster,
               source.range(calm, end.minus(SCRAPE), SCRAPE)::snapshots,
+              source.range(calm, end, SCRAPE)::snapshot,
               SCRAPE,
               round -> {
                 ClusterStatus status = round.status();

@@ -204,6 +204,7 @@ class RecordedDaysIT {
         cluster,
         queries ->
             replay.snapshots(queries).map(one -> lane.isAway(one.at()) ? unanswered(one) : one),
+        replay::snapshot,
         INTERVAL,
         round -> statuses.add(round.status()));
     return statuses;

@@ -203,6 +203,7 @@ public final class ReplayCommand implements Callable<Integer> {
                   .range(first, last, step)
                   .snapshots(queries)
                   .peek(snapshot -> note(snapshot, progress)),
+          prometheus.range(first, last, step)::snapshot,
           step,
           tracked -> {
             Round round = changes.lookUpChanges(tracked, prometheus, () -> false);

@@ -8,6 +8,7 @@ import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.prometheus.Replay;
 import dev.panopticon.prometheus.internal.alerting.NotificationCount;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
@@ -88,10 +89,11 @@ final class SiteServer implements AutoCloseable {
     List<Seen> rounds = new ArrayList<>();
     NotificationCount pager = new NotificationCount();
     StatusTracker changes = StatusTracker.create();
+    Replay replay = source.range(from, to.minus(Scrapes.INTERVAL), Scrapes.INTERVAL);
     Timeline.revising(
         load(rules),
-        queries ->
-            source.range(from, to.minus(Scrapes.INTERVAL), Scrapes.INTERVAL).snapshots(queries),
+        replay::snapshots,
+        replay::snapshot,
         Scrapes.INTERVAL,
         tracked -> {
           Round round = changes.lookUpChanges(tracked, source, () -> false);
@@ -108,7 +110,8 @@ final class SiteServer implements AutoCloseable {
   void replay(String rules, Instant first, Instant last, Consumer<Round> listener)
       throws IOException {
     Duration step = Duration.ofMinutes(1);
-    Timeline.discovering(load(rules), source.range(first, last, step)::snapshots, step, listener);
+    Replay replay = source.range(first, last, step);
+    Timeline.discovering(load(rules), replay::snapshots, replay::snapshot, step, listener);
   }
 
   private static int pages(NotificationCount pager) {

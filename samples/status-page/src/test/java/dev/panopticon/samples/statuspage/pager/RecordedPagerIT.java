@@ -128,6 +128,7 @@ class RecordedPagerIT {
       Timeline.revising(
           rules,
           queries -> replay.snapshots(queries).map(one -> asSeenLive(lane, one)),
+          replay::snapshot,
           STEP,
           round -> deliver(changes.lookUpChanges(round, source, () -> false)));
     }
