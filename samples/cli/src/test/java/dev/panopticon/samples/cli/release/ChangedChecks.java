@@ -21,6 +21,8 @@ final class ChangedChecks {
 
   private static final Set<String> TEXTS = Set.of("title", "description", "fault", "runbook");
 
+  private static final Map<String, Object> VALUES = Map.of("text", "a", "list", List.of("a"));
+
   private ChangedChecks() {}
 
   /**
@@ -99,7 +101,7 @@ final class ChangedChecks {
               if (value instanceof Map<?, ?> keys
                   && !keys.containsKey("default")
                   && !section(pack, "with").containsKey(parameter)) {
-                with.put(parameter, "text".equals(keys.get("type")) ? "a" : 1);
+                with.put(parameter, VALUES.getOrDefault(String.valueOf(keys.get("type")), 1));
               }
             });
     Map<String, Object> component =
@@ -107,6 +109,9 @@ final class ChangedChecks {
             Map.of("extends", "classpath:" + name, "with", with, "checks", Map.of(id, check)));
     if (pack.containsKey("each")) { // rate one member, without a discovery
       component.putAll(Map.of("each", "~", "calls", "~", "parameters", Map.of("name", "a")));
+    }
+    if (pack.containsKey("each") && !pack.containsKey("jobs")) { // for checks with `voters: 0`
+      component.putAll(Map.of("jobs", "a", "voters", 1));
     }
     return "panopticon: 1\ncluster: c\n"
         + new Yaml().dumpAsMap(Map.of("components", Map.of("it", component))).replace("'~'", "~");
