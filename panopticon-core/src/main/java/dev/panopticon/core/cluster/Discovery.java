@@ -46,14 +46,18 @@ public interface Discovery {
    * name of the protocol. The default is none.
    */
   default Map<String, List<String>> unratedProtocols() {
-    return Map.of(); }
+    return Map.of();
+  }
 
-/**
- * Returns whether a missing component or check is no longer needed, so that its alert may end. The default is false.
- *
- * @param path the id of a component, or the path of a check
- */
-default boolean isRetired(String path) { return false; }
+  /**
+   * Returns whether a missing component or check is no longer needed, so that its alert may end.
+   * The default is false.
+   *
+   * @param path the id of a component, or the path of a check
+   */
+  default boolean isRetired(String path) {
+    return false;
+  }
 
   /**
    * Returns the ids of the generated components (members), keyed by the id of their template

@@ -2,9 +2,6 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
-import dev.panopticon.core.evidence.UnratedProtocols;
-import dev.panopticon.core.internal.plan.RetiredChecks;
-import dev.panopticon.core.internal.plan.StagedDiscovery;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;

@@ -2,8 +2,6 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
-import dev.panopticon.core.internal.plan.CatchAll;
-import dev.panopticon.core.internal.plan.RetiredChecks;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import java.util.List;
@@ -19,8 +17,10 @@ import java.util.Set;
  */
 record GapDiscovery(RuleGaps rules, Optional<GapSurvey> survey, BasicRating rating)
     implements Discovery {
-@Override public boolean hasFamilies() { return false; }
-
+  @Override
+  public boolean hasFamilies() {
+    return false;
+  }
 
   @Override
   @SuppressWarnings("ReferenceEquality") // each load of the files has its own rules

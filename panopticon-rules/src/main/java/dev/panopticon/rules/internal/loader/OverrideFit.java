@@ -24,8 +24,9 @@ final class OverrideFit {
   private static final String HEALTHY = "healthy";
   private static final String WARNING = "warning";
 
-  /** The keys that decide how the samples of any query become numbers. */
-  private static final List<String> READING = List.of("absent", "join-on", "fold", "split-by");
+  /** The keys that decide how the samples of any query become votes. */
+  private static final List<String> READING =
+      List.of("absent", "join-on", "fold", "split-by", "silent");
 
   private final Mapping changes;
 
@@ -84,8 +85,9 @@ final class OverrideFit {
     keys.addAll(earlier.keys());
     keys.removeIf(key -> changes.has(key) || newer.flow(key).equals(earlier.flow(key)));
     List<String> queries =
-        keys.stream()
-            .flatMap(key -> unseenQueries(key, newer, earlier))
+        Stream.concat(joinedQueries(newer), keys.stream().flatMap(key -> mixedQueries(key, newer)))
+            .filter(
+                name -> !earlier.section(QUERIES).has(name) && !changes.section(QUERIES).has(name))
             .distinct()
             .sorted()
             .map(name -> name + ": " + newer.section(QUERIES).flow(name))
@@ -103,8 +105,18 @@ final class OverrideFit {
     return lines;
   }
 
-  /** Returns the new queries that an expression mixes with one that the override has replaced. */
-  private Stream<String> unseenQueries(String key, Mapping newer, Mapping earlier) {
+  /**
+   * Even a query that nothing reads decides who votes if it becomes the first, or has no default.
+   */
+  private Stream<String> joinedQueries(Mapping newer) {
+    boolean isJoinChanged =
+        changes.get("absent").filter(Node::isNull).isPresent()
+            || changes.section(QUERIES).scalars().anyMatch(Node::isNull);
+    return isJoinChanged ? newer.section(QUERIES).keys().stream() : Stream.empty();
+  }
+
+  /** Returns the queries that an expression mixes with one that the override has replaced. */
+  private Stream<String> mixedQueries(String key, Mapping newer) {
     Set<String> names = LoadedCheck.EXPRESSIONS.contains(key) ? read(newer, key) : Set.of();
     Mapping shipped = newer.section(QUERIES);
     Mapping merged = CheckOverride.merge(newer, changes).section(QUERIES);
@@ -113,8 +125,7 @@ final class OverrideFit {
         names.stream().anyMatch(isReplaced)
             || (names.contains(VALUE) && read(newer, VALUE).stream().anyMatch(isReplaced));
     return names.stream()
-        .filter(name -> readsReplaced && shipped.has(name) && !isReplaced.test(name))
-        .filter(name -> !earlier.section(QUERIES).has(name) && !changes.section(QUERIES).has(name));
+        .filter(name -> readsReplaced && shipped.has(name) && !isReplaced.test(name));
   }
 
   /**
