@@ -173,6 +173,40 @@ public final class Cause {
   }
 
   /**
+   * Returns the ids of the components whose symptoms show what this cause does to users. One that
+   * also suffers from another cause, as a shared proxy may, is only included if there are no
+   * others.
+   */
+  public List<String> harmed() {
+    List<String> own = components();
+    List<ComponentStatus> all =
+        Stream.concat(own.stream(), affected().stream())
+            .flatMap(id -> status.component(id).stream())
+            .filter(
+                one ->
+                    own.contains(one.component().id())
+                        || !Collections.disjoint(own, one.explainedBy()))
+            .filter(
+                one ->
+                    one.service() == ServiceState.FAILING || one.service() == ServiceState.DEGRADED)
+            .toList();
+    List<ComponentStatus> alone =
+        all.stream()
+            .filter(one -> own.containsAll(one.explainedBy()))
+            .filter(one -> own.contains(one.component().id()) || one.role() != Role.ROOT_CAUSE)
+            .toList();
+    return (alone.isEmpty() ? all : alone).stream().map(one -> one.component().id()).toList();
+  }
+
+  /**
+   * Returns {@linkplain StatusSummary#users() how users are affected} by this cause. The result is
+   * empty if that is not measured, or if only other causes harm them.
+   */
+  public String users() {
+    return sentences.users(Set.copyOf(harmed())::contains);
+  }
+
+  /**
    * Returns the start of its first fault. The result is empty for the source, and for a status that
    * was computed from a single snapshot.
    */

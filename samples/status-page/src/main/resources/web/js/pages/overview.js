@@ -48,7 +48,7 @@ function screen(data, status, worst) {
       : [
           past(data?.history, status),
           columns(componentRows(status, stripOf), [
-            symptom(data?.symptom, status),
+            status.causes[0] === worst && symptom(data?.symptom, status),
             foreignSilences(status),
             spread(data?.map, status),
             why(status),
@@ -64,7 +64,8 @@ function screen(data, status, worst) {
 async function load({ search }) {
   if (search.has("alert")) await followAlert(search);
   const status = live.status();
-  const [past, symptom] = await Promise.all([loadPast(status), status?.symptom && loadSymptom(status.symptom)]);
+  const check = status?.headlineSymptom;
+  const [past, symptom] = await Promise.all([loadPast(status), check && loadSymptom(check)]);
   return symptom ? { ...past, symptom } : past;
 }
 
@@ -124,7 +125,7 @@ function sentence(status, worst) {
     }),
     ...(status.lastKnown && status.state !== "outdated" && { detail: lastKnownText(status) }),
     ...(labelled.length > 0 && { detail: null }),
-    state: stateOf(status),
+    state: stateOf(isRated && status.causes.length > 1 && cause.since && cause.rating === status.rating ? cause : status),
     more: [
       facts(labelled),
       isRated && status.unmeasured && quiet(prose(status.unmeasured)),
@@ -159,7 +160,7 @@ function strips(recorded, status) {
 
 /** The values of the check that shows best what users get. */
 function symptom(answer, status) {
-  if (!answer || !status.symptom || isBlind(status)) return null;
+  if (!answer || !status.headlineSymptom || isBlind(status)) return null;
   const { check, past } = answer;
   const cause = status.causes.find((one) => [one.id, ...one.affected].includes(check.component));
   return sectionWith(

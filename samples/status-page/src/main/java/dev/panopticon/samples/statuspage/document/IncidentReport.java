@@ -176,7 +176,10 @@ public final class IncidentReport {
           incident.involved().isEmpty()
               || (!action.from().isBefore(incident.from())
                   && action.covers().stream().anyMatch(incident::involves));
-      case SILENCE, MAINTENANCE -> true;
+      case SILENCE ->
+          action.covers().isEmpty() || action.covers().stream().anyMatch(incident::involves);
+      // Work on anything may turn out to be the reason.
+      case MAINTENANCE -> true;
     };
   }
 
@@ -283,9 +286,7 @@ public final class IncidentReport {
 
   private List<Event> events(List<Action> actions) {
     List<Event> events = new ArrayList<>();
-    archive
-        .troubles()
-        .news(incident.from(), end)
+    IncidentNews.of(archive, incident, end)
         .forEach(
             news ->
                 events.add(

@@ -55,6 +55,7 @@ public final class StatusDocument {
         .with("unmeasured", status.unmeasured())
         .with("users", summary.sentences().users())
         .with("symptom", Symptom.worst(status, id -> true).map(CheckDocument::symptom))
+        .with("headlineSymptom", summary.symptom().map(CheckDocument::symptom))
         .with("facts", Fact.of(summary).stream().map(StatusDocument::fact).toList())
         .withAll(answer(headline, summary, rules, causes, tolerance))
         .withAll(since(summary.round().since(Subject.cluster())))

@@ -13,36 +13,30 @@ public record Fact(String label, String text) {
       return List.of();
     }
     Cause cause = summary.causes().get(0);
-    String users = summary.sentences().users().replaceFirst("^users are affected: ", "");
+    String users = summary.users().replaceFirst("^users are affected: ", "");
     return Stream.of(
-            new Fact("Users", users.isEmpty() ? "" : users + origin(summary, cause) + "."),
+            new Fact("Users", users.isEmpty() ? otherHarm(summary) : users + "."),
             new Fact("Cause", cause(summary, cause)),
             new Fact("Changed", cause.change()))
         .filter(fact -> !fact.text().isEmpty())
         .toList();
   }
 
-  /** The worst harm may be in another stack than the cause on the next line. */
-  private static String origin(Summary summary, Cause cause) {
-    return Symptom.worst(summary.status(), id -> true)
-        .map(symptom -> symptom.component().component().id())
-        .filter(id -> !reaches(cause, id) && summary.sentences().users().contains(id))
-        .filter(id -> summary.causes().stream().anyMatch(other -> reaches(other, id)))
-        .map(id -> ", because of another fault")
-        .orElse("");
-  }
-
-  private static boolean reaches(Cause cause, String id) {
-    return cause.components().contains(id) || cause.affected().contains(id);
+  /** Without this line, a harmless first cause would suggest that users are fine. */
+  private static String otherHarm(Summary summary) {
+    return summary.sentences().users().isEmpty()
+        ? ""
+        : "Some are affected, because of another fault.";
   }
 
   /** If only its requests show the fault of a service, the first line has the number already. */
   private static String cause(Summary summary, Cause cause) {
-    return Symptom.worst(summary.status(), id -> true)
+    return summary
+        .symptom()
         .map(Symptom::component)
         .filter(one -> one.component().id().equals(cause.id()))
         .filter(one -> one.worst().filter(check -> check.check().isSymptom()).isPresent())
-        .filter(one -> !summary.sentences().users().isEmpty())
+        .filter(one -> !summary.users().isEmpty())
         .map(Fact::suspect)
         .orElseGet(() -> summary.detail(cause).replace(cause.change(), "").strip());
   }

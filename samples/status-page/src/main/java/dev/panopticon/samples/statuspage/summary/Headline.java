@@ -191,7 +191,7 @@ public record Headline(String verdict, String text) {
   /** Says what users get and what shows the cause, leaving out a sentence that adds nothing. */
   private static String evidence(Summary summary, Cause cause) {
     List<String> sentences = new ArrayList<>();
-    String users = summary.sentences().users();
+    String users = summary.users();
     boolean isSeenByUsers =
         summary
             .status()

@@ -299,6 +299,16 @@ public final class Summary {
     return causes;
   }
 
+  /** Returns what the first cause, which the headline names, does to users. */
+  String users() {
+    return causes.size() > 1 ? causes.get(0).users() : sentences.users();
+  }
+
+  /** Returns the check that shows best what the first cause does to users. */
+  public Optional<Symptom> symptom() {
+    return Symptom.worst(status, causes.size() > 1 ? causes.get(0).harmed()::contains : id -> true);
+  }
+
   /** Returns the component with the worst fault of its own among those of a cause. */
   public Optional<ComponentStatus> worst(Cause cause) {
     return cause.components().stream()

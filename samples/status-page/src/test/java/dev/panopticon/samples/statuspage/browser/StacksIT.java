@@ -69,14 +69,13 @@ class StacksIT {
       assertThat(visit.at(".edge.is-maybe")).hasAttribute("data-edge", "web cart");
       assertThat(visit.at(".edge.is-call")).hasAttribute("data-edge", "pay tax");
 
-      assertThat(visit.at(".say")).not().containsText("because of another fault");
-
       assertThat(visit.at("#why")).containsText("cart probably explains the fault of web");
 
       String stranger =
           "  ads: { stack: media, checks: { c: { query: bad, symptom: true, healthy: value == 1 } } }\n";
       Files.writeString(rules, RULES + stranger);
-      assertThat(visit.at(".say")).containsText("because of another fault");
+      assertThat(visit.at(".say")).containsText("1 more fault");
+      assertThat(visit.at(".say")).not().containsText("of ads");
 
       Files.writeString(rules, RULES.replace("billing", "shop").replace("    group: Money\n", ""));
       assertThat(visit.at("#others h3")).hasCount(0);

@@ -123,6 +123,16 @@ class MorningAfterTest {
   }
 
   @Test
+  void report_listsOnlyTheEventsOfItsIncident() {
+    shop.play(", backup, backup disk, backup disk, disk, disk, disk, disk, ");
+
+    assertThat(incident("backup").path("events").findValuesAsString("sentence"))
+        .containsExactly("Backups have failed.", "Backups is healthy again.");
+    assertThat(incident("hosts").path("events").findValuesAsString("sentence"))
+        .containsExactly("Hosts run out of disk.", "Hosts is healthy again.");
+  }
+
+  @Test
   void markdown_hasTheWholeStory_andKeepsTextAsText() {
     shop.alerting = Alerting.impossible("");
     shop.play("");
