@@ -314,7 +314,16 @@ public final class CheckStatus {
    * POD} and {@code MOUNTPOINT} are filled in from the labels of the worst voter, if it has them.
    */
   public String runbook() {
-    return RunbookCommands.complete(check().about().runbook(), this);
+    return RunbookCommands.complete(check().about().runbook(), this, any -> true);
+  }
+
+  /**
+   * Returns the {@linkplain #runbook() runbook} for one failing {@linkplain VoterStatus#voter()
+   * voter}, such as one address of a probe.
+   */
+  public String runbook(String voter) {
+    return RunbookCommands.complete(
+        check().about().runbook(), this, one -> one.voter().equals(voter));
   }
 
   /** Returns a copy that is marked as having invalid queries. */

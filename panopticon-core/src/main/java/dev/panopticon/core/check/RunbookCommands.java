@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -49,9 +50,10 @@ final class RunbookCommands {
     this.voter = voter;
   }
 
-  /** Replaces the placeholders by the labels of a check's worst voter. */
-  static String complete(String runbook, CheckStatus check) {
+  /** Replaces the placeholders by the labels of the worst of some voters of a check. */
+  static String complete(String runbook, CheckStatus check, Predicate<VoterStatus> which) {
     return check.voters().stream()
+        .filter(which)
         .filter(VoterStatus::provesFault)
         .max(Comparator.comparing(VoterStatus::rating))
         .map(voter -> new RunbookCommands(check, voter))

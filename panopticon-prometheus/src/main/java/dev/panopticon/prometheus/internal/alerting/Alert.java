@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -139,12 +141,43 @@ record Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence, I
   }
 
   /** The annotations; those that are empty are left out. */
-  record Notes(String summary, String explanation, String runbook, String links) {
-    /** Returns a copy whose summary begins with a sentence. */
+  record Notes(
+      String summary, String explanation, String runbook, String links, String description) {
+    private static final Pattern URL = Pattern.compile("https?://[^\\s<>\"]*[^\\s<>\".,;)]");
+
+    Notes(String summary, String explanation, String runbook, String links) {
+      this(summary, explanation, runbook, links, "");
+    }
+
+    Notes with(AlertDescription message) {
+      return new Notes(summary, explanation, runbook, links, message.text());
+    }
+
+    /**
+     * Returns the first address in the runbook that is no part of a command, or else the link named
+     * runbook.
+     */
+    String runbookUrl() {
+      return Stream.concat(
+              Stream.of(runbook.replaceAll("`[^`]*`", "")),
+              links.lines().filter(line -> line.startsWith("runbook: ")))
+          .map(URL::matcher)
+          .filter(Matcher::find)
+          .map(Matcher::group)
+          .findFirst()
+          .orElse("");
+    }
+
+    /** Returns a copy whose summary and description begin with a sentence. */
     Notes startingWith(String sentence) {
       return summary.contains(sentence)
           ? this
-          : new Notes((sentence + " " + summary).strip(), explanation, runbook, links);
+          : new Notes(
+              (sentence + " " + summary).strip(),
+              explanation,
+              runbook,
+              links,
+              (sentence + " " + (description.isEmpty() ? summary : description)).strip());
     }
   }
 

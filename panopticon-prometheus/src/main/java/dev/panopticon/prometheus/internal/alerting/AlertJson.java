@@ -67,7 +67,8 @@ final class AlertJson {
               annotations.get("summary").text(),
               annotations.get("explanation").text(),
               annotations.get("runbook").text(),
-              annotations.get("links").text());
+              annotations.get("links").text(),
+              annotations.get("description").text());
       AlertEvidence evidence =
           AlertEvidence.parse(annotations.get("checks").text(), annotations.get("targets").text());
       List<String> custom = List.of(annotations.get(RULE_LABELS).text().split(", ", -1));
@@ -122,8 +123,10 @@ final class AlertJson {
     json.writeEndObject();
     json.writeObjectPropertyStart("annotations");
     write("summary", notes.summary());
+    write("description", notes.description());
     write("explanation", notes.explanation());
     write("runbook", notes.runbook());
+    write("runbook_url", notes.runbookUrl());
     write("links", notes.links());
     moreAnnotations.forEach(this::write);
     json.writeEndObject();

@@ -7,6 +7,7 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.cluster.StatusSummary;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.insight.LostNode;
@@ -19,6 +20,7 @@ import dev.panopticon.prometheus.internal.exchange.OneLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +103,7 @@ final class AlertTexts {
             .sorted()
             .limit(MAX_NODES)
             .toList();
-    Alert.Notes notes = notes(component, alert.severity(), gone, start);
+    Alert.Notes notes = notes(component, alert.severity(), failures, gone, start);
     return notes.startingWith(Summaries.ofTargets(failures, component));
   }
 
@@ -121,11 +123,12 @@ final class AlertTexts {
             ? status.cluster().id()
             : Text.list(unseen.stream().map(one -> one.component().id()).toList(), MAX_NAMED);
     String why = failures(unseen.get(0)).findFirst().orElseThrow();
-    return notes(
-        "Metrics of %s cannot be read, so an outage could go unnoticed: %s.".formatted(what, why),
-        cause.reasons(),
-        "",
-        "");
+    String fault =
+        "Metrics of %s cannot be read, so an outage could go unnoticed: %s.".formatted(what, why);
+    return notes(fault, cause.reasons(), "", "")
+        .with(
+            new AlertDescription(
+                fault, "", "", "First: check that Prometheus runs, then read its log."));
   }
 
   private static Stream<String> failures(ComponentStatus component) {
@@ -137,11 +140,18 @@ final class AlertTexts {
 
   /** Returns the annotations of an alert about a component that misses the given lost nodes. */
   private Alert.Notes notes(
-      ComponentStatus component, Rating severity, List<String> gone, Instant start) {
+      ComponentStatus component,
+      Rating severity,
+      List<Failure> failures,
+      List<String> gone,
+      Instant start) {
     Optional<RootCause> blamed = blamed(component, severity);
     Rating rating = blamed.map(RootCause::rating).orElse(component.rating());
     List<String> reasons =
         new ArrayList<>(blamed.map(RootCause::reasons).orElseGet(component::because));
+    component.checks().stream()
+        .filter(check -> check.isPartOfOutage() && !Signs.provesFault(check))
+        .forEach(check -> reasons.remove(check.toString()));
     rootCause(component)
         .map(summary::change)
         .filter(text -> !text.isEmpty())
@@ -157,11 +167,57 @@ final class AlertTexts {
         gone.isEmpty()
             ? ""
             : String.join(", ", gone) + Text.plural(gone.size(), " is gone. ", " are gone. ");
+    Optional<String> ofTarget = runbookOfTarget(component, failures);
+    RootCause fault = new RootCause(component.component().id(), rating, List.of(), List.of());
+    String step =
+        ofTarget
+            .or(() -> own.filter(Cause::isNodes).map(Cause::firstStep))
+            .orElseGet(() -> summary.firstStep(fault));
+    AlertDescription description =
+        own.filter(any -> rootCause(component).filter(root -> root.rating() == rating).isPresent())
+            .map(cause -> AlertDescription.of(lost + summary.fault(fault), cause, step))
+            .orElseGet(
+                () -> new AlertDescription(lost + ofSymptom(component, rating), "", "", step));
     return notes(
-        lost + summary(component, rating, MAX_SUMMARY - lost.length()),
-        reasons,
-        own.flatMap(cause -> CauseRunbooks.insteadOf(runbook, cause)).orElse(runbook),
-        links(component.component(), start));
+            lost + summary(component, rating, MAX_SUMMARY - lost.length()),
+            reasons,
+            ofTarget
+                .or(() -> own.flatMap(cause -> CauseRunbooks.insteadOf(runbook, cause)))
+                .orElse(runbook),
+            links(component.component(), start))
+        .with(description);
+  }
+
+  /**
+   * Names the cause even if it is certain, because the team of a symptom may get no other alert.
+   */
+  private String ofSymptom(ComponentStatus component, Rating rating) {
+    List<String> causes = component.explainedBy();
+    boolean isSaid =
+        causes.isEmpty() || component.isExplainedByGuess() || planned().containsAll(causes);
+    return summary(component, rating, MAX_SUMMARY)
+        + (isSaid ? "" : " Because of " + Text.and(causes) + ".");
+  }
+
+  /**
+   * Returns the runbook for the newest address of an alert, unless its check names that one anyway.
+   */
+  private static Optional<String> runbookOfTarget(
+      ComponentStatus component, List<Failure> failures) {
+    return failures.stream()
+        .filter(one -> one.state() == Failure.State.FAILING)
+        .max(Comparator.comparing(Failure::severity).thenComparing(Failure::since))
+        .map(Failure::place)
+        .filter(place -> !place.target().isEmpty())
+        .flatMap(
+            place ->
+                component.checks().stream()
+                    .filter(check -> check.check().id().equals(place.check()))
+                    .findFirst()
+                    .flatMap(
+                        check ->
+                            Optional.of(check.runbook(place.target()))
+                                .filter(own -> !own.equals(check.runbook()))));
   }
 
   /** An alert for a lesser or an ended fault must not describe the component's current rating. */
@@ -216,7 +272,8 @@ final class AlertTexts {
         OneLine.of(summary, MAX_SUMMARY),
         String.join("\n", lines),
         Stream.of(runbook.split("\r?\n", -1)).map(Text::visible).collect(Collectors.joining("\n")),
-        links);
+        links,
+        OneLine.of(summary, MAX_REASON));
   }
 
   /** Returns the runbook of a check with this rating, or else that of the component. */

@@ -121,6 +121,7 @@ final class GroupSummaries {
         summary.startsWith(own.summary()) || own.explanation().startsWith(own.summary());
     String explanation =
         isSaid ? own.explanation() : (own.summary() + "\n" + own.explanation()).strip();
-    return alert.with(new Alert.Notes(summary, explanation, own.runbook(), own.links()));
+    return alert.with(
+        new Alert.Notes(summary, explanation, own.runbook(), own.links(), own.description()));
   }
 }

@@ -91,6 +91,8 @@ class ActiveAlertsTest {
         TrackerState.empty().step(cluster, snapshot).orElseThrow(), List.of(), WatchedPair.NOON);
 
     assertThat(alerts.notice(WatchedPair.NOON, WatchedPair.NOON).firing().get(0).notes())
+        .usingRecursiveComparison()
+        .ignoringFields("description")
         .isEqualTo(
             new Alert.Notes(
                 "disk is full.",
@@ -144,6 +146,8 @@ class ActiveAlertsTest {
     assertThat(standing(all))
         .containsExactly("firing consul critical since 1", "firing application critical since 1");
     assertThat(all.notice(pair.now(), pair.now()).firing().get(1).notes())
+        .usingRecursiveComparison()
+        .ignoringFields("description")
         .isEqualTo(
             new Alert.Notes(
                 "application is critical: consul is critical (hard)",
@@ -200,6 +204,8 @@ class ActiveAlertsTest {
 
     assertThat(standing()).containsExactly("firing source unknown since 31");
     assertThat(alerts.notice(pair.now(), pair.now()).firing().get(0).notes())
+        .usingRecursiveComparison()
+        .ignoringFields("description")
         .isEqualTo(
             new Alert.Notes(
                 "Metrics of lab cannot be read, so an outage could go unnoticed: mon:9090 is down.",

@@ -114,8 +114,8 @@ class AlertmanagerIT {
                   "service", "docker-swarm/consul",
                   "severity", "critical"));
       assertThat(lost.notes())
-          .containsKeys("checks", "last_seen")
-          .hasSize(6)
+          .containsKeys("checks", "last_seen", "description")
+          .hasSize(7)
           .containsAllEntriesOf(
               Map.of(
                   "summary",

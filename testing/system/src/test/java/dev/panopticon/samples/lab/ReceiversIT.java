@@ -1,0 +1,202 @@
+package dev.panopticon.samples.lab;
+
+import static dev.panopticon.samples.lab.MockReceivers.CLOSED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.RecordedSamples;
+import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.watch.StatusTracker;
+import dev.panopticon.prometheus.AlertDelivery;
+import dev.panopticon.prometheus.Alertmanager;
+import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.samples.lab.MockReceivers.Message;
+import dev.panopticon.testing.Generation;
+import dev.panopticon.testing.Polling;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.yaml.snakeyaml.Yaml;
+
+/**
+ * The shipped configuration in a real Alertmanager, with mocks of its receivers. The faults happen
+ * in simulated time.
+ */
+class ReceiversIT {
+  private static final Path SHIPPED = Path.of("../../samples/status-page/deploy/alertmanager");
+  private static final String LOGIN = "https://login.test/?a=1&b=<!channel>";
+  private static final Cluster RULES =
+      RuleFiles.parse(
+          "shop",
+          """
+          panopticon: 1
+          cluster: shop
+          voters: 1
+          components:
+            db:
+              runbook: "First: `ssh HOST du -xhd1 MOUNTPOINT`, then delete files or enlarge the disk."
+              checks:
+                disk: { fault: runs out of disk space, query: free, unit: ratio, healthy: value >= 0.2, warning: value >= 0.05, combine: worst }
+            web:
+              depends-on: { db: hard }
+              checks:
+                errors: { title: Failed requests, query: failed, by: whole-cluster, unit: ratio, symptom: true, healthy: value < 0.05 }
+            login: { extends: 'classpath:blackbox.yaml', with: { probe_targets: 2 }, labels: { team: payments } }
+            reports:
+              runbook: https://wiki.test/reports
+              labels: { team: Data Platform }
+              checks:
+                last: { fault: has failed, query: report_ok, healthy: value == 1 }
+          """,
+          Map.of());
+
+  @TempDir Path folder;
+  private final MockReceivers receivers;
+  private final StatusTracker tracker = StatusTracker.create();
+  private Instant now = Instant.now().minus(Duration.ofMinutes(50));
+
+  ReceiversIT() throws IOException {
+    receivers = new MockReceivers();
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    receivers.close();
+  }
+
+  @ParameterizedTest
+  @EnumSource(Generation.class)
+  void outagesPage_warningsGoToTheChat_andAllIsResolved(Generation generation) throws IOException {
+    Files.copy(SHIPPED.resolve("panopticon.tmpl"), folder.resolve("panopticon.tmpl"));
+    Files.writeString(
+        folder.resolve("alertmanager.yml"),
+        receivers
+            .redirect(Files.readString(SHIPPED.resolve("alertmanager.yml")))
+            .replaceAll("(group_wait|group_interval): .*", "$1: 500ms"));
+    try (ServerProcess server =
+            Servers.startAlertmanager(generation, folder, ServerProcess.freePort());
+        AlertDelivery alerts = Alertmanager.at(server.uri()).withHeartbeat().start()) {
+      play(alerts, 1, samples(0.5, 0, 0));
+      play(alerts, 2, samples(0.1, 0, 0));
+      assertThat(await("slack", "[WARNING] shop/db").text()).contains("db runs out of disk space");
+      assertThat(receivers.of("pagerduty")).isEmpty();
+
+      play(alerts, 7, samples(0.01, 0.4, 0));
+      Message outage = await("slack", "[CRITICAL] shop/db");
+      assertThat(Files.readString(Path.of("../../README.md")))
+          .contains(outage.title() + "\n" + outage.text() + "\n```");
+      assertThat(await("pagerduty", "shop: db runs out of disk space").text())
+          .contains(outage.text());
+
+      play(alerts, 7, samples(0.01, 0.4, 1));
+      assertThat(await("opsgenie", "login.test").text())
+          .contains("target='https://login.test/?a=1&amp;b=&lt;!channel&gt;'")
+          .isEqualTo(await("slack", "[CRITICAL] shop/login").text());
+      assertThat(await("mail", "[CRITICAL] shop: reports has failed").text())
+          .contains("Runbook: https://wiki.test/reports")
+          .doesNotContain("text/html");
+
+      play(alerts, 2, samples(0.01, 0.4, 2));
+      assertThat(await("opsgenie", "about https://pay.test").text())
+          .contains("target=https://pay.test`");
+
+      play(
+          alerts,
+          4,
+          queries ->
+              new Snapshot(
+                  now,
+                  queries.stream()
+                      .collect(
+                          Collectors.toMap(
+                              query -> query, query -> Answer.failed("connection refused")))));
+      assertThat(await("pagerduty", "cannot be read").text()).contains("connection refused");
+      assertThat(receivers.accepted)
+          .noneMatch(one -> one.title().equals(CLOSED) || one.title().contains("RESOLVED"));
+
+      play(alerts, 15, samples(0.5, 0, 0));
+      for (String fault : List.of("db", "login", "reports", "source")) {
+        assertThat(await("slack", "[RESOLVED] shop/" + fault).text()).startsWith("It is over");
+      }
+      await("mail", "[RESOLVED]");
+
+      await("/ping", "");
+      Polling.await(
+          () -> incidents("pagerduty").equals(List.of(CLOSED, CLOSED)),
+          receivers.accepted::toString);
+      Polling.await(
+          () -> incidents("opsgenie").equals(List.of(CLOSED, CLOSED)),
+          receivers.accepted::toString);
+      assertThat(receivers.refused).isEmpty();
+    }
+  }
+
+  @Test
+  void valuesForHelm_haveTheSameRoutesAndReceivers() throws IOException {
+    String plain =
+        Files.readString(SHIPPED.resolve("alertmanager.yml"))
+                .replace("panopticon.tmpl", "/etc/alertmanager/config/*.tmpl")
+                .replace("route:\n  receiver: chat", "route:")
+            + "  - name: 'null'\n";
+    Object values =
+        new Yaml().load(Files.readString(SHIPPED.resolve("kube-prometheus-stack.yaml")));
+
+    assertThat(values)
+        .isEqualTo(Map.of("alertmanager", Map.of("config", new Yaml().<Object>load(plain))));
+  }
+
+  private SampleSource samples(double free, double failed, int failedProbes) {
+    String text =
+        """
+        free{instance="db1:9100",mountpoint="/var/lib/postgresql"} %s
+        failed %s
+        report_ok{instance="batch1:80"} %3$d
+        probe_success{job="blackbox",instance="%4$s"} %3$d
+        probe_duration_seconds{job="blackbox",instance="%4$s"} 0.1
+        up{job="blackbox",instance="%4$s"} 1
+        probe_success{job="blackbox",instance="https://pay.test"} %5$d
+        probe_duration_seconds{job="blackbox",instance="https://pay.test"} 0.1
+        up{job="blackbox",instance="https://pay.test"} 1
+        """
+            .formatted(free, failed, failedProbes > 0 ? 0 : 1, LOGIN, failedProbes > 1 ? 0 : 1);
+    return queries -> RecordedSamples.of(SampleText.parse(text), now).fetch(queries);
+  }
+
+  private void play(AlertDelivery alerts, int minutes, SampleSource source) {
+    for (int round = 0; round < 4 * minutes; round++) {
+      now = now.plusSeconds(15);
+      alerts.accept(tracker.track(RULES, source.fetch(RULES.queries())).orElseThrow());
+    }
+  }
+
+  private Message await(String service, String title) {
+    Predicate<Message> fits = one -> one.title().contains(title);
+    Polling.await(
+        () -> !receivers.refused.isEmpty() || receivers.of(service).stream().anyMatch(fits),
+        () -> title + " among " + receivers.accepted);
+    assertThat(receivers.refused).isEmpty();
+    return receivers.of(service).stream().filter(fits).findFirst().orElseThrow();
+  }
+
+  /** Returns the last title of each incident of a pager. */
+  private List<String> incidents(String pager) {
+    Map<String, String> last = new HashMap<>();
+    receivers.of(pager).forEach(one -> last.put(one.key(), one.title()));
+    return List.copyOf(last.values());
+  }
+}
