@@ -78,14 +78,14 @@ public final class AlertDelivery implements Consumer<Round>, AutoCloseable {
    * such faults in Alertmanager.
    *
    * <p>After this call, remove each acknowledgement whose faults {@linkplain
-   * AcknowledgedFaults#isExceededBy have got worse} or {@linkplain AcknowledgedFaults#isOver are
+   * AcknowledgedFaults#exceededIn have got worse} or {@linkplain AcknowledgedFaults#isOverIn are
    * over} in this round, and end its silence.
    *
    * <p>Acknowledged alerts are treated differently in two ways, so that people are still notified:
    *
    * <ul>
-   *   <li>If a new fault appears but the severity stays the same, the alert is replaced by one with
-   *       the additional label {@code reopened}. Ending the silence would not be enough, because
+   *   <li>If the acknowledgement ends while a fault lasts, the alert is replaced by one with the
+   *       additional label {@code reopened}. Ending the silence would not be enough, because
    *       Alertmanager does not repeat a notification when a silence ends.
    *   <li>The alert keeps its severity when the rating improves, and is resolved one poll after the
    *       recovery. This leaves time to end the silence first, because Alertmanager does not report

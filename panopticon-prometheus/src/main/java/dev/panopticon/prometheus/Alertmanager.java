@@ -57,9 +57,13 @@ import java.util.function.Consumer;
  * <p>A critical symptom that only a guessed dependency explains has an alert, too. Its label {@code
  * cause} names the guessed cause, whose {@code namespace} and {@code service} it shares.
  *
- * <p>An alert keeps firing until its checks are healthy, even if a dependency of the component
- * becomes the root cause in the meantime. After a repair, the alert also keeps firing while the
- * problems that the component caused elsewhere last. (The component is then {@linkplain
+ * <p>An outage that begins over five minutes after its incident has paged gets a new group, such as
+ * {@code shop/db/2}, unless a written dependency explains it. An alert that gets much worse at the
+ * same severity is replaced by one with the label {@code reopened}.
+ *
+ * <p>An alert keeps firing in its group until its checks are healthy, even if a dependency of the
+ * component becomes the root cause in the meantime. After a repair, the alert also keeps firing
+ * while the problems that the component caused elsewhere last. (The component is then {@linkplain
  * dev.panopticon.core.cluster.ComponentStatus#isRecovering() recovering}.)
  *
  * <p>The alert's severity is the {@linkplain dev.panopticon.core.cluster.RootCause#rating() rating

@@ -113,7 +113,8 @@ class ReleasedFormatTest {
         "-of-status-bbbda62c",
         "-b684e5e6",
         "-of-status-b684e5e6",
-        "-83a17421"
+        "-83a17421",
+        "-38c291a7"
       })
   void trackerState_thatWasStored_isReadWhole(String suffix) throws IOException {
     String stored = Files.readString(FOLDER.resolve("tracker-state" + suffix + ".json"));

@@ -19,6 +19,7 @@ import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.watch.CauseEvent;
 import dev.panopticon.core.watch.FakeWatch;
+import dev.panopticon.core.watch.IncidentEvent;
 import dev.panopticon.core.watch.Transition;
 import dev.panopticon.core.watch.Watch;
 import dev.panopticon.rules.json.StatusJson;
@@ -69,6 +70,7 @@ class HostApplicationTest {
   static class Host {
     final List<Transition> heard = new CopyOnWriteArrayList<>();
     final List<CauseEvent.Kind> causes = new CopyOnWriteArrayList<>();
+    final List<IncidentEvent.Kind> incidents = new CopyOnWriteArrayList<>();
     private final Watch watch;
 
     Host(Watch watch) {
@@ -85,6 +87,11 @@ class HostApplicationTest {
     @EventListener
     void on(CauseEvent event) {
       causes.add(event.kind());
+    }
+
+    @EventListener
+    void on(IncidentEvent event) {
+      incidents.add(event.kind());
     }
 
     @GetMapping("/causes")
@@ -215,6 +222,7 @@ class HostApplicationTest {
                 .value())
         .isOne();
     assertThat(context.getBean(Host.class).causes).containsExactly(CauseEvent.Kind.BEGAN);
+    assertThat(context.getBean(Host.class).incidents).containsExactly(IncidentEvent.Kind.OPENED);
     assertThat(get("/causes")).startsWith("200 [{\"id\":\"database\",\"kind\":\"component\"");
     assertThat(get("/status"))
         .isEqualToIgnoringWhitespace("200 {\"shop\":" + StatusJson.print(fake.status()) + "}");

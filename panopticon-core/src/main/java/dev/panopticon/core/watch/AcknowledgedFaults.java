@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
  * their failing instances. Immutable and thread-safe.
  *
  * <p>Use it to decide how long to silence the alerts of these components. Compare it with each new
- * status, and end the silence when a fault is {@linkplain #isExceededBy new or worse}, or when the
- * components {@linkplain #isOver have recovered}.
+ * round, and end the silence when a fault is {@linkplain #exceededIn new or worse}, or when the
+ * components {@linkplain #isOverIn have recovered}.
  *
  * <p>It still applies after a partial recovery, and while queries fail. An {@link Acknowledgement},
  * in contrast, ends with any change of rating. To store this record, use {@link #toString} and

@@ -1,5 +1,6 @@
 package dev.panopticon.core.internal.incident;
 
+import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
@@ -111,13 +112,24 @@ final class Blame {
     return tied;
   }
 
-  /** A service has copies of the checks of its proxy, whose voters are its own backends. */
+  /**
+   * A service has copies of the checks of its proxy, whose voters are its own backends. A check
+   * without copies, such as that of a frontend, follows the services while only one target fails
+   * it.
+   */
   private boolean isRoutedTo(ComponentStatus service, Place proxy) {
     String copy = Position.Proxy.copyId(proxy.component(), proxy.check());
-    return service.checks().stream()
-        .filter(check -> check.check().id().equals(copy) && !check.measured().rating().isHealthy())
-        .anyMatch(
-            check -> proxy.target().isEmpty() || round.voter(check, proxy.target()).isPresent());
+    Optional<CheckStatus> own =
+        service.checks().stream().filter(check -> check.check().id().equals(copy)).findFirst();
+    if (own.isPresent()) {
+      return !own.get().measured().rating().isHealthy()
+          && (proxy.target().isEmpty() || round.voter(own.get(), proxy.target()).isPresent());
+    }
+    return service.component().position().proxies().stream()
+            .anyMatch(one -> one.id().equals(proxy.component()))
+        && (roots(proxy).contains(service.component().id())
+            || !Collections.disjoint(roots(proxy), service.explainedBy()))
+        && round.check(proxy).filter(check -> Signs.votes(check).critical() <= 1).isPresent();
   }
 
   Kind kind(Place place) {

@@ -3,6 +3,8 @@ package dev.panopticon.core.internal.incident;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
+import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.incident.Failure.Notice;
 import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.incident.Failure.State;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Opens a failure when new samples show it, and ends it only on evidence. */
@@ -39,7 +42,10 @@ final class Failures {
     lasted.stream()
         .filter(one -> !one.lasts() && one.isAnnounced())
         .forEach(this::continueIfMilder);
-    round.troubledPlaces().forEach(this::openIfNew);
+    for (Place place : round.troubledPlaces()) {
+      openIfNew(place);
+      noteIfUnconfirmed(place);
+    }
     return byCheck.values().stream().flatMap(List::stream).toList();
   }
 
@@ -165,7 +171,8 @@ final class Failures {
   }
 
   private void openIfNew(Place found) {
-    Rating severity = round.read(found).orElseThrow().fresh();
+    Reading reading = round.read(found).orElseThrow();
+    Rating severity = reading.fresh();
     if (severity.isHealthy()) {
       return;
     }
@@ -178,10 +185,13 @@ final class Failures {
             found,
             severity == Rating.CRITICAL ? found.target() : "",
             newlyLost.isEmpty() ? lost : newlyLost);
+    // A further lost node is a failure of its own, once its hold time has decided how severe.
+    boolean isFurtherNode = !newlyLost.isEmpty() && reading.measured() == severity;
     for (TrackedFailure known : lasting) {
       boolean includesIt =
-          known.severity.isWorseThan(severity) || (known.severity == severity && known.isAt(place));
-      if (includesIt && (known.place.nodes().isEmpty() || newlyLost.isEmpty())) {
+          (known.severity.isWorseThan(severity) && known.isAnnounced())
+              || (known.severity == severity && known.isAt(place));
+      if (includesIt && (known.place.nodes().isEmpty() || !isFurtherNode)) {
         if (!known.isAnnounced() && known.place.nodes().isEmpty()) {
           known.place = with(known.place, known.place.target(), place.nodes());
         }
@@ -202,10 +212,9 @@ final class Failures {
                         && one.isAnnounced()
                         && one.severity == severity
                         && one.isAt(place))
-            .filter(
-                one ->
-                    round.isWithin(Times.MAX_PAUSE, one.changedAt)
-                        && !blame.areNodesBack(one.place))
+            .filter(one -> round.isWithin(Times.MAX_PAUSE, one.changedAt) || blame.isSymptom(place))
+            .filter(one -> !blame.areNodesBack(one.place))
+            .filter(one -> hasSameCause(place, Objects.requireNonNull(one.incident)))
             .reduce((first, later) -> later);
     if (earlier.filter(TrackedFailure::hasAlert).isPresent()) {
       change(earlier.get(), State.FAILING);
@@ -218,6 +227,34 @@ final class Failures {
     TrackedFailure failure = TrackedFailure.open(place, severity, since, round.at);
     earlier.ifPresent(one -> noteReturn(failure, one));
     ofCheck(place).add(failure);
+  }
+
+  /** A hold time can run out in a gap. That counts as downtime, but pages only with new samples. */
+  private void noteIfUnconfirmed(Place place) {
+    Rating rating = round.read(place).orElseThrow().inEffect();
+    boolean isOwn =
+        place.component().equals(RootCause.SOURCE)
+            || round
+                .check(place)
+                .filter(check -> Signs.isOwn(check) && !check.isPartOfOutage())
+                .isPresent();
+    if (isOwn
+        && !(rating == Rating.UNKNOWN && round.isSourceEmpty() && !place.check().isEmpty())
+        && ofCheck(place).stream()
+            .noneMatch(
+                one -> (one.lasts() || one.hasAlert()) && !rating.isWorseThan(one.severity))) {
+      TrackedFailure failure =
+          TrackedFailure.open(
+              place, rating, round.fault(place).map(Fault::since).orElse(round.at), round.at);
+      failure.state = State.HELD;
+      ofCheck(place).add(failure);
+    }
+  }
+
+  /** A symptom that returns for another reason does not continue its old incident. */
+  private boolean hasSameCause(Place place, TrackedIncident incident) {
+    return incident.cause.equals(blame.causeId(place))
+        || incident.failures.stream().anyMatch(one -> blame.roots(place).contains(one.component()));
   }
 
   private List<TrackedFailure> ofCheck(Place place) {

@@ -26,8 +26,8 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
               failure, one -> roots.contains(one.component()) && !blame.isSymptom(one.place))
           .or(
               () ->
-                  withFailure(
-                      failure, one -> !Collections.disjoint(blame.roots(one.place), roots)));
+                  withFailure(failure, one -> !Collections.disjoint(blame.roots(one.place), roots)))
+          .or(() -> withFailure(failure, one -> one.component().equals(place.component())));
     }
     Set<String> peers = blame.peers(place);
     Predicate<TrackedFailure> hasSameCause =

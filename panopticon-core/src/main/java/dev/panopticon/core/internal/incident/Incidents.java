@@ -85,7 +85,7 @@ public final class Incidents {
     List<TrackedFailure> failing =
         new Failures(round, blame)
             .update(incidents.stream().flatMap(one -> one.failures.stream()).toList()).stream()
-                .filter(TrackedFailure::isFailing)
+                .filter(one -> one.isFailing() || one.incident == null)
                 .sorted(causesFirst())
                 .toList();
     failing.forEach(this::announceIfDue);

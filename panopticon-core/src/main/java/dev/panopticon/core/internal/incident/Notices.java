@@ -11,8 +11,10 @@ import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Promise 1: the only reasons for which the team of a failure is not told at once. */
 record Notices(Observation round, Blame blame, List<TrackedIncident> incidents) {
@@ -21,7 +23,7 @@ record Notices(Observation round, Blame blame, List<TrackedIncident> incidents) 
     if (round.isMuted(failure)) {
       return Notice.MUTED;
     }
-    if (round.isWithin(delay(failure), failure.since)) {
+    if (!failure.isFailing() || round.isWithin(delay(failure), failure.since)) {
       return Notice.WAITING;
     }
     return !round.options.withAffected() && isCovered(failure) ? Notice.COVERED : Notice.ANNOUNCED;
@@ -60,8 +62,9 @@ record Notices(Observation round, Blame blame, List<TrackedIncident> incidents) 
   private boolean isCovered(TrackedFailure failure) {
     List<String> causes =
         failure.isCritical() ? blame.facts(failure.place) : blame.roots(failure.place);
-    for (String cause : causes) {
-      for (TrackedIncident incident : incidents) {
+    for (TrackedIncident incident : incidents) {
+      for (String cause :
+          Stream.concat(causes.stream(), pagesOfItsNode(failure, incident)).toList()) {
         if (!failure.severity.isWorseThan(incident.severityOf(cause))
             && !isNewSinceAcknowledged(failure, cause, incident)
             && !isProbeOfOtherTeam(failure, cause)) {
@@ -70,6 +73,21 @@ record Notices(Observation round, Blame blame, List<TrackedIncident> incidents) 
       }
     }
     return false;
+  }
+
+  /** A late warning about a lost node is no news to a team that was paged for that node. */
+  private Stream<String> pagesOfItsNode(TrackedFailure failure, TrackedIncident incident) {
+    return incident.alerts.values().stream()
+        .filter(
+            alert ->
+                !failure.isCritical()
+                    && alert.severity() == Rating.CRITICAL
+                    && alert.since().isBefore(round.at))
+        .filter(alert -> !Collections.disjoint(alert.group().nodes(), failure.place.nodes()))
+        .filter(
+            alert -> alert.labels().equals(round.status.cluster().labelsOf(failure.component())))
+        .map(Incident.Alert::component)
+        .filter(id -> !id.equals(failure.component()));
   }
 
   private boolean isNewSinceAcknowledged(

@@ -5,13 +5,11 @@ import dev.panopticon.core.incident.Incident.Alert;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,9 +18,6 @@ import java.util.stream.Stream;
 
 /** A mutable copy of an {@link Incident}, which exists only while one round is processed. */
 final class TrackedIncident {
-
-  private static final DateTimeFormatter ID =
-      DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss-", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   final String id;
   final Set<TrackedFailure> failures = new LinkedHashSet<>();
@@ -58,9 +53,10 @@ final class TrackedIncident {
 
   /** Adds an empty incident to the others. */
   static TrackedIncident open(String cause, Instant since, List<TrackedIncident> all) {
+    String time = since.truncatedTo(ChronoUnit.SECONDS).toString().replaceAll("[-:]", "");
     String id =
         unique(
-            ID.format(since) + cause,
+            time.replaceAll("[TZ]", "-") + cause,
             "-",
             name -> all.stream().anyMatch(one -> one.id.equals(name)));
     TrackedIncident incident =

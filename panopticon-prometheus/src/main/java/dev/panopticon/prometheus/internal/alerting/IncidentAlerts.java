@@ -5,8 +5,8 @@ import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.Standing;
 import dev.panopticon.core.watch.Subject;
-import dev.panopticon.core.watch.TrackerState;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -89,21 +89,24 @@ final class IncidentAlerts {
 
   /**
    * Alertmanager skips {@code group_wait} for an old alert. So one that shares its notification
-   * starts now, and an outage that a gap has delayed starts when it was first measured.
+   * starts now, and an outage that a gap or another fault has hidden starts when it was first
+   * measured.
    */
   private Instant start(Incident incident, Incident.Alert alert, List<Failure> failures) {
     if (incident.alerts().size() > 1 || !alert.group().nodes().isEmpty()) {
       return now;
     }
-    boolean wasHidden =
+    boolean isLate =
         alert.severity() == Rating.CRITICAL
             && Optional.ofNullable(
                     round.state().subjects().get(Subject.component(alert.component())))
-                .flatMap(TrackerState.Tracked::before)
-                .filter(one -> one.rating() == Rating.UNKNOWN)
+                .filter(
+                    one ->
+                        one.standing().since().isBefore(alert.since())
+                            || one.before().map(Standing::rating).orElse(null) == Rating.UNKNOWN)
                 .isPresent();
     return failures.stream()
-        .filter(one -> wasHidden)
+        .filter(one -> isLate)
         .map(Failure::since)
         .max(Comparator.naturalOrder())
         .orElse(alert.since());

@@ -272,7 +272,7 @@ class ActiveAlertsTest {
     assertThat(standing()).isEmpty();
 
     take("critical", "healthy");
-    assertThat(standing()).containsExactly("firing consul critical since 3");
+    assertThat(standing()).containsExactly("firing consul critical since 1");
   }
 
   @Test

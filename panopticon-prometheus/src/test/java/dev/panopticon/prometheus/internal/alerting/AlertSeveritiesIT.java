@@ -110,7 +110,7 @@ class AlertSeveritiesIT {
           guess was wrong        | redis=2 errors=2 +3; redis=0 +5          | redis critical, app critical with redis; app critical with redis
           guess and own fault    | redis=2 errors=2 +3; heap=1 +1           | redis critical, app critical with redis; redis critical, app critical with redis, app warning
           acknowledged after     | redis=2 errors=2 +3; ack:redis +1        | redis critical, app critical with redis; redis critical, app critical with redis
-          cause of another check | queue=2 heap=1 +30; mute:redis redis=2 errors=2 +3 | queue critical, app warning; queue critical, app critical
+          cause of another check | queue=2 heap=1 +30; mute:redis redis=2 errors=2 +3 | queue critical, app warning; queue critical, app warning, app critical with redis
           unrelated loud cause   | queue=2 +30; mute:redis redis=2 errors=2 +3 | queue critical; queue critical, app critical with redis
           """)
   void alerts_afterEachStep(String name, String steps, String expected) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
@@ -60,9 +59,10 @@ class AcknowledgingTest {
           new Silence(id, seen.components(), now, until, "Ann", "Acknowledged", seen.severity());
       acknowledged.put(seen, silence);
 
-      ClusterStatus status = round.status();
       alerts.accept(round, acknowledged.keySet());
-      acknowledged.keySet().removeIf(one -> one.isExceededBy(status) || one.isOver(status));
+      acknowledged
+          .keySet()
+          .removeIf(one -> !one.exceededIn(round).isEmpty() || one.isOverIn(round));
       SilenceReconciler.Result result = silences.reconcile(acknowledged.values());
 
       assertThat(result.active()).isEqualTo(Map.of(silence, "1"));
