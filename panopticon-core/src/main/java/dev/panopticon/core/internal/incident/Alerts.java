@@ -100,9 +100,12 @@ final class Alerts {
     return new Grouping(name, nodes, nodes.isEmpty() && !cause.equals(id) ? cause : "");
   }
 
-  /** A failure may inhibit a milder alert only of its own node, or of its cause in its own team. */
+  /**
+   * The worse alert of a group may inhibit the milder, so that needs one node, or one cause and
+   * team.
+   */
   private boolean mayShareGroup(TrackedFailure failure, Alert other, TrackedIncident incident) {
-    return !failure.severity.isWorseThan(other.severity())
+    return failure.severity == other.severity()
         || !Collections.disjoint(failure.place.nodes(), other.group().nodes())
         || (other.component().equals(incident.cause)
             && other.labels().equals(labels(failure.component())));

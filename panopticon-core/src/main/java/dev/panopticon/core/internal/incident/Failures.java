@@ -55,6 +55,9 @@ final class Failures {
       return stateWithoutRule(failure);
     }
     Rating severity = failure.severity;
+    if (severity == Rating.UNKNOWN && !failure.isAnnounced() && reading.inEffect() != severity) {
+      return State.OVER;
+    }
     if (!severity.isWorseThan(reading.fresh())) {
       // If its nodes are back, the check fails for another reason, which is a new failure.
       return blame.areNodesBack(failure.place) ? State.OVER : State.FAILING;

@@ -73,6 +73,7 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
                             .allMatch(
                                 one ->
                                     one.lasts()
+                                        && round.read(one.place).isPresent()
                                         && !Collections.disjoint(blame.origins(one.place), peers)))
             .max(Comparator.comparing(TrackedIncident::severity));
     found.ifPresent(incident -> incident.cause = blame.causeId(cause.place));

@@ -44,7 +44,7 @@ record Notices(Observation round, Blame blame, List<TrackedIncident> incidents) 
     }
     boolean isNew = round.fault(place).filter(Fault::isFirstSeen).isEmpty();
     return failure.severity == Rating.WARNING && isNew && blame.mayLoseNode(place)
-        ? Times.min(grace, Times.NODE_GRACE)
+        ? Times.min(grace, Times.SCRAPE)
         : Duration.ZERO;
   }
 

@@ -74,7 +74,9 @@ record Recovery(Observation round, Blame blame, TrackedIncident incident) {
     boolean hasReturned = ended.returns >= (first.isZero() ? Worsening.FLAPPING_RETURNS : 1);
     return ((wasBrief || hasReturned) && round.isWithin(first, ended.changedAt))
         || (hasReturned && round.isWithin(Times.oneAndAHalf(ended.longestPause), ended.changedAt))
-        || (reading.get().measured() == Rating.CRITICAL && !blame.areNodesBack(ended.place));
+        || (reading.get().measured() == Rating.CRITICAL
+            && reading.get().inEffect() != Rating.CRITICAL
+            && !blame.areNodesBack(ended.place));
   }
 
   /**

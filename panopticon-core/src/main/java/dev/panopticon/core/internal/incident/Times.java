@@ -24,7 +24,7 @@ final class Times {
   static final Duration LINGER = Duration.ofMinutes(7);
 
   /** The most common scrape interval, in which the other targets of a lost node fail too. */
-  static final Duration NODE_GRACE = Duration.ofSeconds(15);
+  static final Duration SCRAPE = Duration.ofSeconds(15);
 
   /** A restart of Prometheus takes about this long, and its first scrapes twice as long. */
   static final Duration SOURCE_GRACE = Duration.ofSeconds(30);

@@ -8,6 +8,7 @@ import dev.panopticon.core.incident.Failure.Place;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Promise 3: finds the critical failures that have got much worse since their page. */
@@ -30,7 +31,7 @@ record Worsening(Observation round) {
     boolean wasFlapping = failure.returns >= FLAPPING_RETURNS;
     failure.returns = 0;
     failure.longestPause = Duration.ZERO;
-    return wasFlapping && pagedAt.isBefore(failure.returnedAt);
+    return wasFlapping && !round.isWithin(Times.UNREPORTED, pagedAt);
   }
 
   /** Returns whether a long outage is back after a repair that its team must have seen succeed. */
@@ -73,13 +74,15 @@ record Worsening(Observation round) {
    * A share rises by itself until the range of its query, and all scrapes, lie within the fault.
    */
   private boolean isFilling(Place place, Instant since) {
-    Duration range =
-        round.check(place).map(one -> Signs.shortestRange(one.check())).orElse(Duration.ZERO);
+    Optional<Check> check = round.check(place).map(CheckStatus::check);
+    Duration range = check.map(Signs::shortestRange).orElse(Duration.ZERO);
+    boolean countsInstances = check.filter(one -> !one.voters().by().isEmpty()).isPresent();
+    Duration scrapes =
+        countsInstances
+            ? Times.min(round.holdTime(place), Times.SCRAPE.multipliedBy(2))
+            : Duration.ZERO;
     return since.equals(round.at)
-        || round.isWithin(
-            Times.oneAndAHalf(
-                range.isZero() ? Times.min(round.holdTime(place), Times.SOURCE_GRACE) : range),
-            since);
+        || round.isWithin(Times.oneAndAHalf(Times.max(range, scrapes)), since);
   }
 
   /** Returns the share of the requests that fail at a place, or else that of its instances. */

@@ -44,7 +44,7 @@ public final class AcknowledgementRepository {
    */
   private final Map<Long, AcknowledgedFaults> exceeded = new LinkedHashMap<>();
 
-  /** The ids of those that an earlier run left, and that this run has not passed on yet. */
+  /** The ids of those that the delivery may not know, because they ended between two rounds. */
   private final Set<Long> inherited = new HashSet<>();
 
   private volatile boolean isLoaded;
@@ -263,6 +263,7 @@ public final class AcknowledgementRepository {
 
   private synchronized void takeBack(List<Entry> ended) {
     put(ended);
+    ended.forEach(entry -> inherited.add(entry.id()));
     ended.forEach(entry -> entry.faults().ifPresent(faults -> exceeded.put(entry.id(), faults)));
   }
 

@@ -196,7 +196,10 @@ final class PagerRule {
     ages.replaceAll((fault, age) -> onCall.isInMaintenance(fault) ? age : age + 1);
   }
 
-  void alertmanagerRestarted() {
+  void alertmanagerRestarted(boolean isCrash) {
+    if (isCrash) {
+      pagedAt.clear(); // it has forgotten which incidents it must close
+    }
     groups.clear();
   }
 

@@ -130,6 +130,16 @@ class PagerSimulationTest {
           an outage of its own follows a symptom    | fail cache node1, fail cache node2, settle, settle, fail web node1, fail web node2
           a critical cause follows a warning        | lose node2, repair host node2, settle, lose node3
           the same, after the warning was critical  | fail db node1, lose node2, wait, wait, repair db node1, settle, fail host node3
+          an outage begins in a gap                 | prometheus down, wait, lose node1, lose node2
+          a second address fails much later         | fail probe blog, later, fail probe login
+          a second backend fails soon after         | fail proxy cart, settle, fail proxy search
+          a guess explains a late probe             | release flawed, later, fail probe login
+          an acknowledged failure becomes total     | release flawed, settle, acknowledge web, settle, release bad
+          flapping ends in an outage                | flap proxy search
+          an acknowledgement runs out               | disk full, settle, acknowledge db, later
+          it is taken back at once                  | release flawed, settle, acknowledge web, take-back
+          a symptom outlasts its guessed cause      | fail cache node1, fail cache node2, release bad, settle, repair cache node1, later
+          a node is lost beside a removed check     | disk full, settle, rules cut-off, lose node2
           a lost node follows a fault of its own    | disk low, settle, disk full, lose node3, wait, fail host node2, disk low
           """)
   void rareSequence_keepsTheRule(String name, String events) {

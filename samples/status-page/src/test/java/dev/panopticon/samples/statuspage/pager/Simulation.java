@@ -197,7 +197,7 @@ final class Simulation {
     isAlertmanagerReachable = change.equals("up");
     if (change.equals("stop") || change.equals("crash")) {
       alertmanager.restart(change.equals("crash"));
-      rule.alertmanagerRestarted();
+      rule.alertmanagerRestarted(change.equals("crash"));
     }
   }
 
