@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,18 +23,22 @@ final class Alerts {
 
   private final Set<String> takenGroups = new HashSet<>();
 
-  /** A pager may not have closed these yet, and would take another outage for the old one. */
-  private final Set<String> closingGroups = new HashSet<>();
+  /**
+   * A pager may not have closed these yet, and would take another outage for the old one. Each has
+   * the time of its page.
+   */
+  private final Map<String, Instant> closingGroups = new HashMap<>();
 
   Alerts(Observation round, Blame blame, List<TrackedIncident> incidents) {
     this.round = round;
     this.blame = blame;
     incidents.forEach(
         one -> one.alerts.values().forEach(alert -> takenGroups.add(alert.group().name())));
-    incidents.stream()
-        .flatMap(one -> one.ended.stream())
-        .filter(alert -> alert.severity() == Rating.CRITICAL)
-        .forEach(alert -> closingGroups.add(alert.group().name()));
+    for (TrackedIncident incident : incidents) {
+      incident.ended.stream()
+          .filter(alert -> alert.severity() == Rating.CRITICAL)
+          .forEach(alert -> closingGroups.put(alert.group().name(), incident.pagedAt));
+    }
   }
 
   /** Begins the alert of a failure, or raises it to the severity of that failure. */
@@ -111,13 +116,19 @@ final class Alerts {
             && other.labels().equals(labels(failure.component())));
   }
 
+  private boolean wouldHide(String group, TrackedFailure failure) {
+    Instant pagedAt = closingGroups.get(group);
+    return pagedAt != null
+        && failure.isCritical()
+        && failure.returns == 0
+        && (!failure.place.target().isEmpty() || !round.isWithin(round.sameFault(), pagedAt));
+  }
+
   private String newGroup(String name, TrackedFailure failure) {
-    boolean isOtherOutage = failure.isCritical() && failure.returns == 0;
+
     String group =
         TrackedIncident.unique(
-            name,
-            "/",
-            one -> takenGroups.contains(one) || (isOtherOutage && closingGroups.contains(one)));
+            name, "/", one -> takenGroups.contains(one) || wouldHide(one, failure));
     takenGroups.add(group);
     return group;
   }

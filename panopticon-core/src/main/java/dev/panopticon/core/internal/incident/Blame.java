@@ -173,6 +173,14 @@ final class Blame {
     return nodes.size() > MAX_NODES ? List.of() : nodes;
   }
 
+  /** Returns the lost nodes that explain some components, which may still wait for a hold time. */
+  List<String> lostNodesOf(List<String> components) {
+    return lost.stream()
+        .filter(node -> !Collections.disjoint(node.explains(), components))
+        .map(LostNode::node)
+        .toList();
+  }
+
   /** Kubernetes reports a lost node without having a target on it, and warns about its pods too. */
   private boolean onlyReportsNodes(String component) {
     return status.component(component).orElseThrow().troubled().stream()

@@ -42,10 +42,9 @@ final class Failures {
     lasted.stream()
         .filter(one -> !one.lasts() && one.isAnnounced())
         .forEach(this::continueIfMilder);
-    for (Place place : round.troubledPlaces()) {
-      openIfNew(place);
-      noteIfUnconfirmed(place);
-    }
+    List<Place> troubled = round.troubledPlaces();
+    troubled.forEach(this::openIfNew);
+    troubled.forEach(this::noteIfUnconfirmed);
     return byCheck.values().stream().flatMap(List::stream).toList();
   }
 
@@ -248,7 +247,10 @@ final class Failures {
                 one -> (one.lasts() || one.hasAlert()) && !rating.isWorseThan(one.severity))) {
       TrackedFailure failure =
           TrackedFailure.open(
-              place, rating, round.fault(place).map(Fault::since).orElse(round.at), round.at);
+              with(place, place.target(), blame.lostNodes(place, rating)),
+              rating,
+              round.fault(place).map(Fault::since).orElse(round.at),
+              round.at);
       failure.state = State.HELD;
       ofCheck(place).add(failure);
     }

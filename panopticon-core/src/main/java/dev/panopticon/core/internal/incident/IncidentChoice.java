@@ -27,6 +27,11 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
           .or(
               () ->
                   withFailure(failure, one -> !Collections.disjoint(blame.roots(one.place), roots)))
+          .or(
+              () ->
+                  withFailure(
+                      failure,
+                      one -> !Collections.disjoint(one.place.nodes(), blame.lostNodesOf(roots))))
           .or(() -> withFailure(failure, one -> one.component().equals(place.component())));
     }
     Set<String> peers = blame.peers(place);
@@ -64,7 +69,7 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
         incidents.stream()
             .filter(
                 incident ->
-                    round.isWithin(sameFault(), incident.since)
+                    round.isWithin(round.sameFault(), incident.since)
                         && !incident.cause.equals(Cause.NODES))
             .filter(
                 incident ->
@@ -92,10 +97,6 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
 
   /** Returns whether a failure began too long after a page to be a part of the same fault. */
   boolean isLate(TrackedFailure failure, Instant pagedAt) {
-    return failure.since.isAfter(pagedAt.plus(sameFault()));
-  }
-
-  private Duration sameFault() {
-    return Times.min(Times.SAME_FAULT, round.status.cluster().together());
+    return Duration.between(pagedAt, failure.since).compareTo(round.sameFault()) > 0;
   }
 }

@@ -261,6 +261,11 @@ final class Observation {
     return measured;
   }
 
+  /** Returns the time within which the effects of one fault show. */
+  Duration sameFault() {
+    return Times.min(Times.SAME_FAULT, status.cluster().together());
+  }
+
   boolean isSourceFailing() {
     return source.isPresent();
   }

@@ -1,5 +1,6 @@
 package dev.panopticon.core.internal.incident;
 
+import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident.Alert;
 import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
 import dev.panopticon.core.rating.Rating;
@@ -87,7 +88,9 @@ record Recovery(Observation round, Blame blame, TrackedIncident incident) {
     return ended.isCritical()
         && round.read(ended.place).isPresent()
         && incident.failures.stream()
-            .filter(one -> one.isCritical() && one.isAnnounced())
+            .filter(
+                one -> one.isAnnounced() && incident.severityOf(one.component()) == Rating.CRITICAL)
+            .filter(one -> one.isCritical() || one.state == Failure.State.PASSING)
             .filter(
                 one ->
                     !isOfCause(ended)

@@ -17,8 +17,8 @@ import java.util.TreeSet;
 
 /**
  * Plays one of the {@linkplain Outage.Kind#isScripted scripted outages} to a page. Each round must
- * have the right causes, and each fault must be one incident at the pager, with one page and one
- * resolution.
+ * have the right causes, and each fault must be one incident at the pager, with one resolution, and
+ * no more pages than the promises demand.
  */
 final class IncidentStory {
   /** The hold time of a minute, and the scrapes before it. */
@@ -38,6 +38,7 @@ final class IncidentStory {
           Routing.DOCUMENTED, Duration.ofSeconds(StoryJudge.GROUP_SECONDS), clock);
   private final List<String> mistakes = new ArrayList<>();
   private final List<String> opened = new ArrayList<>();
+  private final List<String> repetitions = new ArrayList<>();
   private final Set<Set<String>> wrong = new HashSet<>();
   private final Set<String> open = new HashSet<>();
 
@@ -69,6 +70,12 @@ final class IncidentStory {
     List<String> faults = new ArrayList<>(List.of("shop/" + outage.kind().component));
     if (outage.kind() == Outage.Kind.SECOND_FAULT) {
       faults.add("shop/web");
+    } else if (outage.kind() == Outage.Kind.WORSENING_REQUESTS) {
+      faults.add("shop/blackbox"); // only a guess ties it to the page of twelve minutes before
+    }
+    // The failure becomes total, the acknowledgement ends, or the probe fails after the first page.
+    if (repetitions.size() != (outage.kind() == Outage.Kind.RETURNING_STORE ? 0 : 1)) {
+      mistakes.add("it notifies again: " + repetitions);
     }
     if (!opened.equals(faults) || !open.isEmpty()) {
       mistakes.add("the incidents are %s, and %s stay open".formatted(opened, open));
@@ -101,7 +108,8 @@ final class IncidentStory {
     } else if (open.add(group)) {
       opened.add(group);
     } else {
-      mistakes.add("a repetition after %d s: %s".formatted(second - outage.start(), notification));
+      repetitions.add(
+          "a repetition after %d s: %s".formatted(second - outage.start(), notification));
     }
     boolean isOfFirstFault = group.equals("shop/" + outage.kind().component);
     if (isOfFirstFault
