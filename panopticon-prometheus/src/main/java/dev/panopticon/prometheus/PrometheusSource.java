@@ -17,9 +17,13 @@ import dev.panopticon.prometheus.internal.query.DataHistory;
 import dev.panopticon.prometheus.internal.query.FailoverFetch;
 import dev.panopticon.prometheus.internal.query.FailoverFetch.Upstream;
 import dev.panopticon.prometheus.internal.query.FetchOptions;
+import dev.panopticon.prometheus.internal.query.KnownTargets;
 import dev.panopticon.prometheus.internal.query.LateSamples;
 import dev.panopticon.prometheus.internal.query.QueryRequests;
 import dev.panopticon.prometheus.internal.query.RetryPolicy;
+import dev.panopticon.prometheus.internal.query.ScopedProbes;
+import dev.panopticon.prometheus.internal.query.SlowClusters;
+import dev.panopticon.prometheus.internal.query.SplitFetch;
 import dev.panopticon.prometheus.internal.query.Steps;
 import dev.panopticon.prometheus.internal.query.Tenant;
 import java.net.URI;
@@ -119,6 +123,8 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
   private final List<Upstream> servers;
   private final FetchOptions options;
   private final KeptAnswers cache;
+  private final SlowClusters slow = new SlowClusters();
+  private final KnownTargets targets = new KnownTargets();
 
   private PrometheusSource(List<Upstream> servers, FetchOptions options) {
     this.servers = servers;
@@ -239,9 +245,10 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
    * Each tenant or fetch then uses at most half of the capacity that the others leave free, so that
    * a slow one cannot block the rest.
    *
-   * <p>The limit can be exceeded in one case. A tenant without any running request does not have to
-   * wait for requests that have been running for a second or more, if they belong to other tenants
-   * or read the past in the background.
+   * <p>The limit can be exceeded in two cases. A tenant without any running request does not have
+   * to wait for requests that have been running for a second or more, if they belong to other
+   * tenants or read the past in the background. And if {@link #fetchEach} splits its clusters, each
+   * part has a quarter of the limit for itself.
    *
    * @throws IllegalArgumentException if the number is less than 1
    */
@@ -333,23 +340,42 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
    * Fetches the queries of several clusters together, for the same instant and within one deadline,
    * so that they can be {@linkplain #withQueryMerging merged}. If the server has no series at all
    * for one of the clusters, only the queries of that cluster fail with "no data".
+   *
+   * <p>If a request is slow, clusters that select different label values are also fetched in parts,
+   * so that one cannot cost the others their answers. The instants of their snapshots then differ.
    */
   @Override
   public List<Snapshot> fetchEach(List<? extends Collection<Query>> queriesOfEachCluster) {
+    return new SplitFetch(servers, options, slow, this::fetchTogether).ask(queriesOfEachCluster);
+  }
+
+  private List<Snapshot> fetchTogether(
+      List<Upstream> upstreams,
+      List<? extends Collection<Query>> queriesOfEachCluster,
+      ScopedProbes probes,
+      long endNanos) {
     Set<Query> distinct = new LinkedHashSet<>();
     queriesOfEachCluster.forEach(queries -> distinct.addAll(List.copyOf(queries)));
-    long endNanos = options.retries().nanos() + options.deadline().toNanos();
     FetchSteps steps = new FetchSteps(queriesOfEachCluster, options.replicaLabels(), cache);
     Snapshot all =
-        steps.complete(ask(QueryRequests::at, steps::live, distinct, endNanos), distinct);
+        steps.complete(
+            ask(upstreams, probes, QueryRequests::at, steps::live, distinct, endNanos), distinct);
     Function<Set<Query>, Snapshot> ask =
-        asked -> ask(QueryRequests::at, steps::further, asked, endNanos);
+        asked ->
+            ask(
+                upstreams,
+                ScopedProbes.of(asked),
+                QueryRequests::at,
+                steps::further,
+                asked,
+                endNanos);
     List<Snapshot> each =
         queriesOfEachCluster.stream()
             .map(own -> all.with(AnswerMaps.of(own, all::answer)))
+            .map(own -> targets.complete(own, ask))
             .toList();
     return new DataHistory(ask.andThen(old -> Collections.nCopies(each.size(), old)), steps.ages())
-        .explain(each);
+        .explain(each, steps::isReadNow);
   }
 
   /**
@@ -506,12 +532,22 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
 
   private Snapshot ask(
       QueryRequests.Factory requests, FailoverFetch.Plan plan, Set<Query> queries, long endNanos) {
+    return ask(servers, ScopedProbes.of(queries), requests, plan, queries, endNanos);
+  }
+
+  private Snapshot ask(
+      List<Upstream> upstreams,
+      ScopedProbes probes,
+      QueryRequests.Factory requests,
+      FailoverFetch.Plan plan,
+      Set<Query> queries,
+      long endNanos) {
     try {
       return options
           .tenant()
           .client()
-          .map(client -> new FailoverFetch(options, client, requests, plan, endNanos))
-          .map(fetch -> fetch.ask(servers, queries))
+          .map(client -> new FailoverFetch(options, client, requests, plan, probes, endNanos))
+          .map(fetch -> fetch.ask(upstreams, queries))
           .orElseGet(() -> failed(queries, messages().closed()));
     } catch (AccessException unusable) {
       return failed(queries, messages().cannotAsk(unusable));

@@ -55,10 +55,12 @@ final class CheckEvaluator {
     if (objection.isPresent()) {
       return CheckStatus.unanswered(check, List.of(objection.get()), List.of()).rejected();
     }
-    return fastCounter
-        .of(check)
-        .map(votes -> rated(votes, lazyVoters(fastCounter.reporting())))
-        .orElseGet(this::evaluateVoters);
+    CheckStatus status =
+        fastCounter
+            .of(check)
+            .map(votes -> rated(votes, lazyVoters(fastCounter.reporting())))
+            .orElseGet(this::evaluateVoters);
+    return BlendedClusters.revise(status, snapshot);
   }
 
   /** An outage that the short window proves must not be hidden by the failure of a longer one. */

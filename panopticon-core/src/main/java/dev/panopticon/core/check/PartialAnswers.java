@@ -3,6 +3,7 @@ package dev.panopticon.core.check;
 import dev.panopticon.core.internal.promql.ExcusedTargets;
 import dev.panopticon.core.internal.promql.TotalQuery;
 import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.internal.traffic.SteadyRule;
 import dev.panopticon.core.rating.Combination.Exactly;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
@@ -30,7 +31,8 @@ import java.util.stream.Stream;
  * it can have. A label that identifies neither the voter nor the target, and that the query does
  * not fix (such as a device), means that there may be more series. A critical rating is trusted if
  * it would be critical even with all silent voters healthy. A number computed from many series is
- * never trusted if some of them may be missing.
+ * never trusted if some of them may be missing, except for the failed or slow requests that remain
+ * after a store has failed.
  *
  * <p>If an exact number of voters must be healthy, "too many" is trusted, and "too few" is trusted
  * only if the silent voters could not make up the difference.
@@ -87,6 +89,9 @@ final class PartialAnswers {
     boolean mayBeAny = missing.contains(Labels.none());
     Set<Object> touched = mayBeAny ? heard.keySet() : touched(samplesByVoter, heard, missing);
     if (touched.isEmpty() && !mayBeAny) {
+      return Optional.empty();
+    }
+    if (isMeasuredOutage(partial, votes)) {
       return Optional.empty();
     }
     if (isComputedOfMany() || !partial.stream().allMatch(PartialAnswers::isPlain)) {
@@ -269,5 +274,16 @@ final class PartialAnswers {
             votes.critical(),
             0);
     return check.combination().rate(atBest, check.silence()) == Rating.CRITICAL;
+  }
+
+  /**
+   * Requests that the remaining stores saw fail, or take too long, did so. But a loss of traffic is
+   * just what a failed store looks like.
+   */
+  private boolean isMeasuredOutage(List<Query> partial, Votes votes) {
+    return partial.stream()
+            .allMatch(query -> snapshot.answer(query).gap() == Answer.Gap.FAILED_STORE)
+        && TrafficFormula.of(check).filter(one -> !(one.rule() instanceof SteadyRule)).isPresent()
+        && isCriticalWithoutTheSilent(votes);
   }
 }

@@ -200,7 +200,9 @@ public sealed interface Answer {
     /** Samples have resumed after a gap, and are still too few to be rated. */
     REFILLING,
     /** Earlier traffic could not be read, so the answer cannot end an open fault. */
-    UNREAD_PAST
+    UNREAD_PAST,
+    /** One of the stores behind the source failed, and the answer has the series of the others. */
+    FAILED_STORE
   }
 
   /** The reason why a query failed, such as an unreachable server or a rejected query. */

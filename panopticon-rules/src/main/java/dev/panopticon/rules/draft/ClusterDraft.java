@@ -22,6 +22,7 @@ import dev.panopticon.rules.problem.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -63,6 +64,21 @@ public final class ClusterDraft {
     } catch (RefusalException refusal) {
       throw new DraftException(refusal);
     }
+  }
+
+  /**
+   * Returns the labels to which the {@code where} of a cluster file gives a single value. A draft
+   * that is compared with the file, or added to it, should be made for these. The result is empty
+   * if the file does not load.
+   */
+  public static Map<String, String> whereOf(Path clusterFile) {
+    Map<String, String> where = new LinkedHashMap<>();
+    new ClusterLoader(new Problems())
+        .load(clusterFile, Map.of()).stream()
+            .flatMap(loaded -> loaded.where().stream())
+            .filter(matcher -> matcher.values().size() == 1)
+            .forEach(matcher -> where.put(matcher.label(), matcher.values().get(0)));
+    return where;
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.panopticon.prometheus.internal.adapt;
 
 import dev.panopticon.core.internal.plan.QueryAges;
 import dev.panopticon.core.internal.plan.QueryPlan;
+import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.ReplicaLabels;
@@ -70,6 +71,11 @@ public final class FetchSteps {
   /** Returns how old the answers of this fetch may be. */
   public QueryAges ages() {
     return staged.ages();
+  }
+
+  /** Returns whether the answer to a query cannot have been kept from an earlier fetch. */
+  public boolean isReadNow(Query query) {
+    return ages().of(query) == Age.NOW && !staged.plan().substitutes().containsKey(query);
   }
 
   /** Takes the queries of the clusters through all steps. */

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -54,12 +55,21 @@ public final class DataHistory {
    * @param snapshots one for each snapshot that the function returns
    */
   public List<Snapshot> explain(List<Snapshot> snapshots) {
+    return explain(snapshots, query -> ages.of(query) == Age.NOW);
+  }
+
+  /**
+   * Explains snapshots that may have kept answers, which say nothing about what the server has now.
+   */
+  public List<Snapshot> explain(List<Snapshot> snapshots, Predicate<Query> isReadNow) {
     Map<Set<Query>, List<Query>> pastByQueries = new HashMap<>();
     Map<Integer, List<Query>> open = new TreeMap<>();
     for (int i = 0; i < snapshots.size(); i++) {
       Set<Query> queries = snapshots.get(i).answers().keySet();
       // A search of the past often finds nothing, which needs no explanation.
-      if (snapshots.get(i).isEmpty() && queries.stream().anyMatch(one -> ages.of(one) == Age.NOW)) {
+      Snapshot all = snapshots.get(i);
+      if (all.with(AnswerMaps.of(queries.stream().filter(isReadNow).toList(), all::answer))
+          .isEmpty()) {
         open.put(i, pastByQueries.computeIfAbsent(queries, DataHistory::past));
       }
     }

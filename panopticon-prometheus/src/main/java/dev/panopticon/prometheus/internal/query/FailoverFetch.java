@@ -35,6 +35,7 @@ public final class FailoverFetch {
   private final QueryRequests.Factory requests;
   private final long endNanos;
   private final Plan plan;
+  private final ScopedProbes probes;
 
   /** One of the servers of a source, and what is known of its state. Thread-safe. */
   public record Upstream(
@@ -101,12 +102,14 @@ public final class FailoverFetch {
       HttpClient client,
       QueryRequests.Factory requests,
       Plan plan,
+      ScopedProbes probes,
       long endNanos) {
     this.options = options;
     this.client = client;
     this.requests = requests;
     this.endNanos = endNanos;
     this.plan = plan;
+    this.probes = probes;
   }
 
   /** Returns the answers to all queries; what fails is a failed answer. */
@@ -146,7 +149,7 @@ public final class FailoverFetch {
     try {
       Instant at = requests.of(server.server(), now(server), fetch.limit()).steps().last();
       QueryRequests instant = QueryRequests.at(server.server(), at, fetch.limit());
-      return server.freshness().isStale(at, query -> fetch.askAlone(instant, query));
+      return server.freshness().isStale(at, query -> fetch.askAlone(instant, probes.limit(query)));
     } catch (Error machine) {
       server.breaker().released();
       throw machine;
@@ -217,7 +220,7 @@ public final class FailoverFetch {
   /** Sends all queries, after a test query if the server failed recently. */
   private Attempt ask(ServerFetch fetch, Upstream server, Breaker.Pass pass, Set<Query> queries) {
     Instant at = now(server);
-    Sender send = new Sender(fetch, requests, at);
+    Sender send = new Sender(fetch, requests, at, probes);
     if (pass != Breaker.Pass.ASK) {
       Answer probe = send.apply(Set.of(PROBE)).values().iterator().next();
       if (isMissing(probe)) {
@@ -245,11 +248,13 @@ public final class FailoverFetch {
 
   /** Returns whether another server may have a better answer. */
   private static boolean isUnsettled(Answer answer) {
-    return isMissing(answer) || isRejected(answer);
+    return isMissing(answer) || isRejected(answer) || answer.gap() == Answer.Gap.FAILED_STORE;
   }
 
   private static String cause(Answer answer) {
-    return answer instanceof Answer.Failed failed ? failed.cause() : "";
+    return answer instanceof Answer.Failed failed
+        ? failed.cause()
+        : String.join("; ", ((Answer.Samples) answer).warnings());
   }
 
   /** The answers of one server. */

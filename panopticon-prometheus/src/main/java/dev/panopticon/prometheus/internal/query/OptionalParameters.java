@@ -17,16 +17,16 @@ import java.util.regex.Pattern;
 final class OptionalParameters {
   static final Duration RETRY_AFTER = Duration.ofMinutes(10);
 
+  static final Parameter WHOLE = new Parameter("partial_response", "false");
+  static final Parameter IN_PART = new Parameter("partial_response", "true");
+
   /**
    * The first makes VictoriaMetrics return its newest samples. The others make Thanos and
    * VictoriaMetrics fail rather than leave out what a dead store holds, which would make a count of
    * broken things too low.
    */
   static final List<Parameter> ALL =
-      List.of(
-          new Parameter("nocache", "1"),
-          new Parameter("partial_response", "false"),
-          new Parameter("deny_partial_response", "1"));
+      List.of(new Parameter("nocache", "1"), WHOLE, new Parameter("deny_partial_response", "1"));
 
   /** When each was refused, by the steady clock. */
   private final Map<Parameter, Long> refusedNanos = new ConcurrentHashMap<>();

@@ -72,6 +72,20 @@ final class RequestQueue {
     return batch;
   }
 
+  int limit() {
+    return limit;
+  }
+
+  /** Returns whether a fetch of a tenant has been waiting this long for one request. */
+  synchronized boolean hasWaited(Tenant tenant, Duration time) {
+    return batches.stream()
+        .filter(batch -> !batch.isBackground && batch.tenant.equals(tenant))
+        .anyMatch(
+            batch ->
+                batch.workers.stream()
+                    .anyMatch(one -> batch.nanos.getAsLong() - one.startNanos >= time.toNanos()));
+  }
+
   /** Returns the batch whose turn it is, or null if no task may start now. */
   private @Nullable Batch next() {
     Batch next = null;

@@ -44,6 +44,10 @@ final class ResponseReader {
           "(?i)rpc error|no store|store ?(?:API|gateway)|vmstorage|storage node|connection|time-?out"
               + "|deadline exceeded|context canceled|Prometheus Agent|corrupt|checksum");
 
+  /** What Thanos says if a store fails and it may not answer in part. */
+  private static final Pattern FAILED_STORE =
+      Pattern.compile("proxy Series\\(\\): .{0,2000}rpc error");
+
   private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*+\"");
 
   /** The content type of VictoriaMetrics's response to a range selector. */
@@ -71,7 +75,10 @@ final class ResponseReader {
       Retry retry = Retry.afterStatus(status, response.headers());
       byte[] body = start(response);
       String badRequest = status == BAD_DATA ? text(body) : "";
-      return new Outcome(refusal(response, body), retry, status, badRequest);
+      Answer refusal = refusal(response, body);
+      boolean isOfFailedStore =
+          FailoverFetch.isMissing(refusal) && FAILED_STORE.matcher(text(body)).find();
+      return new Outcome(refusal, retry, status, badRequest, isOfFailedStore);
     }
     ContentEncoding encoding = ContentEncoding.of(response.headers());
     if (encoding == ContentEncoding.UNKNOWN) {
@@ -191,7 +198,8 @@ final class ResponseReader {
 
   /** Uses the server's own error message, if the response has one. */
   private Answer refusal(HttpResponse<InputStream> response, byte[] body) {
-    if (isJson(response)) {
+    // Thanos Query Frontend passes on the error of a querier without its content type.
+    if (isJson(response) || text(body).startsWith("{")) {
       try {
         ResponseDocument document = documents.read(new ByteArrayInputStream(body));
         if (document.isError()) {

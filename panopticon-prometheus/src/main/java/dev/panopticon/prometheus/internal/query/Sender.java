@@ -14,11 +14,13 @@ public final class Sender implements Function<Set<Query>, Map<Query, Answer>> {
   private final ServerFetch fetch;
   private final QueryRequests.Factory requests;
   private final Instant time;
+  private final ScopedProbes probes;
 
-  Sender(ServerFetch fetch, QueryRequests.Factory requests, Instant time) {
+  Sender(ServerFetch fetch, QueryRequests.Factory requests, Instant time, ScopedProbes probes) {
     this.fetch = fetch;
     this.requests = requests;
     this.time = time;
+    this.probes = probes;
   }
 
   /** Returns the server that gets the queries. */
@@ -33,22 +35,22 @@ public final class Sender implements Function<Set<Query>, Map<Query, Answer>> {
 
   /** Returns a sender for another time. */
   public Sender at(Instant other) {
-    return new Sender(fetch, requests, other);
+    return new Sender(fetch, requests, other, probes);
   }
 
   @Override
   public Map<Query, Answer> apply(Set<Query> queries) {
-    return fetch.ask(requests.of(server(), time, fetch.limit()), queries);
+    return probes.ask(sent -> fetch.ask(requests.of(server(), time, fetch.limit()), sent), queries);
   }
 
   /** Sends queries that must not use up the time of those that follow. */
   public Map<Query, Answer> leavingTime(Set<Query> queries) {
-    return new Sender(fetch.shortened(), requests, time).apply(queries);
+    return new Sender(fetch.shortened(), requests, time, probes).apply(queries);
   }
 
   /** Sends queries in the background. They have a longer deadline, and end with their source. */
   public CompletableFuture<Map<Query, Answer>> start(Set<Query> queries) {
-    Sender background = new Sender(fetch.inBackground(), requests, time);
+    Sender background = new Sender(fetch.inBackground(), requests, time, probes);
     return CompletableFuture.supplyAsync(() -> background.apply(queries), Sender::startThread)
         .exceptionally(
             error ->
@@ -56,7 +58,7 @@ public final class Sender implements Function<Set<Query>, Map<Query, Answer>> {
                     queries, query -> Answer.failed("the answer could not be read: " + error)));
   }
 
-  private static void startThread(Runnable task) {
+  static void startThread(Runnable task) {
     Thread thread = new Thread(task, RequestQueue.THREAD_NAME);
     thread.setDaemon(true);
     thread.start();

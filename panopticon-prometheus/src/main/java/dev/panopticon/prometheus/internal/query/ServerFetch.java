@@ -2,6 +2,8 @@ package dev.panopticon.prometheus.internal.query;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import dev.panopticon.core.internal.promql.ExcusedTargets;
+import dev.panopticon.core.internal.promql.RangeDurations;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.prometheus.access.AccessException;
@@ -215,7 +217,35 @@ final class ServerFetch {
 
     /** Asks one query once, or again without the parameters that the server does not know. */
     Outcome ask(Query query, MemoryBudget memory) {
-      return ask(query, upstream.parameters().at(options.retries().nanos()), memory);
+      List<Parameter> optional = upstream.parameters().at(options.retries().nanos());
+      Outcome whole = ask(query, optional, memory);
+      // Fresh samples of all targets would not show that a long range is complete.
+      return whole.isOfFailedStore()
+              && optional.contains(OptionalParameters.WHOLE)
+              && requests.type() == QueryType.INSTANT
+              && !RangeDurations.hasLongRange(ExcusedTargets.withoutFilter(query.text()))
+          ? askOtherStores(query, optional, memory).orElse(whole)
+          : whole;
+    }
+
+    /** The answer counts as partial even without a warning, which a frontend may have dropped. */
+    private Optional<Outcome> askOtherStores(
+        Query query, List<Parameter> optional, MemoryBudget memory) {
+      List<Parameter> lenient =
+          optional.stream()
+              .map(one -> one.equals(OptionalParameters.WHOLE) ? OptionalParameters.IN_PART : one)
+              .toList();
+      if (!(ask(query, lenient, memory).answer() instanceof Answer.Samples some)) {
+        return Optional.empty();
+      }
+      List<String> warnings =
+          some.isPartial() && !some.warnings().isEmpty()
+              ? some.warnings()
+              : List.of("one of its stores has failed");
+      return Optional.of(
+          Outcome.of(
+              new Answer.Samples(some.samples(), warnings, /* isPartial= */ true)
+                  .withGap(Answer.Gap.FAILED_STORE)));
     }
 
     private Outcome ask(Query query, List<Parameter> optional, MemoryBudget memory) {

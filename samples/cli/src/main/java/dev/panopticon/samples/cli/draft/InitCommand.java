@@ -127,6 +127,9 @@ public final class InitCommand implements Callable<Integer> {
       throw CommandException.usage(
           "--update keeps cluster.yaml, and --force overwrites it", "Use only one of them.");
     }
+    if (Files.exists(file) && !isForced && (isUpdate || !isDryRun)) {
+      ClusterDraft.whereOf(file).forEach(where::putIfAbsent);
+    }
     PrometheusSource source = open();
     SampleSource once = new RememberingSource(source);
     ClusterDraft first = ProgressLine.during(shell, "querying jobs and targets", () -> draft(once));

@@ -1,0 +1,205 @@
+package dev.panopticon.samples.cli.month;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.rules.draft.ClusterDraft;
+import dev.panopticon.samples.cli.month.ThanosProxy.Fault;
+import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.testing.Generation;
+import dev.panopticon.testing.Polling;
+import dev.panopticon.testing.RemoteWrite;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Several clusters behind one Thanos. All requests fail in prod, and all instances are down in
+ * west.
+ */
+class SharedStoreIT {
+  private static final List<String> NAMES = List.of("prod", "staging", "west");
+  private static final List<Rating> ALONE =
+      List.of(Rating.CRITICAL, Rating.HEALTHY, Rating.CRITICAL);
+  private static final String RULES =
+      """
+      panopticon: 1
+      cluster: site
+      %s
+      components:
+        cart:
+          extends: classpath:http-service.yaml
+          with: { http_job: cart, http_instances: 2 }
+      """;
+
+  @TempDir private Path folder;
+  private ServerProcess server;
+  private ThanosProxy thanos;
+  private PrometheusSource source;
+
+  @BeforeEach
+  void start() throws Exception {
+    server =
+        ServerProcess.startPrometheus(
+            Generation.CURRENT.prometheus(),
+            "{}\n",
+            folder,
+            ServerProcess.freePort(),
+            "--web.enable-remote-write-receiver",
+            "--storage.tsdb.min-block-duration=200h");
+    thanos = new ThanosProxy(server.uri());
+    source = PrometheusSource.at(thanos.uri()).withDeadline(Duration.ofMinutes(2));
+    RemoteWrite samples = new RemoteWrite(Instant.now().plusSeconds(540));
+    for (String name : NAMES) {
+      for (String instance : List.of(name + "1:80", name + "2:80")) {
+        Map<String, String> labels =
+            new HashMap<>(Map.of("cluster", name, "job", "cart", "instance", instance));
+        samples.add("up", labels, 7200, 0, age -> name.equals("west") ? 0 : 1);
+        labels.put("code", name.equals("prod") ? "500" : "200");
+        samples.add(
+            "http_requests_total",
+            labels,
+            7200,
+            name.equals("west") ? 7200 : 0,
+            age -> 1e6 - 10.0 * age);
+      }
+    }
+    samples.sendTo(server.uri());
+  }
+
+  @AfterEach
+  void stop() {
+    source.close();
+    thanos.close();
+    server.close();
+  }
+
+  @Test
+  void faultOfOneCluster_leavesTheOthersAsTheyAreAlone() throws IOException {
+    List<Cluster> clusters = clusters();
+    Random random = new Random(Long.getLong("seed", 1));
+    for (Fault fault : EnumSet.complementOf(EnumSet.of(Fault.HANGS))) {
+      int victim = random.nextInt(NAMES.size());
+      thanos.set(NAMES.get(victim), fault);
+
+      List<Rating> ratings = ratings(clusters, source);
+
+      assertThat(ratings.get(victim)).as("%s", fault).isIn(ALONE.get(victim), Rating.UNKNOWN);
+      ratings.set(victim, ALONE.get(victim));
+      assertThat(ratings).as("%s in %s", fault, NAMES.get(victim)).isEqualTo(ALONE);
+    }
+  }
+
+  @Test
+  void clusterThatHangs_blindsNoOther_andOnlyGetsTrialsUntilItAnswers() throws IOException {
+    List<Cluster> clusters = clusters();
+    assertThat(ratings(clusters, source)).isEqualTo(ALONE);
+    PrometheusSource impatient = source.withDeadline(Duration.ofSeconds(20));
+
+    for (int round = 0; round < 2; round++) {
+      thanos.set("staging", Fault.HANGS);
+      assertThat(ratings(clusters, impatient))
+          .containsExactly(Rating.CRITICAL, Rating.UNKNOWN, Rating.CRITICAL);
+    }
+    assertThat(thanos.affected()).noneMatch(query -> query.contains("cart"));
+
+    thanos.set("staging", Fault.NONE);
+    Polling.await()
+        .atMost(Duration.ofMinutes(3))
+        .pollInterval(Duration.ofSeconds(3))
+        .until(() -> ratings(clusters, impatient).equals(ALONE));
+  }
+
+  @Test
+  void partialAnswers_showFaults_andHealthOnlyWithAllKnownTargets() throws IOException {
+    Cluster staging = load("where: { cluster: staging }");
+    thanos.set("prod", Fault.DEAD_REPLICA);
+    assertThat(load("where: { cluster: prod }").evaluate(source).rating())
+        .isEqualTo(Rating.CRITICAL);
+
+    List<Rating> ratings = new ArrayList<>();
+    for (Fault fault :
+        List.of(Fault.DEAD_REPLICA, Fault.NONE, Fault.DEAD_REPLICA, Fault.LOST_STORE)) {
+      thanos.set("staging", fault);
+      ratings.add(staging.evaluate(source).ratingOf("cart/requests"));
+    }
+
+    assertThat(ratings)
+        .containsExactly(Rating.UNKNOWN, Rating.HEALTHY, Rating.HEALTHY, Rating.UNKNOWN);
+    thanos.set("staging", Fault.FAILS);
+    assertThat(staging.evaluate(source).explain())
+        .contains("context canceled")
+        .doesNotContain("not Prometheus's JSON");
+  }
+
+  @Test
+  void clusterThatVanishes_isAFaultOfTheSource_despiteKeptAnswers() throws IOException {
+    Cluster staging = load("where: { cluster: staging }");
+    assertThat(staging.evaluate(source).rating()).isEqualTo(Rating.HEALTHY);
+
+    thanos.set("staging", Fault.VANISHED);
+
+    assertThat(staging.evaluate(source).rootCauses())
+        .extracting(RootCause::id)
+        .containsExactly(RootCause.SOURCE);
+  }
+
+  @Test
+  void file_thatBlendsClusters_doesNotHideTheOutageOfOne() throws IOException {
+    ClusterStatus blended = load("").evaluate(source);
+
+    assertThat(blended.ratingOf("cart/up")).isEqualTo(Rating.UNKNOWN);
+    assertThat(blended.explain()).contains("all instances in west are down");
+    assertThat(load("where: { cluster: [staging, west] }").evaluate(source).ratingOf("cart/up"))
+        .isEqualTo(Rating.WARNING);
+  }
+
+  @Test
+  void draft_forAnExistingFile_isOfItsCluster() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("cluster.yaml"), RULES.formatted("where: { cluster: staging }"));
+
+    assertThat(ClusterDraft.whereOf(file)).isEqualTo(Map.of("cluster", "staging"));
+  }
+
+  private List<Cluster> clusters() throws IOException {
+    List<Cluster> clusters = new ArrayList<>();
+    for (String name : NAMES) {
+      clusters.add(load("where: { cluster: %s }".formatted(name)));
+    }
+    return clusters;
+  }
+
+  private Cluster load(String where) throws IOException {
+    return RuleFiles.load(
+        Files.writeString(folder.resolve("cluster.yaml"), RULES.formatted(where)));
+  }
+
+  private static List<Rating> ratings(List<Cluster> clusters, PrometheusSource source) {
+    Iterator<Snapshot> snapshots =
+        source.fetchEach(clusters.stream().map(Cluster::plan).toList()).iterator();
+    List<Rating> ratings = new ArrayList<>();
+    clusters.forEach(cluster -> ratings.add(cluster.evaluate(snapshots.next()).rating()));
+    return ratings;
+  }
+}
