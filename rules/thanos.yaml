@@ -21,6 +21,7 @@ parameters:
     default: 1            # ours
     min: 1
     description: "sidecars, store gateways and other sources of data that each querier reaches"
+    found-by: min(sum by (instance) (thanos_store_nodes_grpc_connections{job="${thanos_job}"})) or vector(1)
 voters: thanos_instances
 roles:
   host: { description: the machines of the instances, optional: true }

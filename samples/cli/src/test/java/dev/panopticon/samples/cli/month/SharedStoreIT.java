@@ -182,6 +182,21 @@ class SharedStoreIT {
     assertThat(ClusterDraft.whereOf(file)).isEqualTo(Map.of("cluster", "staging"));
   }
 
+  @Test
+  void draft_forAQuerier_expectsTheStoresThatItHas() throws Exception {
+    RemoteWrite samples = new RemoteWrite(Instant.now().plusSeconds(300));
+    Map<String, String> labels =
+        new HashMap<>(Map.of("cluster", "hub", "job", "query", "instance", "q:10902"));
+    samples.add("up", labels, 900, 0, age -> 1);
+    samples.add("thanos_store_nodes_grpc_connections", labels, 900, 0, age -> 6);
+    labels.putAll(Map.of("component", "query", "check", "ready"));
+    samples.add("thanos_status", labels, 900, 0, age -> 1);
+    samples.sendTo(server.uri());
+
+    assertThat(ClusterDraft.of("hub", source, Map.of("cluster", "hub")).text())
+        .contains("thanos_stores: 6");
+  }
+
   private List<Cluster> clusters() throws IOException {
     List<Cluster> clusters = new ArrayList<>();
     for (String name : NAMES) {
