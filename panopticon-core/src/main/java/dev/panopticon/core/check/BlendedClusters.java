@@ -59,6 +59,8 @@ final class BlendedClusters {
     }
     String cause =
         "all instances in %s are down, but %s".formatted(Text.visible(Text.list(down, 5)), advice);
-    return CheckStatus.unanswered(status.check(), List.of(cause), status.remarks()).rejected();
+    return CheckStatus.unanswered(status.check(), List.of(cause), status.remarks())
+        .rejected()
+        .with(new Revision.Blended(cause));
   }
 }

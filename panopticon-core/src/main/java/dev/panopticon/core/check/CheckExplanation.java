@@ -96,7 +96,9 @@ final class CheckExplanation {
   String text() {
     if (status.votes().isEmpty()) {
       String failures = String.join("; ", status.failures());
-      if (failures.equals(check.unknownBecause()) || failures.startsWith(FailedSeries.CANNOT_SEE)) {
+      if (status.isBlended()
+          || failures.equals(check.unknownBecause())
+          || failures.startsWith(FailedSeries.CANNOT_SEE)) {
         return failures;
       }
       return status.isRejected()

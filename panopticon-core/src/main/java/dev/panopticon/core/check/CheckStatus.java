@@ -331,6 +331,10 @@ public final class CheckStatus {
     return with(new Notes(notes.failures(), notes.remarks(), true, gaps()));
   }
 
+  boolean isBlended() {
+    return last(Revision.Blended.class).isPresent();
+  }
+
   CheckStatus withGaps(Set<Answer.Gap> gaps) {
     return gaps.isEmpty()
         ? this

@@ -58,4 +58,7 @@ sealed interface Revision {
       return "it belongs to the outage that the check '%s' reports".formatted(outage);
     }
   }
+
+  /** The instances of another cluster would have hidden the outage of one. */
+  record Blended(String reason) implements Revision {}
 }

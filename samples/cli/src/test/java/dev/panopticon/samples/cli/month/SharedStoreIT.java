@@ -168,7 +168,9 @@ class SharedStoreIT {
     ClusterStatus blended = load("").evaluate(source);
 
     assertThat(blended.ratingOf("cart/up")).isEqualTo(Rating.UNKNOWN);
-    assertThat(blended.explain()).contains("all instances in west are down");
+    assertThat(blended.explain())
+        .contains("all instances in west are down")
+        .doesNotContain("rejects");
     assertThat(load("where: { cluster: [staging, west] }").evaluate(source).ratingOf("cart/up"))
         .isEqualTo(Rating.WARNING);
   }
