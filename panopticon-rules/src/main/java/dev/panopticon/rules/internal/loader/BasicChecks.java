@@ -55,9 +55,6 @@ record BasicChecks(
   /** Some work fails because of its input, so only a higher share is an outage. */
   private static final double MAX_FAILED = 0.8;
 
-  private static final String RUNBOOK =
-      "First: read the log of %s. Then run `panopticon init --update`, or add its job to `ignored-jobs`.";
-
   /** What a check looks at. */
   enum Aspect {
     UP,
@@ -219,7 +216,11 @@ record BasicChecks(
 
   private About about(String subject) {
     return new About(
-        subject + " of " + Text.visible(name), "", RUNBOOK.formatted(Text.visible(name)), Map.of());
+        subject + " of " + Text.visible(name),
+        "",
+        "First: read the log of %s. Then run `panopticon init --update`, or add its job to `ignored-jobs`."
+            .formatted(Text.visible(name)),
+        Map.of());
   }
 
   private static HoldTimes holding(Duration time) {
