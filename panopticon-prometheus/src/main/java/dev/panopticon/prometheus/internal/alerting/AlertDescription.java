@@ -25,7 +25,7 @@ record AlertDescription(String fault, String impact, String change, String first
     String users = cause.users().replaceFirst("^users are affected: ", "");
     List<String> harmed = cause.harmed();
     // The fault of a service is often what its users get, and a single effect needs no list.
-    boolean isSaid = harmed.isEmpty() || cause.components().containsAll(harmed) || users.isEmpty();
+    boolean isSaid = cause.components().containsAll(harmed) || fault.contains(users);
     String effects =
         !isSaid && cause.affected().size() == 1 && cause.components().size() == 1
             ? ""
