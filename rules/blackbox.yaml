@@ -45,6 +45,12 @@ init: { kind: probe }
 needs:
   exporter: blackbox_exporter
   versions: 0.17 to 0.28
+backends:                 # for the service that an address leads to
+  by: instance
+  checks:
+    reachable:
+      title: Probes of its address
+      fault: gives its probe no answer or a wrong one
 checks:
   up:
     title: Scrapes

@@ -109,6 +109,7 @@ checks:
     window: short_window
     healthy: envoy_latency
     else: warning
+    critical-from: 10     # seconds; ours: users do not wait longer
     for: 2m
   traffic:
     steady: *requests

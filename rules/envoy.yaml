@@ -51,7 +51,12 @@ backends:
     no-host: { fault: has no instance that its proxy can use }
     upstreams: { title: Failed requests at Envoy, fault: answers requests with errors, proves-health: true }
     latency: { title: Mean response time at Envoy }
-  unless: irate(envoy_cluster_upstream_cx_connect_fail{job="${envoy_job}"}[2m]) > 0
+  unless: &refused irate(envoy_cluster_upstream_cx_connect_fail{job="${envoy_job}"}[2m]) > 0
+  reasons:
+    unreached:
+      query: *refused
+      fault: Envoy cannot connect to its pods
+      runbook: "First: `kubectl get endpointslices -A`, then compare the ports of its Service (`targetPort`) with those of its pods."
 checks:
   up:
     title: Scrapes

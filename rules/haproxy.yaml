@@ -58,7 +58,12 @@ backends:
       critical-from: 1    # as in service.yaml
   unless:                 # A health check or a request gets no connection.
     - haproxy_server_check_status{job="${haproxy_job}",state=~"L4CON|L4TOUT|L6TOUT|L6RSP|SOCKERR"} == 1
-    - irate(haproxy_server_connection_errors_total{job="${haproxy_job}"}[2m]) > 0
+    - &refused irate(haproxy_server_connection_errors_total{job="${haproxy_job}"}[2m]) > 0
+  reasons:
+    unreached:
+      query: *refused
+      fault: HAProxy cannot connect to its pods
+      runbook: "First: `kubectl get endpointslices -A`, then compare the ports of its Service (`targetPort`) with those of its pods."
 checks:
   up:
     title: Scrapes

@@ -69,6 +69,21 @@ checks:
     healthy: 67%          # ours: some are cancelled every day; waiting clients send too few to prove a higher share
     proves-health: false
     for: short_window
+  hanging:
+    title: Hanging requests by ingress
+    fault: lets requests hang until its clients give up
+    requests: *requests
+    # The abandoned requests, if their clients waited for over 4 seconds on average. Ours: many give up after 5.
+    failed: >-
+      nginx_ingress_controller_request_duration_seconds_count{job="${ingress_job}",ingress!="",status="499"}
+      < nginx_ingress_controller_request_duration_seconds_sum{job="${ingress_job}",ingress!="",status="499"} / 4
+    relabel: *namespace
+    by: [namespace, ingress]
+    voters: 0             # no request yet
+    window: short_window
+    healthy: 20%          # ours: users also leave pages that have a long poll
+    proves-health: false
+    for: short_window
   latency:
     title: Mean response time by ingress
     runbook: >-
@@ -81,6 +96,7 @@ checks:
     window: short_window
     healthy: ingress_latency
     else: warning
+    critical-from: 10     # seconds; ours: users do not wait longer
     for: 2m
     outliers: 2%          # a few streams or long polls
   traffic:

@@ -40,10 +40,16 @@ backends:
   checks:                 # of ingress-nginx-trends.yaml
     errors: { title: Failed requests at the ingress }
     abandoned: { title: Abandoned requests at the ingress }
+    hanging: { title: Hanging requests at the ingress }
     latency: { title: Mean response time at the ingress }
-  unless: >-              # Every answer is 502.
+  unless: &refused >-     # Every answer is 502.
     sum by (ingress) (irate(nginx_ingress_controller_requests{job="${ingress_job}",status="502"}[2m])) > 0
     unless sum by (ingress) (irate(nginx_ingress_controller_requests{job="${ingress_job}",status!="502"}[2m])) > 0
+  reasons:
+    unreached:
+      query: *refused
+      fault: its pods are ready, but every answer is 502, so ingress-nginx probably cannot connect to them
+      runbook: "First: `kubectl get endpointslices -A`, then compare the ports of its Service (`targetPort`) with those of its pods."
 checks:
   up:
     title: Scrapes

@@ -137,3 +137,33 @@ reasons:
       label_replace(kube_pod_status_ready{condition="true"} == 1, "endpoint", "$1", "pod", "(.+?)-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)")
     fault: its Service {{ $labels.endpoint }} has no endpoints, although its pods are ready
     runbook: "First: `kubectl -n {{ $labels.namespace }} describe service {{ $labels.endpoint }}`, and compare its selector with the labels of the pods."
+  # In the last hour, an Ingress led to a Service that has these pods as its endpoints.
+  ingress-without-endpoints:
+    query: >-
+      kube_ingress_path and on (namespace, ingress, host, path) (max_over_time(kube_ingress_path[1h])
+      and on (namespace, service_name) (
+      label_replace(kube_endpointslice_endpoints and on (namespace, targetref_name) label_replace(kube_pod_info, "targetref_name", "$1", "pod", "(.+)"),
+      "service_name", "$1", "endpointslice", "(.+)-.+")
+      or label_replace(kube_endpoint_address and on (namespace, ip) label_replace(kube_pod_info, "ip", "$1", "pod_ip", "(.+)"), "service_name", "$1", "endpoint", "(.+)")))
+      unless on (namespace, service_name) (label_replace(kube_endpointslice_endpoints, "service_name", "$1", "endpointslice", "(.+)-.+")
+      or label_replace(kube_endpoint_address, "service_name", "$1", "endpoint", "(.+)"))
+    fault: its Ingress {{ $labels.ingress }} points to the Service {{ $labels.service_name }}, which has no endpoints
+    runbook: &ingress "First: `kubectl -n {{ $labels.namespace }} describe ingress {{ $labels.ingress }}`, then undo its last change."
+  ingress-deleted:
+    query: >-
+      max_over_time(kube_ingress_path[1h]) unless on (namespace, ingress) kube_ingress_path unless on (host, path) kube_ingress_path
+      and on (namespace, service_name) (
+      label_replace(kube_endpointslice_endpoints and on (namespace, targetref_name) label_replace(kube_pod_info, "targetref_name", "$1", "pod", "(.+)"),
+      "service_name", "$1", "endpointslice", "(.+)-.+")
+      or label_replace(kube_endpoint_address and on (namespace, ip) label_replace(kube_pod_info, "ip", "$1", "pod_ip", "(.+)"), "service_name", "$1", "endpoint", "(.+)"))
+    fault: its Ingress {{ $labels.ingress }} was deleted
+    runbook: "First: `kubectl -n {{ $labels.namespace }} get ingress`, then apply {{ $labels.ingress }} again."
+  ingress-changed:        # A change that was undone does not count.
+    query: >-
+      kube_ingress_path offset 15m unless on (namespace, host, path, service_name, service_port, service_port_name) kube_ingress_path
+      and on (namespace, service_name) (
+      label_replace(kube_endpointslice_endpoints and on (namespace, targetref_name) label_replace(kube_pod_info, "targetref_name", "$1", "pod", "(.+)"),
+      "service_name", "$1", "endpointslice", "(.+)-.+")
+      or label_replace(kube_endpoint_address and on (namespace, ip) label_replace(kube_pod_info, "ip", "$1", "pod_ip", "(.+)"), "service_name", "$1", "endpoint", "(.+)"))
+    fault: its Ingress {{ $labels.ingress }} was changed
+    runbook: *ingress

@@ -23,6 +23,11 @@ changes:
     kube_replicaset_spec_replicas{replicaset=~"${deployment}-[a-z0-9]+"}
     unless on (namespace) (kube_replicaset_spec_replicas{replicaset=~"${deployment}-[a-z0-9]+"} and on () up{job="${deployment_job}",namespace!=""}
       unless on (namespace) up{job="${deployment_job}"})
+reasons:
+  scaled-to-zero:
+    query: kube_deployment_spec_replicas == 0 unless on () kube_deployment_spec_replicas > 0
+    fault: its Deployment {{ $labels.deployment }} was scaled to zero
+    runbook: "First: `kubectl -n {{ $labels.namespace }} describe deployment {{ $labels.deployment }}`, then scale it up again."
 checks:
   up:
     title: Scrapes

@@ -122,6 +122,7 @@ checks:
     window: short_window
     healthy: calls_latency
     else: warning
+    critical-from: 10     # seconds; ours: users do not wait longer
   traffic:
     title: Incoming calls
     fault: no longer gets calls

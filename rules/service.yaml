@@ -130,6 +130,7 @@ checks:
     window: short_window
     healthy: service_latency
     else: warning
+    critical-from: 10     # seconds; ours: users do not wait longer
     outliers: 2%          # a few streams or long polls
   traffic:
     steady: *requests

@@ -110,6 +110,7 @@ checks:
     window: short_window
     healthy: calls_latency
     else: warning
+    critical-from: 10     # seconds; ours: users do not wait longer
   traffic:
     title: Incoming requests
     runbook: "First: find out whether ${name} still runs. If it does, check that its callers and its metrics still work."

@@ -68,6 +68,21 @@ checks:
     healthy: 67%          # ours: some are cancelled every day; waiting clients send too few to prove a higher share
     proves-health: false
     for: short_window
+  hanging:
+    title: Hanging requests by service
+    fault: lets requests hang until its clients give up
+    requests: *requests
+    # The abandoned requests, if their clients waited for over 4 seconds on average. Ours: many give up after 5.
+    failed: >-
+      traefik_service_request_duration_seconds_count{job="${traefik_job}",protocol="http",code="499"}
+      < traefik_service_request_duration_seconds_sum{job="${traefik_job}",protocol="http",code="499"} / 4
+    relabel: *service
+    by: service
+    voters: 0             # no request yet
+    window: short_window
+    healthy: 20%          # ours: users also leave pages that have a long poll
+    proves-health: false
+    for: short_window
   entry-points:
     title: Failed requests by entry point
     fault: fails requests at an entry point
@@ -132,6 +147,7 @@ checks:
     window: short_window
     healthy: traefik_latency
     else: warning
+    critical-from: 10     # seconds; ours: users do not wait longer
     for: 2m
     outliers: 2%          # a few streams or long polls
   traffic:

@@ -49,15 +49,21 @@ backends:
     servers: { fault: has instances that fail the health checks of its proxy }
     errors: { title: Failed requests at Traefik }
     abandoned: { title: Abandoned requests at Traefik }
+    hanging: { title: Hanging requests at Traefik }
     latency: { title: Mean response time at Traefik }
   unless:
-    - >-                  # The last failures were all 502, and nothing else is answered.
+    - &refused >-         # The last failures were all 502, and nothing else is answered.
       sum by (service, exported_service) (rate(traefik_service_requests_total{job="${traefik_job}",code="502"}[2m])) > 0
       unless sum by (service, exported_service) (irate(traefik_service_requests_total{job="${traefik_job}",code!="502"}[2m])) > 0
       unless sum by (service, exported_service) (rate(traefik_service_requests_total{job="${traefik_job}",code=~"50[03]"}[2m])) > 0
     - >-                  # A new address has never passed a health check.
       traefik_service_server_up{job="${traefik_job}"} == 0 unless traefik_service_server_up{job="${traefik_job}"} offset 1h
       unless max_over_time(traefik_service_server_up{job="${traefik_job}"}[1h]) == 1
+  reasons:
+    unreached:
+      query: *refused
+      fault: its pods are ready, but every answer is 502, so Traefik probably cannot connect to them
+      runbook: "First: `kubectl get endpointslices -A`, then compare the ports of its Service (`targetPort`) with those of its pods."
 checks:
   up:
     title: Scrapes

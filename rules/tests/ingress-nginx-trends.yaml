@@ -52,6 +52,19 @@ tests:
       - { at: 2m, expect: { ingress-nginx-trends/abandoned: healthy } }
       - { at: 3m15s, traffic: { 'ingress-nginx-trends/abandoned{namespace="prod",ingress="shop"}': none }, expect: { ingress-nginx-trends/abandoned: critical } }
       - { at: 1h, expect: { ingress-nginx-trends/abandoned: critical } }
+  hanging, 19 % fail:
+    traffic: { 'ingress-nginx-trends/hanging{namespace="prod",ingress="shop"}': "60 a second, 19 % fail" }
+    expect: { ingress-nginx-trends/hanging: healthy }
+  hanging, 23 % fail:
+    traffic: { 'ingress-nginx-trends/hanging{namespace="prod",ingress="shop"}': "60 a second, 23 % fail" }
+    expect: { ingress-nginx-trends/hanging: critical }
+  hanging, takes effect after its hold time and outlasts the requests:
+    steps:
+      - { at: 0s, traffic: { 'ingress-nginx-trends/hanging{namespace="prod",ingress="shop"}': 60 a second }, expect: { ingress-nginx-trends/hanging: healthy } }
+      - { at: 1m, traffic: { 'ingress-nginx-trends/hanging{namespace="prod",ingress="shop"}': all fail } }
+      - { at: 2m, expect: { ingress-nginx-trends/hanging: healthy } }
+      - { at: 3m15s, traffic: { 'ingress-nginx-trends/hanging{namespace="prod",ingress="shop"}': none }, expect: { ingress-nginx-trends/hanging: critical } }
+      - { at: 1h, expect: { ingress-nginx-trends/hanging: critical } }
   requests get slow:
     steps:
       - { at: 0s, traffic: { 'ingress-nginx-trends/latency{namespace="prod",ingress="shop"}': "60 a second, 900 ms each" }, expect: { ingress-nginx-trends/latency: healthy } }

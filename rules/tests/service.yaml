@@ -125,6 +125,18 @@ tests:
       - { at: 1m, traffic: { service: 1.5 s each } }
       - { at: 2m, expect: { service/latency: healthy } }
       - { at: 2m15s, expect: { service/latency: warning }, service: { service: degraded } }
+  quick requests suddenly take half a minute:
+    parameters: *shop
+    steps:
+      - { at: 0s, traffic: { service: 200 ms each } }
+      - { at: 1m, traffic: { service: 30 s each } }
+      - { at: 3m, expect: { service/latency: critical } }
+      - { at: 20m, traffic: { service: 200 ms each }, expect: { service/latency: critical } }
+      - { at: 22m, expect: { service/latency: healthy } }
+  requests have always taken half a minute:
+    parameters: *shop
+    traffic: { service: 30 s each }
+    expect: { service/latency: warning }
   steady traffic stops:
     parameters: *shop
     steps:

@@ -56,6 +56,19 @@ tests:
       - { at: 2m, expect: { traefik-trends/abandoned: healthy } }
       - { at: 3m15s, traffic: { traefik-trends/abandoned/shop: none }, expect: { traefik-trends/abandoned: critical } }
       - { at: 1h, expect: { traefik-trends/abandoned: critical } }
+  hanging, 19 % fail:
+    traffic: { traefik-trends/hanging/shop: "60 a second, 19 % fail" }
+    expect: { traefik-trends/hanging: healthy }
+  hanging, 23 % fail:
+    traffic: { traefik-trends/hanging/shop: "60 a second, 23 % fail" }
+    expect: { traefik-trends/hanging: critical }
+  hanging, takes effect after its hold time and outlasts the requests:
+    steps:
+      - { at: 0s, traffic: { traefik-trends/hanging/shop: 60 a second }, expect: { traefik-trends/hanging: healthy } }
+      - { at: 1m, traffic: { traefik-trends/hanging/shop: all fail } }
+      - { at: 2m, expect: { traefik-trends/hanging: healthy } }
+      - { at: 3m15s, traffic: { traefik-trends/hanging/shop: none }, expect: { traefik-trends/hanging: critical } }
+      - { at: 1h, expect: { traefik-trends/hanging: critical } }
   routers, 45 % fail:
     traffic: { traefik-trends/routers/shop: "60 a second, 45 % fail" }
     expect: { traefik-trends/routers: healthy }

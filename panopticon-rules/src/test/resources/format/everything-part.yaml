@@ -17,6 +17,7 @@ stack: [shop, billing]
 backends:
   checks: { named: {} }
   unless: part_refused > 0
+  reasons: { refused: { query: part_refused > 0, fault: it refuses connections } }
   by: name
   found-by: part_up
 reasons:

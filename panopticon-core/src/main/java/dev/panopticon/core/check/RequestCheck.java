@@ -228,8 +228,9 @@ public final class RequestCheck {
   /**
    * Sets the amount from which a fault is critical. For {@link #failures}, fewer failures in half
    * an hour are only a warning while other requests succeed. For {@link #steady}, a service with
-   * this many requests a second in its quietest hours is critical below a quarter of them. The
-   * default of 0 switches both rules off.
+   * this many requests a second in its quietest hours is critical below a quarter of them. For
+   * {@link #latency}, a mean that rises tenfold within minutes is critical from this many seconds,
+   * or from ten times the healthy limit if that is more. The default of 0 switches these rules off.
    */
   public RequestCheck criticalFrom(double amount) {
     if (!(amount >= 0)) {
@@ -285,7 +286,7 @@ public final class RequestCheck {
       Window in = Window.recent(recent);
       inputs.add(Input.of(in.name(LatencyRule.QUICK), queries(LatencyRule.QUICK).increase(in)));
     }
-    return check(new LatencyRule(recent, limits, outliers), inputs, "seconds")
+    return check(new LatencyRule(recent, limits, outliers, criticalFrom), inputs, "seconds")
         .about(About.titled("Mean response time"))
         .fault("answers slowly")
         .holdTimes(holdTimes(60, 0));
@@ -435,7 +436,9 @@ public final class RequestCheck {
                 formula.condition(
                     rule.requirement(limits.healthy()), numbers -> rule.rate(numbers).isHealthy()))
             .withOtherwise(mayCollapse ? Rating.CRITICAL : limits.otherwise());
-    if (warning.isPresent() || retried.isPresent() || criticalFrom > 0) {
+    // A stall is a change over time, which only a tracker rates.
+    boolean hasTolerance = criticalFrom > 0 && !(rule instanceof LatencyRule);
+    if (warning.isPresent() || retried.isPresent() || hasTolerance) {
       bands =
           bands.withWarning(
               formula.condition(

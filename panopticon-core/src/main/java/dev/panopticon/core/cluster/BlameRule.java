@@ -74,6 +74,22 @@ enum BlameRule {
   },
 
   /**
+   * Each failing backend of a proxy, or address of a probe, leads to a service that reports the
+   * same failures. The faults of those services explain them, if they are at least as bad.
+   */
+  FAILING_BACKEND(Certainty.KNOWN, "the requests that fail at FAULT go to it") {
+    @Override
+    boolean isFor(Trouble fault) {
+      return fault.isSymptom();
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.backends().ofOwners(fault);
+    }
+  },
+
+  /**
    * A direct or indirect dependency with no {@code maybe} on the way has a fault. That explains a
    * symptom if it is at least as bad. It explains any other fault only if the rating that it passes
    * on is at least as bad: {@code hard} passes on every rating, and {@code soft} turns critical
@@ -145,7 +161,8 @@ enum BlameRule {
   /**
    * A proxy reports failures of a service behind it, but the service has no fault of its own, and
    * either the proxy cannot connect while Prometheus can, or the service still serves other
-   * callers. A symptom of the proxy that is at least as bad explains these reports.
+   * callers. A symptom of the proxy that is at least as bad explains these reports. For a probe,
+   * and on Kubernetes, all the other services must have begun to fail there too.
    */
   UNREACHED_BACKEND(Certainty.KNOWN, "it cannot reach FAULT, which is sound") {
     @Override
@@ -164,6 +181,22 @@ enum BlameRule {
     @Override
     Set<Veto> waived() {
       return EnumSet.of(Veto.TIME);
+    }
+  },
+
+  /**
+   * The probe of a service fails, and DNS or a proxy on its way has a fault that is at least as
+   * bad. The failed requests of a proxy do not count, because they may be those of any backend.
+   */
+  BROKEN_ENTRANCE(Certainty.GUESS, "the probe of FAULT may pass through it") {
+    @Override
+    boolean isFor(Trouble fault) {
+      return fault.means(Meaning.PROBE);
+    }
+
+    @Override
+    Stream<Trouble> candidates(Trouble fault, Troubles all) {
+      return all.backends().ofEntrances(fault);
     }
   },
 
@@ -250,10 +283,10 @@ enum BlameRule {
 
     @Override
     Stream<Trouble> candidates(Trouble fault, Troubles all) {
-      return all.endedCausesOf(fault);
+      return all.endedCausesOf(fault, cause -> !all.backends().isOffTheWay(cause, fault));
     }
 
-    /** The vetoes were applied while the cause lasted. */
+    /** They were applied while the cause lasted. Only the failing backends can have changed. */
     @Override
     Set<Veto> waived() {
       return EnumSet.allOf(Veto.class);
@@ -371,14 +404,17 @@ enum BlameRule {
      * own requests fail in this round is never too old for a symptom, unless that has just spread
      * to another backend or probed target. A cause that was accepted stays accepted, also if it
      * pauses, and unknown starts always fit. Nor is it ever too late for a backend to add to the
-     * failures of its proxy, once it has had no pod for a minute.
+     * failures of its proxy, once it fails requests or has had no pod for a minute, or for a probe
+     * to join the failed requests of its service.
      */
     TIME(/* isOnlyForGuesses= */ false) {
       @Override
       boolean rejects(Trouble cause, Trouble fault, Troubles all) {
         return !Timing.fits(
                 cause, fault, all.cluster().together(), () -> all.failsRequests(cause, fault))
-            && !all.isFurtherDeadBackend(cause, fault);
+            && !cause.isCopyOf(fault)
+            && !all.isLateProbe(cause, fault)
+            && !all.isFurtherBackend(cause, fault);
       }
     },
 
@@ -449,13 +485,15 @@ enum BlameRule {
     },
 
     /**
-     * The fault is of a proxy, and one of its failing backends belongs to no component. A candidate
-     * that reaches the proxy only through services with known backends does not explain that one.
+     * The fault is of a proxy or probe, and the candidate is only on the way to backends that work.
+     * Nothing behind a known backend explains one that belongs to no component. In turn, the
+     * failures of one backend do not explain the fault of another.
      */
     OTHER_BACKEND(/* isOnlyForGuesses= */ false) {
       @Override
       boolean rejects(Trouble cause, Trouble fault, Troubles all) {
-        return all.backends().hasFailureBeyond(cause, fault);
+        return all.backends().isOffTheWay(cause, fault)
+            || all.backends().isOfOtherService(cause, fault);
       }
     },
 

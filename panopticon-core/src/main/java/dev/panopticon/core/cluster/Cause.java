@@ -218,6 +218,11 @@ public final class Cause {
 
   /** Returns {@code node3 is gone}, for lost nodes. */
   String gone() {
+    if (nodes().stream().allMatch(status.nodes()::isCutOff)) {
+      return Text.list(nodes(), MAX_NAMED)
+          + Text.plural(lost.size(), " is", " are")
+          + " Ready but cut off from the pod network";
+    }
     return Text.list(nodes(), MAX_NAMED) + Text.plural(lost.size(), " is gone", " are gone");
   }
 
@@ -284,6 +289,10 @@ public final class Cause {
       return sentences.firstStep(root());
     }
     String node = lost.get(0).node();
+    if (status.nodes().isCutOff(node)) {
+      return "First: `kubectl describe node %s`, then drain it and read the log of its network plugin."
+          .formatted(PLAIN.matcher(node).matches() ? node : "NODE");
+    }
     return "First: %s. If it does not respond, restart it from its console."
         .formatted(PLAIN.matcher(node).matches() ? "`ssh " + node + " uptime`" : "log in to it");
   }

@@ -123,6 +123,10 @@ final class CauseGraph {
     return troubles.stream().filter(trouble -> !isExplained(trouble)).toList();
   }
 
+  boolean isExplainedBy(BlameRule rule, Trouble fault) {
+    return rules.get(fault.index()) == rule;
+  }
+
   boolean isExplained(Trouble trouble) {
     return explained.get(trouble.index());
   }

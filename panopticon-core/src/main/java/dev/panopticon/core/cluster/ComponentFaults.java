@@ -143,7 +143,9 @@ final class ComponentFaults {
     Optional<String> probes = ProbeSteps.describe(first, status.snapshot());
     if (probes.isPresent()) {
       return capitalized(probes.get())
-          + (status.explainedBy().isEmpty() ? "; the reason is not known" : "");
+          + (status.explainedBy().isEmpty() && status.reason().isEmpty()
+              ? "; the reason is not known"
+              : "");
     }
     if (liveness.isEmpty() && isOfWholeService(first)) {
       return capitalized(clauses.of(first)) + origin();

@@ -184,7 +184,10 @@ final class Diagnosis {
                         .graph
                         .effectsOf(cause)
                         .anyMatch(
-                            effect -> isSymptomInEffect(effect) && !isFurtherGuess(cause, effect)))
+                            effect ->
+                                isSymptomInEffect(effect)
+                                    && !isFurtherGuess(cause, effect)
+                                    && !isFurtherBackend(cause, effect)))
             .toList();
     // A fault whose own cause goes on waiting would take effect as a second cause.
     Stream<Trouble> due =
@@ -194,7 +197,8 @@ final class Diagnosis {
                     upcoming.rootsOf(fault).isEmpty()
                         || upcoming.rootsOf(fault).stream()
                             .anyMatch(root -> !isWaiting(root) || explaining.contains(root)));
-    return Stream.concat(due, confirmedAfterGap())
+    return Stream.of(due, confirmedAfterGap(), confirmedByCause())
+        .flatMap(some -> some)
         .flatMap(trouble -> Stream.ofNullable(trouble.history()))
         .toList();
   }
@@ -216,6 +220,31 @@ final class Diagnosis {
                             effect.isCritical()
                                 && isSymptomInEffect(effect)
                                 && isMeasuredCritical(effect)));
+  }
+
+  /**
+   * Failed requests that have put an outage into effect as a warning need not wait to become
+   * critical. Otherwise the outage would fall back to a warning whenever its cause pauses.
+   */
+  private Stream<Trouble> confirmedByCause() {
+    return upcoming.graph.troubles().stream()
+        .filter(one -> isWaiting(one) && isSymptomInEffect(one))
+        .filter(one -> one.countsFailures() && isMeasuredCritical(one))
+        .filter(
+            one ->
+                upcoming.rootsOf(one).stream()
+                    .anyMatch(
+                        root -> !root.isSymptom() && isMeasuredCritical(root) && !isWaiting(root)));
+  }
+
+  /** While one address or backend is down, each of the others keeps its own hold time. */
+  private boolean isFurtherBackend(Trouble cause, Trouble symptom) {
+    return (upcoming.graph.isExplainedBy(BlameRule.FAILING_BACKEND, symptom)
+            || (cause.isSymptom()
+                && cause.component().position().isBehind(symptom.component().id())))
+        && isExplainedInEffect(symptom)
+        && faults.getOrDefault(cause.component().id(), List.of()).stream()
+            .noneMatch(Trouble::isSymptom);
   }
 
   private static boolean isMeasuredCritical(Trouble trouble) {

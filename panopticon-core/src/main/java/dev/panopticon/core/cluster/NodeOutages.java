@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the faults that name no pod, but began with the loss of a Kubernetes node.
@@ -73,7 +74,10 @@ final class NodeOutages {
       return Set.of();
     }
     return losses.entrySet().stream()
-        .filter(loss -> Timing.followsAtOnce(loss.getValue(), fault))
+        .filter(
+            loss ->
+                starts(check, component)
+                    .anyMatch(one -> Timing.followsAtOnce(loss.getValue(), one)))
         .map(Map.Entry::getKey)
         .filter(node -> mayNeed(component.component(), node))
         .collect(Collectors.toSet());
@@ -94,6 +98,14 @@ final class NodeOutages {
         .lostNodesOf(component)
         .filter(node -> beganWith(node, component))
         .collect(Collectors.toSet());
+  }
+
+  /** A probe may hit a lost pod only minutes after the requests of users began to. */
+  private Stream<Fault> starts(CheckStatus check, ComponentStatus component) {
+    return (Signs.isBlackboxProbe(check.check())
+            ? component.troubled().stream().filter(one -> Signs.countsFailures(one.check()))
+            : Stream.of(check))
+        .flatMap(one -> Stream.ofNullable(history.get(key(component, one))));
   }
 
   private boolean beganWith(String node, ComponentStatus cause) {

@@ -1,77 +1,183 @@
 package dev.panopticon.core.cluster;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Knows which backends of each proxy belong to a component, for {@link
- * BlameRule.Veto#OTHER_BACKEND}. Not thread-safe.
+ * Diagnoses each backend of a proxy, and each address of a probe, on its own. Not thread-safe.
+ *
+ * <p>A service has a <i>copy</i> of the checks of its proxies and probes, limited to its own
+ * backends and addresses. So the voters of the copies show who owns each of them.
  */
 final class ProxyBackends {
+
   private final Cluster cluster;
   private final Map<String, List<CheckStatus>> checks;
-  private final Map<Integer, Boolean> hasUnownedFailure = new HashMap<>();
+  private final RelatedTroubles related;
+  private final Predicate<Trouble> isUnreached;
+  private final Map<Integer, Failing> byFault = new HashMap<>();
 
-  ProxyBackends(Cluster cluster, Map<String, List<CheckStatus>> checks) {
+  /**
+   * The backends that fail one check. There are none if the check is not by backend.
+   *
+   * @param owners the services that they lead to
+   * @param unreached those of the owners that are sound
+   * @param hasUnowned whether one of them leads to no known service
+   */
+  private record Failing(Set<Component> owners, List<Component> unreached, boolean hasUnowned) {
+    static final Failing NONE = new Failing(Set.of(), List.of(), false);
+  }
+
+  ProxyBackends(
+      Cluster cluster,
+      Map<String, List<CheckStatus>> checks,
+      RelatedTroubles related,
+      Predicate<Trouble> isUnreached) {
     this.cluster = cluster;
     this.checks = checks;
+    this.related = related;
+    this.isUnreached = isUnreached;
   }
 
-  /** Returns whether a fault includes a backend that a trouble cannot have made fail. */
-  boolean hasFailureBeyond(Trouble cause, Trouble fault) {
-    if (!fault.isOf(Kind.PROXY)
-        || !hasUnownedFailure.computeIfAbsent(fault.index(), index -> hasUnownedFailure(fault))) {
-      return false;
-    }
+  /** Returns the faults of the services that report all the failures of a proxy or probe. */
+  Stream<Trouble> ofOwners(Trouble fault) {
+    Failing failing = failing(fault);
+    return failing.hasUnowned || !failing.unreached.isEmpty()
+        ? Stream.empty()
+        : failing.owners.stream()
+            .filter(owner -> related.of(owner).anyMatch(one -> one.isCopyOf(fault)))
+            .flatMap(related::of)
+            .filter(one -> one.isOpen() && one.isAsBadAs(fault));
+  }
+
+  /** Returns the probe that a fault is a copy from, if there is one. */
+  Optional<Component> probeOf(Trouble fault) {
+    return fault.component().position().proxies().stream()
+        .filter(fault::isReportedBy)
+        .flatMap(one -> cluster.component(one.id()).stream())
+        .filter(one -> one.position().kind() == Kind.PROBE)
+        .findFirst();
+  }
+
+  /** Returns the faults of DNS and of the proxies between a probe and the service that it fails. */
+  Stream<Trouble> ofEntrances(Trouble fault) {
     Topology topology = cluster.topology();
-    Component proxy = fault.component();
-    return topology
-        .components(topology.usedBy(proxy))
-        .filter(used -> used.equals(cause.component()) || topology.mayNeed(used, cause.component()))
-        .allMatch(used -> !checksBehind(proxy, used).isEmpty());
+    return probeOf(fault).stream()
+        .flatMap(
+            probe ->
+                topology
+                    .components(topology.usedBy(probe))
+                    .filter(used -> !used.position().isBehind(probe.id())))
+        .filter(
+            used ->
+                used.sharesStackWith(fault.component())
+                    || fault.component().position().isBehind(used.id()))
+        .flatMap(related::of)
+        .filter(one -> one.isOf(Kind.PROXY) ? !one.isSymptom() : one.isOf(Kind.PLATFORM))
+        .filter(one -> one.isOpen() && one.isAsBadAs(fault));
   }
 
-  /** A service has the proxy's checks for its own backends, so their voters are those backends. */
-  private boolean hasUnownedFailure(Trouble fault) {
-    CheckStatus check = fault.check();
-    if (check == null || !fault.isSymptom()) {
+  /** Returns whether a trouble of a proxy or probe passes on the failures of another service. */
+  boolean isOfOtherService(Trouble cause, Trouble fault) {
+    Failing failing = failing(cause);
+    return fault.component().position().isBehind(cause.component().id())
+        && !isUnreached.test(fault)
+        && !failing.unreached.contains(fault.component())
+        && failing.owners.stream().anyMatch(owner -> !owner.equals(fault.component()));
+  }
+
+  /** Returns whether a trouble is only on the way to other backends than those that fail. */
+  boolean isOffTheWay(Trouble cause, Trouble fault) {
+    Failing failing = failing(fault);
+    if (failing.equals(Failing.NONE)) {
       return false;
     }
-    String copy = Position.Proxy.copyId(fault.component().id(), check.check().id());
-    Set<String> owned = new HashSet<>();
-    boolean isByBackend = false;
-    for (Component service : cluster.components()) {
-      for (CheckStatus ofService : checksBehind(fault.component(), service)) {
-        if (ofService.check().id().equals(copy)
-            && ofService.check().voters().by().equals(check.check().voters().by())) {
-          isByBackend = true;
-          ofService.voters().forEach(voter -> owned.add(voter.voter()));
-        }
-      }
+    Collection<Component> ends = failing.unreached.isEmpty() ? failing.owners : failing.unreached;
+    if (!failing.hasUnowned && ends.stream().anyMatch(owner -> leadsTo(owner, cause))) {
+      return false;
     }
-    return isByBackend
-        && fault
+    boolean isOfWholeProxy =
+        cause.isOf(Kind.PROXY) && (!cause.isSymptom() || !failing.unreached.isEmpty());
+    Topology topology = cluster.topology();
+    return topology
+        .components(topology.usedBy(fault.component()))
+        .filter(used -> !used.position().isBehind(fault.component().id()))
+        .noneMatch(
+            used ->
+                (fault.isOf(Kind.PROBE) && used.position().kind() == Kind.PROXY)
+                    ? isOfWholeProxy && used.equals(cause.component())
+                    : leadsTo(used, cause));
+  }
+
+  private boolean leadsTo(Component from, Trouble cause) {
+    return from.equals(cause.component()) || cluster.topology().mayNeed(from, cause.component());
+  }
+
+  private Failing failing(Trouble fault) {
+    return fault.isSymptom() && (fault.isOf(Kind.PROXY) || fault.isOf(Kind.PROBE))
+        ? byFault.computeIfAbsent(fault.index(), index -> findFailing(fault))
+        : Failing.NONE;
+  }
+
+  private Failing findFailing(Trouble fault) {
+    Set<String> names =
+        fault
             .failingVoters()
             .filter(voter -> !fault.rating().isWorseThan(voter.rating()))
             .map(VoterStatus::voter)
-            .anyMatch(backend -> !owned.contains(backend));
-  }
-
-  private List<CheckStatus> checksBehind(Component proxy, Component service) {
-    for (Position.Proxy before : service.position().proxies()) {
-      if (before.id().equals(proxy.id())) {
-        return checks.getOrDefault(service.id(), List.of()).stream()
-            .filter(one -> before.checks().contains(one.check().id()))
-            .toList();
+            .collect(Collectors.toCollection(HashSet::new));
+    Set<String> unowned = new HashSet<>(names);
+    Fault history = fault.history();
+    if (names.isEmpty() && history != null) { // a hold time keeps the fault
+      names.addAll(history.instances());
+      unowned.addAll(history.causes().isEmpty() ? history.recentInstances() : List.of());
+    }
+    Set<Component> owners = new LinkedHashSet<>();
+    boolean isByBackend = false;
+    for (Component service : cluster.components()) {
+      for (CheckStatus copy : copies(fault, service)) {
+        isByBackend = true;
+        for (VoterStatus voter : copy.voters()) {
+          if (names.contains(voter.voter())) {
+            owners.add(service);
+            unowned.remove(voter.voter());
+          }
+        }
       }
     }
-    return List.of();
+    return new Failing(
+        owners,
+        owners.stream().filter(owner -> related.of(owner).anyMatch(isUnreached)).toList(),
+        isByBackend && !unowned.isEmpty());
+  }
+
+  /** All checks of a probe have the same addresses, so any copy shows their owner. */
+  private List<CheckStatus> copies(Trouble fault, Component service) {
+    Check original = Objects.requireNonNull(fault.check()).check();
+    String copy = Position.Proxy.copyId(fault.component().id(), original.id());
+    return service.position().proxies().stream()
+        .filter(proxy -> proxy.id().equals(fault.component().id()))
+        .flatMap(
+            proxy ->
+                checks.getOrDefault(service.id(), List.of()).stream()
+                    .filter(one -> proxy.checks().contains(one.check().id())))
+        .filter(one -> fault.isOf(Kind.PROBE) || one.check().id().equals(copy))
+        .filter(one -> one.check().voters().by().equals(original.voters().by()))
+        .toList();
   }
 }

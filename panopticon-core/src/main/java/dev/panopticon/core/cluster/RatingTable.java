@@ -175,7 +175,7 @@ final class RatingTable {
   /** That a proxy serves its other backends does not show that users can do without this one. */
   private boolean isIdleBackend(String id, Component proxy) {
     Component backend = cluster.component(id).orElseThrow();
-    return backend.position().proxies().stream().anyMatch(one -> one.id().equals(proxy.id()))
+    return backend.position().isBehind(proxy.id())
         && service.apply(backend) == ServiceState.NOT_MEASURED
         && !isOnlyUnseen(id);
   }

@@ -69,6 +69,23 @@ record Trouble(
         && !Position.overlap(stacks(), other.stacks());
   }
 
+  /** Returns whether it is of a check that its component got from a proxy or probe. */
+  boolean isReportedBy(Position.Proxy proxy) {
+    return check != null && proxy.checks().contains(check.check().id());
+  }
+
+  /** Returns whether it counts the same failures as a fault of a proxy or probe. */
+  boolean isCopyOf(Trouble original) {
+    CheckStatus other = original.check;
+    return check != null
+        && other != null
+        && component.position().isOfProxy(check.check())
+        && check
+            .check()
+            .id()
+            .equals(Position.Proxy.copyId(original.component.id(), other.check().id()));
+  }
+
   boolean means(Meaning meaning) {
     return check != null && check.check().meaning() == meaning;
   }

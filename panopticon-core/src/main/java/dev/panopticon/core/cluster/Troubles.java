@@ -2,6 +2,7 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
+import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.lazy.Memoized;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +78,7 @@ final class Troubles {
         new RelatedTroubles(
             cluster, id -> scenario.given().containsKey(id) ? Rating.HEALTHY : ratings.own(id));
     SameWorkloads workloads = new SameWorkloads(snapshot);
+    UnreachedServices services = new UnreachedServices(scenario, checks, history);
     for (Component component : cluster.components()) {
       List<Trouble> own = new ArrayList<>();
       Rating given = scenario.given().getOrDefault(component.id(), Rating.HEALTHY);
@@ -100,12 +103,11 @@ final class Troubles {
       if (!own.isEmpty()) {
         related.add(component, own);
         workloads.add(component, checks(component.id()), own);
-        UnreachedServices.effects(own, checks(component.id()), snapshot)
-            .forEach(one -> unreached.set(one.index()));
+        services.effects(component, own).forEach(one -> unreached.set(one.index()));
       }
     }
 
-    backends = new ProxyBackends(cluster, checks);
+    backends = new ProxyBackends(cluster, checks, related, one -> unreached.get(one.index()));
     slowServices = new Memoized<>(() -> new SlowServices(cluster, faults(), checks, snapshot.at()));
     innerStacks = new Memoized<>(() -> new InnerStacks(cluster, faults()));
     faults().forEach(fault -> repeated.put(fault.index(), workloads.repeatedBy(fault)));
@@ -162,23 +164,35 @@ final class Troubles {
   }
 
   /**
-   * Returns whether a backend has had no pod for a minute, while its proxy already fails requests
-   * for another reason. The start of those failures then says nothing about this backend.
+   * Returns whether a backend fails its requests, or has had no pod for a minute, while its proxy
+   * already fails requests for another reason. The start of those failures then says nothing about
+   * this backend.
    */
-  boolean isFurtherDeadBackend(Trouble cause, Trouble fault) {
+  boolean isFurtherBackend(Trouble cause, Trouble fault) {
     Fault failures = fault.history();
-    return cause.means(Meaning.PODS)
-        && cause.isCritical()
-        && fault.showsFailures()
-        && failures != null
-        && !failures.causes().isEmpty()
-        && cause.component().position().proxies().stream()
-            .anyMatch(proxy -> proxy.id().equals(fault.component().id()))
-        && cause
-            .since()
-            .filter(failures.since()::isBefore)
-            .filter(since -> !snapshot.at().isBefore(since.plus(Signs.HARMLESS_AFTER)))
-            .isPresent();
+    Position backend = cause.component().position();
+    if (failures == null
+        || failures.causes().isEmpty()
+        || !fault.showsFailures()
+        || !backend.isBehind(fault.component().id())) {
+      return false;
+    }
+    return (cause.showsFailures() && backend.proxies().stream().anyMatch(cause::isReportedBy))
+        || (cause.means(Meaning.PODS)
+            && cause.isCritical()
+            && cause
+                .since()
+                .filter(failures.since()::isBefore)
+                .filter(since -> !snapshot.at().isBefore(since.plus(Signs.HARMLESS_AFTER)))
+                .isPresent());
+  }
+
+  /** Returns whether a probe fails at a service whose other symptoms a trouble already explains. */
+  boolean isLateProbe(Trouble cause, Trouble fault) {
+    return backends.probeOf(fault).isPresent()
+        && related
+            .of(fault.component())
+            .anyMatch(own -> own.showsFailures() && Timing.isKnownCause(cause, own));
   }
 
   /** Returns the current troubles in the order of the rule files, followed by the ended causes. */
@@ -203,9 +217,9 @@ final class Troubles {
 
   /**
    * Returns the earlier causes of a fault that have ended, while its queries may still see them.
-   * They become troubles of the status.
+   * Those that a test accepts become troubles of the status.
    */
-  Stream<Trouble> endedCausesOf(Trouble fault) {
+  Stream<Trouble> endedCausesOf(Trouble fault, Predicate<Trouble> isAccepted) {
     Fault history = fault.history();
     CheckStatus check = fault.check();
     if (history == null || check == null || !Signs.isOwn(check.measured())) {
@@ -218,16 +232,25 @@ final class Troubles {
           && !(cause.isGuess() && changes.followsOwnRelease(fault))
           && (check.measured().rating().isHealthy()
               || snapshot.at().isBefore(end.plus(Timing.aftermath(check, cluster.together()))))) {
-        found.add(
-            endedCauses.computeIfAbsent(
-                cause.with(false, Optional.of(end)),
-                key ->
-                    add(
-                        cluster.component(key.component()).orElseThrow(),
-                        key.rating(),
-                        null,
-                        null,
-                        key)));
+        Fault.Cause ended = cause.with(false, Optional.of(end));
+        Component repaired = cluster.component(cause.component()).orElseThrow();
+        Trouble trouble =
+            endedCauses.getOrDefault(
+                ended,
+                new Trouble(
+                    troubles.size(),
+                    repaired,
+                    repaired.stacks(),
+                    ended.rating(),
+                    null,
+                    null,
+                    ended));
+        if (isAccepted.test(trouble)) {
+          if (endedCauses.putIfAbsent(ended, trouble) == null) {
+            troubles.add(trouble);
+          }
+          found.add(trouble);
+        }
       }
     }
     return found.stream();

@@ -37,7 +37,7 @@ public record Position(
   }
 
   /**
-   * A proxy in front of a service.
+   * A proxy in front of a service, or a probe of its address.
    *
    * @param checks the ids of the service's checks that read the metrics of the proxy
    * @param unreached queries that have a sample while the proxy cannot connect to the service
@@ -64,6 +64,11 @@ public record Position(
         && other.kind == Kind.SERVICE
         && other.distance >= distance
         && overlap(stacks, other.stacks);
+  }
+
+  /** Returns whether the component has checks of the proxy or probe with this id. */
+  public boolean isBehind(String proxy) {
+    return proxies.stream().anyMatch(one -> one.id().equals(proxy));
   }
 
   /** Returns whether a check of the component reads the metrics of a proxy. */

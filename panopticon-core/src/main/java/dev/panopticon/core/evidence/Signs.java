@@ -135,6 +135,11 @@ public final class Signs {
         || check.queries().stream().anyMatch(Signs::readsProbes);
   }
 
+  /** Returns whether a check rates the success of probes that stand for users. */
+  public static boolean isBlackboxProbe(Check check) {
+    return countsFailures(check) && check.queries().stream().anyMatch(Signs::readsProbes);
+  }
+
   private static boolean readsProbes(Query query) {
     return ReadMetrics.named(Conventions.PROBE_SUCCESS, query.text()).stream()
         .anyMatch(selector -> selector.name().orElse("").equals(Conventions.PROBE_SUCCESS));

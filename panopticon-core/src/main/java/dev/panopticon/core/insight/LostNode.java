@@ -50,6 +50,9 @@ public record LostNode(
    *   <li>The node has no scrape targets, and at least two components miss an instance on it.
    * </ul>
    *
+   * <p>A Kubernetes node that responds is reported too if none of its pods does, although they are
+   * ready and at least two of their workloads respond on other nodes.
+   *
    * <p>Even then, a node is not reported in these cases:
    *
    * <ul>

@@ -188,6 +188,11 @@ public final class Nodes {
     return !name.contains("://") && !pods().containsKey(name) && !hasEnded;
   }
 
+  /** Returns whether a lost node still runs, but its pods cannot be reached. */
+  public boolean isCutOff(String node) {
+    return samples.isCutOff(node);
+  }
+
   /** Returns the lost nodes. */
   public Set<String> lost() {
     return Collections.unmodifiableSet(lost);

@@ -2,11 +2,13 @@ package dev.panopticon.core.watch;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.traffic.Window;
 import dev.panopticon.core.rating.Rating;
@@ -31,13 +33,22 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
   /** Requests that waited have ended and were scraped within this time after a repair. */
   private static final Duration LATE = Duration.ofMinutes(1);
 
+  /** While their cause lasts, failures that stop for less than this have only paused. */
+  private static final Duration PAUSE = Duration.ofMinutes(2);
+
   /**
-   * Returns whether a worse rating of a check must wait, because a repair may explain it.
+   * Returns whether a worse rating of a check must wait, because a repair may explain it, or a
+   * better one, because there has been no repair.
    *
    * @param rated the checks that were already rated in this round
    */
   boolean holds(
       Component component, CheckStatus check, CheckMemory memory, Map<Subject, CheckMemory> rated) {
+    Subject subject = Subject.check(component.id(), check.check().id());
+    if (inEffect(subject).isWorseThan(check.rating())) {
+      return component.position().kind() == Kind.SERVICE
+          && mayHavePaused(subject, check.check(), memory);
+    }
     // An instance that is down is down now, even if the excuses in its query read the past.
     if (check.rating().isHealthy() || Signs.isLiveness(check.check())) {
       return false;
@@ -56,6 +67,28 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
         || (lacksRate(check) && hasReturned(component, range, rated));
   }
 
+  /** A full disk lets some writes through, which does not show that users can do without it. */
+  private boolean mayHavePaused(Subject subject, Check check, CheckMemory memory) {
+    return cluster.downgradesUnneeded()
+        && inEffect(subject) == Rating.CRITICAL
+        && check.meaning() == Meaning.REQUESTS
+        && memory.standing().values().stream().allMatch(since -> at.isBefore(since.plus(PAUSE)))
+        && before.faults().stream()
+            .filter(fault -> Subject.check(fault.component(), fault.check()).equals(subject))
+            .flatMap(fault -> fault.causes().stream())
+            .anyMatch(this::isStillBroken);
+  }
+
+  private boolean isStillBroken(Fault.Cause cause) {
+    CheckMemory memory = before.checks().get(Subject.check(cause.component(), cause.check()));
+    return memory != null
+        && memory.measured() == Rating.CRITICAL
+        && cluster
+            .component(cause.component())
+            .filter(one -> one.position().kind() == Kind.STORE)
+            .isPresent();
+  }
+
   /**
    * Failures that go on are a new outage, so a critical rating does not wait for the whole range.
    */
@@ -71,7 +104,7 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
     if (end(Subject.component(used.id()), Rating.CRITICAL, within).isEmpty()) {
       return false;
     }
-    return user.position().proxies().stream().anyMatch(proxy -> proxy.id().equals(used.id()))
+    return (user.position().isBehind(used.id()) && used.position().kind() != Kind.PROBE)
         || mayHurt(
             used,
             user,

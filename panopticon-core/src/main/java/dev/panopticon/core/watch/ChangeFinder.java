@@ -100,7 +100,7 @@ final class ChangeFinder {
       Lookup lookup = known.get(id);
       Instant start = start(status, suspect).orElse(null);
       if (start != null && (lookup == null || !lookup.covers(start, status))) {
-        List<Component> searched = searched(status.cluster(), suspect);
+        List<Component> searched = searched(status, suspect);
         if (!searched.isEmpty() && lookups++ < MAX_LOOKUPS && !isLate.getAsBoolean()) {
           lookup =
               lookUp(
@@ -177,13 +177,15 @@ final class ChangeFinder {
   }
 
   /** A dependency can break requests or stop an instance, but it does not fill a disk. */
-  private static List<Component> searched(Cluster cluster, ComponentStatus suspect) {
+  private static List<Component> searched(ClusterStatus status, ComponentStatus suspect) {
+    Cluster cluster = status.cluster();
     List<Component> all = new ArrayList<>(List.of(suspect.component()));
     if (suspect.troubled().stream()
         .anyMatch(check -> check.check().isSymptom() || Signs.isLiveness(check.check()))) {
       suspect.component().dependencies().stream()
           .filter(edge -> !edge.impact().equals(Impact.none()))
           .flatMap(edge -> cluster.component(edge.on()).stream())
+          .filter(needed -> isOnTheWay(needed, suspect, status))
           .forEach(
               needed -> {
                 all.add(needed);
@@ -193,6 +195,17 @@ final class ChangeFinder {
               });
     }
     return all.stream().filter(one -> !one.changes().isEmpty()).limit(MAX_COMPONENTS).toList();
+  }
+
+  /** The failures of a proxy or probe do not come from a backend at which it sees none. */
+  private static boolean isOnTheWay(
+      Component needed, ComponentStatus suspect, ClusterStatus status) {
+    return !needed.position().isBehind(suspect.component().id())
+        || status.component(needed.id()).orElseThrow().checks().stream()
+            .anyMatch(
+                one ->
+                    needed.position().isOfProxy(one.check())
+                        && !one.measured().rating().isHealthy());
   }
 
   private static Lookup lookUp(

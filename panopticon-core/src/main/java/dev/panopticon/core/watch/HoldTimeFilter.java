@@ -64,7 +64,8 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
   /**
    * Applies the hold times to a new measurement of a check whose rating was {@code inEffect}.
    *
-   * @param isAftermath whether its queries may still see an outage that has ended
+   * @param isAftermath whether its queries may still see an outage that has ended, or only a pause
+   *     in one that has not
    */
   static HoldTimeFilter next(
       Rating inEffect, CheckMemory before, CheckStatus raw, Instant at, boolean isAftermath) {
@@ -75,7 +76,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     Map<Rating, Instant> standing = between(inEffect, measured, Waits.resumed(before, raw), at);
     boolean mustWait =
         inEffect.isWorseThan(measured)
-            ? standIn.isPresent()
+            ? standIn.isPresent() || (isAftermath && raw.isAnswered() && !times.better().isZero())
             : measured != inEffect && (isAftermath || (!times.worse().isZero() && raw.isFading()));
     boolean mayHover = times.flapping().isZero() && !raw.check().hover().isZero();
     Changes changes =
@@ -88,7 +89,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     Streaks streaks = Streaks.next(before, raw, at);
 
     Rating ofStreaks =
-        raw.isAnswered() ? streaks.rating(inEffect, times.worse(), at) : Rating.HEALTHY;
+        raw.isAnswered() ? streaks.rating(inEffect, raw.check(), at) : Rating.HEALTHY;
     Rating now =
         mustWait || hovers
             ? inEffect
@@ -226,12 +227,18 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     }
     boolean isWorse = measured.isWorseThan(now);
     if (!isWorse && times.better().isZero() && standIn.isEmpty()) {
-      return "held at %s because it fails most of the time".formatted(now.word());
+      return "held at %s because it fails %s"
+          .formatted(
+              now.word(),
+              Signs.isBlackboxProbe(raw.check()) ? "again and again" : "most of the time");
     }
     Duration hold = isWorse ? times.worse() : times.better();
     boolean isFarthest = isWorse ? measured.worse().isEmpty() : measured.better().isEmpty();
     String beyond = isFarthest ? "" : isWorse ? " or worse" : " or better";
     Instant since = memory.standing().getOrDefault(measured, at);
+    if (!isWorse && standIn.isEmpty() && Duration.between(since, at).compareTo(hold) >= 0) {
+      return "held at %s because its cause has not been repaired".formatted(now.word());
+    }
     String held =
         "held at %s because it has been %s%s since %s %s"
             .formatted(

@@ -26,6 +26,7 @@ public final class NodeSamples {
   private final MachineNames names;
   private final Map<String, String> podByHost;
   private final Set<String> withStrandedPods = new HashSet<>();
+  private final Set<String> cutOff = new HashSet<>();
   private final Set<String> scraped = new HashSet<>();
   private final Set<String> answering = new HashSet<>();
   private final Map<String, Integer> downTargets = new HashMap<>();
@@ -97,6 +98,8 @@ public final class NodeSamples {
             answering.add(name(text));
           }
         });
+    pods.cutOff().forEach(node -> cutOff.add(name(node)));
+    answering.removeAll(cutOff);
   }
 
   private void readFailedProbes(SampleList samples) {
@@ -178,6 +181,11 @@ public final class NodeSamples {
   /** Returns whether a Kubernetes node is not ready, or has only just stopped answering. */
   public boolean hasStrandedPods(String node) {
     return withStrandedPods.contains(node);
+  }
+
+  /** Returns whether a Kubernetes node runs, but its pods cannot be reached. */
+  public boolean isCutOff(String node) {
+    return cutOff.contains(node);
   }
 
   /** Returns the nodes that give a sign of life. */

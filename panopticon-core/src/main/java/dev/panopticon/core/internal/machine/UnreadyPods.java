@@ -1,12 +1,21 @@
 package dev.panopticon.core.internal.machine;
 
+import dev.panopticon.core.internal.text.Conventions;
+import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The pods that may be down while a Kubernetes node is, each as the labels of its {@code
@@ -14,23 +23,36 @@ import java.util.Optional;
  *
  * @param stranded those on such a node
  * @param others those on a sound node, which have had five minutes to start
+ * @param cutOff the nodes that run, but whose pods cannot be reached
  */
-public record UnreadyPods(List<Labels> stranded, List<Labels> others) {
+public record UnreadyPods(List<Labels> stranded, List<Labels> others, Set<String> cutOff) {
   /** For a site without Kubernetes. */
-  public static final UnreadyPods NONE = new UnreadyPods(List.of(), List.of());
+  public static final UnreadyPods NONE = new UnreadyPods(List.of(), List.of(), Set.of());
+
+  private static final int OTHER = 0;
+  private static final int STRANDED = 1;
+
+  /** A pod on a node where no pod answers its scrapes. */
+  private static final int SILENT = 2;
+
+  private static final int SILENT_BUT_READY = 3;
 
   /**
-   * The query, whose value is 1 for a stranded pod. It has no result while all nodes are ready and
-   * answer. Scrapes show a dead node about a minute before Kubernetes marks it. If it is still
-   * ready after three minutes, only Prometheus cannot reach it.
+   * The query, whose value is one of the constants above. It has no result while all nodes are
+   * ready and all pods answer. Scrapes show a dead node about a minute before Kubernetes marks it.
+   * If it is still ready after three minutes, only Prometheus cannot reach it.
    */
   public static final String QUERY =
-      ("(kube_pod_info and on (node) %1$s or 0 * kube_pod_info{node!=\"\"} and on () %1$s"
+      ("(kube_pod_info and on (node) %1$s or %2$s or 0 * kube_pod_info{node!=\"\"} and on () (%1$s or up{pod!=\"\"} == 0)"
               + " unless on (namespace, pod) (kube_pod_status_ready{condition=\"true\"} == 1 or time() - kube_pod_created < 300))"
               + " unless on (namespace, pod) kube_pod_status_phase{phase=~\"Succeeded|Failed\"} == 1")
           .formatted(
               "(kube_node_status_condition{condition=\"Ready\",status=\"true\"} == 0"
-                  + " or max by (node) (up{node!=\"\"}) == 0 and on (node) up{node!=\"\"} offset 3m == 1)");
+                  + " or max by (node) (up{node!=\"\"}) == 0 and on (node) up{node!=\"\"} offset 3m == 1)",
+              "kube_pod_info{host_network!=\"true\"} * on (namespace, pod) group_left ()"
+                  + " (2 + max by (namespace, pod) (kube_pod_status_ready{condition=\"true\"}))"
+                  + " and on (node) max by (node) (kube_pod_info{host_network!=\"true\"}"
+                  + " * on (namespace, pod) group_left () max by (namespace, pod) (up{pod!=\"\"})) == 0");
 
   /** Reads the answer to the query, if a cluster has it. */
   public static UnreadyPods in(Snapshot snapshot, Optional<Query> query) {
@@ -38,8 +60,55 @@ public record UnreadyPods(List<Labels> stranded, List<Labels> others) {
         query.map(snapshot::answer).orElse(null) instanceof Answer.Samples found
             ? found.samples()
             : List.of();
+    Set<String> cutOff = cutOff(all, snapshot);
+    Predicate<Sample> isStranded =
+        pod ->
+            pod.value() == STRANDED
+                || (pod.value() != OTHER && cutOff.contains(pod.labels().value(NodeSamples.NODE)));
     return new UnreadyPods(
-        all.stream().filter(one -> one.value() == 1).map(Sample::labels).toList(),
-        all.stream().filter(one -> one.value() != 1).map(Sample::labels).toList());
+        all.stream().filter(isStranded).map(Sample::labels).toList(),
+        all.stream()
+            .filter(isStranded.negate())
+            .filter(pod -> pod.value() <= SILENT)
+            .map(Sample::labels)
+            .toList(),
+        cutOff);
+  }
+
+  /** Returns the nodes with silent, ready pods of several workloads that answer on other nodes. */
+  private static Set<String> cutOff(List<Sample> pods, Snapshot snapshot) {
+    Map<String, Set<String>> byNode = new HashMap<>();
+    for (Sample pod : pods) {
+      if (pod.value() == SILENT_BUT_READY) {
+        workload(pod.labels())
+            .ifPresent(
+                byNode.computeIfAbsent(
+                        pod.labels().value(NodeSamples.NODE), node -> new HashSet<>())
+                    ::add);
+      }
+    }
+    if (byNode.isEmpty()) {
+      return Set.of();
+    }
+    Set<String> partlyDown = withUp(0, snapshot);
+    partlyDown.retainAll(withUp(1, snapshot));
+    byNode.values().removeIf(there -> there.stream().filter(partlyDown::contains).count() < 2);
+    return Set.copyOf(byNode.keySet());
+  }
+
+  private static Set<String> withUp(int value, Snapshot snapshot) {
+    return snapshot.answers().values().stream()
+        .flatMap(
+            one ->
+                one instanceof Answer.Samples all ? all.samples().stream() : Stream.<Sample>empty())
+        .filter(one -> one.value() == value && one.labels().metric().equals("up"))
+        .flatMap(one -> workload(one.labels()).stream())
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private static Optional<String> workload(Labels pod) {
+    return Optional.of(PodNames.stem(pod.value(Conventions.POD_LABEL)))
+        .filter(name -> !name.isEmpty())
+        .map(name -> pod.value(Conventions.NAMESPACE_LABEL) + "/" + name);
   }
 }

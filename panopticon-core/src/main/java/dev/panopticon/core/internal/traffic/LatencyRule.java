@@ -17,8 +17,10 @@ import java.util.stream.Stream;
  * @param limits mean durations in seconds
  * @param outliers the share of the requests that may take any time, if a bucket shows the others to
  *     be quick
+ * @param criticalFrom the mean in seconds from which a service that was quick is critical, or 0
  */
-public record LatencyRule(Duration window, Limits limits, double outliers) implements TrafficRule {
+public record LatencyRule(Duration window, Limits limits, double outliers, double criticalFrom)
+    implements TrafficRule {
   /** The number of requests from which the short window decides. */
   public static final int FEW = 5;
 
@@ -28,8 +30,34 @@ public record LatencyRule(Duration window, Limits limits, double outliers) imple
   /** One slow request is always an outlier. Prometheus may extrapolate it to this many. */
   public static final double ONE_REQUEST = 1.6;
 
+  /** A stalled service takes this many times as long as its limit allows, and as it did before. */
+  private static final int STALLED = 10;
+
   @Override
   public Rating rate(Numbers numbers) {
+    return isStalled(numbers) && wasQuick(numbers) ? Rating.CRITICAL : byLimits(numbers);
+  }
+
+  private boolean isStalled(Numbers numbers) {
+    Window recent = Window.recent(window);
+    double requests = recent.requests(numbers);
+    return criticalFrom > 0
+        && requests > 0
+        && recent.seconds(numbers) >= Math.max(criticalFrom, STALLED * limits.healthy()) * requests
+        && numbers.get(recent.name(QUICK)) < requests / 2;
+  }
+
+  /** Compares with the minutes before the short window. Reports and long polls are always slow. */
+  private boolean wasQuick(Numbers numbers) {
+    Window recent = Window.recent(window);
+    double requests = MEDIUM.requests(numbers) - recent.requests(numbers);
+    double seconds = MEDIUM.seconds(numbers) - recent.seconds(numbers);
+    return recent.requests(numbers) >= FEW
+        && requests >= Window.ENOUGH
+        && STALLED * seconds <= value(numbers) * requests;
+  }
+
+  private Rating byLimits(Numbers numbers) {
     Window in = latest(numbers);
     return in.equals(MEDIUM) && !MEDIUM.hasEnough(numbers) ? Rating.HEALTHY : rate(in, numbers);
   }
@@ -73,6 +101,9 @@ public record LatencyRule(Duration window, Limits limits, double outliers) imple
     if (hasNoRequests(numbers)) {
       return last;
     }
+    if (isStalled(numbers) && (last == Rating.CRITICAL || wasQuick(numbers))) {
+      return Rating.CRITICAL;
+    }
     Rating ofNew = rate(Window.newest(window, numbers), numbers);
     Rating proved = rate(numbers);
     return proved.isWorseThan(last)
@@ -82,7 +113,9 @@ public record LatencyRule(Duration window, Limits limits, double outliers) imple
 
   @Override
   public Need need(String name, Numbers numbers) {
-    return Window.recent(window).hasEnough(numbers) && numbers.has(MEDIUM.name(Window.REQUESTS))
+    return Window.recent(window).hasEnough(numbers)
+            && numbers.has(MEDIUM.name(Window.REQUESTS))
+            && !isStalled(numbers)
         ? Need.EARLIER_RESULT
         : Need.CURRENT_RESULT;
   }

@@ -40,7 +40,8 @@ class NeedTest {
             new FailureRule(WINDOW, LIMITS, /* successesProveWork= */ true, 10),
             List.of(
                 "failed_5m", "failing", "retried", "requests_5m", "requests_30m", "failed_30m")),
-        Arguments.of(new LatencyRule(WINDOW, LIMITS, 0.02), List.of("seconds_5m", "requests_5m")),
+        Arguments.of(
+            new LatencyRule(WINDOW, LIMITS, 0.02, 0), List.of("seconds_5m", "requests_5m")),
         Arguments.of(
             new SteadyRule(WINDOW, steady, 1), List.of("earlier", "quiet_last_week", "quietest")));
   }

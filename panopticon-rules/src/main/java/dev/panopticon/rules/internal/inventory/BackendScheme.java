@@ -84,6 +84,11 @@ enum BackendScheme {
     return backend.contains("@kubernetes") || ENVOY_GATEWAY.pattern.matcher(backend).matches();
   }
 
+  /** Returns whether a name is that of a route's second or later rule, which may lead anywhere. */
+  static boolean isLaterRule(String backend) {
+    return backend.matches("[a-z]+route/[^/]+/[^/]+/rule/[1-9].*");
+  }
+
   /** Namespaces and Services have hyphens too, so each hyphen may be the one between them. */
   private List<Reading> read(String backend) {
     Matcher name = pattern.matcher(backend);

@@ -3,6 +3,7 @@ package dev.panopticon.rules.internal.inventory;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
  *
  * @param inventory has the backends and calls of the last day
  * @param workloads sorted by namespace and name
+ * @param routes when each path of an Ingress was last seen
  * @param failure why a query has no complete answer, or an empty string
  * @param isSilent whether kube-state-metrics lists nothing, although the source answers
  * @param canCompute false for a source that reads only plain selectors
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
 public record Census(
     Inventory inventory,
     List<FoundWorkload> workloads,
+    Map<Route, Instant> routes,
     String failure,
     boolean isSilent,
     boolean canCompute) {
@@ -28,6 +31,7 @@ public record Census(
       new Census(
           Inventory.of(List.of()),
           List.of(),
+          Map.of(),
           "its members have not been discovered; call Cluster.discover(source) before fetching samples",
           false,
           true);
@@ -66,6 +70,7 @@ public record Census(
     return new Census(
         site.withBackends(backends.of(proxies.keySet())),
         List.of(),
+        Map.of(),
         failure,
         false,
         replies.canCompute());

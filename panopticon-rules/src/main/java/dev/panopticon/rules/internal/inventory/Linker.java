@@ -1,6 +1,7 @@
 package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.internal.machine.MachineNames;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -102,6 +103,37 @@ public final class Linker<T> {
         hosts(List.of(host), ANY_NAMESPACE, one -> among.test(one.candidate.owner())), "");
   }
 
+  /**
+   * Returns the owner of a probed address, by way of its Ingress if it has one.
+   *
+   * @param routes when each was last seen
+   */
+  public Decision<T> ofAddress(String url, Map<Route, Instant> routes) {
+    return routes.keySet().stream()
+        .filter(route -> route.matches(url))
+        .max(Route.PRECEDENCE)
+        .map(route -> ofRoute(route, routes))
+        .orElseGet(() -> ofHost(url, NO_NAMESPACE));
+  }
+
+  /** A host and path that lead nowhere now stay with the owner that they last had. */
+  private Decision<T> ofRoute(Route route, Map<Route, Instant> routes) {
+    TreeMap<Instant, List<Entry<T>>> byTime = new TreeMap<>();
+    routes.forEach(
+        (one, seen) -> {
+          if (one.host().equals(route.host())
+              && one.path().equals(route.path())
+              && one.isExact() == route.isExact()) {
+            named(one.service().name(), one.service().namespace(), any -> true)
+                .forEach(
+                    found -> byTime.computeIfAbsent(seen, first -> new ArrayList<>()).add(found));
+          }
+        });
+    return byTime.isEmpty()
+        ? Decision.none()
+        : decision(byTime.lastEntry().getValue(), " (by way of an Ingress)");
+  }
+
   /** Returns whether a candidate has a target with the very host and port of a URL. */
   public boolean isAt(String url, Predicate<T> candidate) {
     String address = Address.of(url).text();
@@ -160,6 +192,9 @@ public final class Linker<T> {
    * @param namespace where the proxy finds a name that has none
    */
   public Decision<T> ofBackend(Backend backend, String namespace, Predicate<T> among) {
+    if (backend.labels().values().stream().anyMatch(BackendScheme::isLaterRule)) {
+      return Decision.none();
+    }
     String own = backend.namespace();
     Predicate<Entry<T>> inside =
         one -> among.test(one.candidate.owner()) && (own.isEmpty() || one.candidate.mayBeIn(own));
@@ -187,6 +222,25 @@ public final class Linker<T> {
   /** Returns the owner of a backend, if its proxy names a namespace. */
   public Decision<T> ofBackend(Backend backend) {
     return ofBackend(backend, NO_NAMESPACE, any -> true);
+  }
+
+  /** Does the same, but follows the Ingress if the Service of the backend has no workload. */
+  public Decision<T> ofBackend(Backend backend, Map<Route, Instant> routes) {
+    Decision<T> direct = ofBackend(backend);
+    if (!direct.found().isEmpty()) {
+      return direct;
+    }
+    List<WorkloadName> services =
+        readings(backend).stream()
+            .map(one -> new WorkloadName(one.namespace(), one.service()))
+            .toList();
+    List<Decision<T>> former =
+        routes.keySet().stream()
+            .filter(route -> services.contains(route.service()))
+            .map(route -> ofRoute(route, routes))
+            .distinct()
+            .toList();
+    return former.size() == 1 ? former.get(0) : direct;
   }
 
   private List<BackendScheme.Reading> readings(Backend backend) {

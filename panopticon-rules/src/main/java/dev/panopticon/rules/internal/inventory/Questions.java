@@ -68,6 +68,10 @@ public record Questions(
     return query(Controllers.OWNERS);
   }
 
+  Query routes() {
+    return query(Route.QUERY);
+  }
+
   Query replicaSets() {
     return query(Controllers.SIZES);
   }
@@ -114,6 +118,7 @@ public record Questions(
     all.addAll(serving().values());
     all.add(calls());
     all.add(endpoints());
+    all.add(routes());
     all.add(controllers());
     return all;
   }

@@ -54,6 +54,7 @@ public final class WorkloadCensus {
             .withBackends(backends.of(questions.backends().keySet()))
             .withCalls(known.values().stream().flatMap(one -> one.calls().stream()).toList()),
         known.values().stream().map(one -> one.at(now)).toList(),
+        details.routes(),
         isAnswered ? doubt : "the discovery of workloads failed: " + replies.failure(),
         listed.isEmpty() && isAnswered,
         details.canCompute());

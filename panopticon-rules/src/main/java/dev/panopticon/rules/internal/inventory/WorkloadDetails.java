@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads the metrics, calls, Services and ages of workloads. That costs more than their list, so it
- * is done in the minutes after a change, and otherwise every five minutes.
+ * Reads the metrics, calls, Services, routes and ages of workloads. That costs more than their
+ * list, so it is done in the minutes after a change, and otherwise every five minutes.
  */
 final class WorkloadDetails {
   static final Duration INTERVAL = Duration.ofMinutes(5);
@@ -35,6 +36,7 @@ final class WorkloadDetails {
   /** The workloads, answering scrapes and signs of the last round; empty before the first. */
   private Optional<Set<Object>> lastSeen = Optional.empty();
 
+  private final Map<Route, Instant> routes = new HashMap<>();
   private Instant lastChange = Instant.MIN;
   private Instant lastDetails = Instant.MIN;
   private boolean wasLarge;
@@ -95,6 +97,9 @@ final class WorkloadDetails {
       memory(owners.of(sample.labels()))
           .ifPresent(one -> one.addService(sample.labels().value("endpoint"), now));
     }
+    if (canCompute) {
+      readRoutes(replies.samples(questions.routes()), now);
+    }
     for (Query query : questions.created()) {
       replies
           .samples(query)
@@ -104,6 +109,23 @@ final class WorkloadDetails {
                       .ifPresent(one -> one.wasCreated(sample.value())));
     }
     lastDetails = replies.failure().isEmpty() ? now : Instant.MIN;
+  }
+
+  /** Routes are remembered, because an address still has its owner after its Ingress is deleted. */
+  private void readRoutes(List<Sample> samples, Instant now) {
+    routes.values().removeIf(now.minus(WorkloadMemory.REMEMBERED)::isAfter);
+    for (Sample sample : samples) {
+      if (sample.value() > 0) {
+        routes.put(Route.of(sample.labels()), now);
+      } else {
+        routes.putIfAbsent(Route.of(sample.labels()), now.minus(INTERVAL));
+      }
+    }
+  }
+
+  /** Returns when each route was last seen. */
+  Map<Route, Instant> routes() {
+    return Map.copyOf(routes);
   }
 
   private Optional<WorkloadMemory> memory(Optional<Workload> workload) {

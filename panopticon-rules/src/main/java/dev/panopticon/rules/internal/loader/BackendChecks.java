@@ -1,8 +1,10 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Impact;
+import dev.panopticon.core.cluster.Reason;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.internal.promql.ExcusedTargets;
@@ -36,7 +38,7 @@ import java.util.Set;
 
 /**
  * Reads the key {@code behind}: a service gets a copy of each check that its proxy makes by
- * backend, limited to its own backends.
+ * backend, or a probe by address, limited to its own backends.
  *
  * @param components the enabled components by id, which are replaced by the changed ones
  * @param cluster the keys that components inherit
@@ -57,6 +59,8 @@ record BackendChecks(
     MappingReader backends = context.reader(component.section(BACKENDS)).allowing(Level.BACKENDS);
     backends.someScalars("unless");
     backends.scalar("found-by");
+    List<Reason> unused =
+        new ReasonReader(Optional.empty(), context).read(backends.section(ReasonReader.KEY));
     if (!backends.someScalars("by").isEmpty()) {
       new VotersReader(backends, context).labels("by");
     }
@@ -74,7 +78,7 @@ record BackendChecks(
   void addTo(String id, Set<String> disabled) {
     for (Entry behind : context.reader(get(id).source().map()).section(BEHIND)) {
       if (!disabled.contains(behind.name()) && isValid(get(id), behind)) {
-        addChecks(get(id), get(behind.name()), behind);
+        components.put(id, get(id).with(withChecks(get(id), get(behind.name()), behind)));
         addDependency(get(behind.name()), id, behind.key().place());
       }
     }
@@ -120,7 +124,8 @@ record BackendChecks(
     return errors == context.problems().errorCount();
   }
 
-  private void addChecks(LoadedComponent service, LoadedComponent proxy, Entry behind) {
+  /** Returns a service with the checks and reasons of one proxy or probe. */
+  Component withChecks(LoadedComponent service, LoadedComponent proxy, Entry behind) {
     Context ofProxy = context.of(proxy.parameters());
     MappingReader backends = context.reader(proxy.source().map().section(BACKENDS));
     MappingReader changes = context.reader(backends.section("checks"));
@@ -164,9 +169,24 @@ record BackendChecks(
         new Position.Proxy(
             behind.name(), added, interrupted.isEmpty() ? List.of() : unreached, interrupted));
     Position position = new Position(List.of(), proxies);
-    components.put(
-        own.id(),
-        service.with(Components.copy(own, checks, own.dependencies()).position(position).build()));
+    List<Reason> reasons =
+        added.isEmpty() || own.checks().stream().noneMatch(one -> one.meaning() == Meaning.PODS)
+            ? List.of()
+            : new ReasonReader(Optional.ofNullable(around.entries().get(WhereReader.KEY)), ofProxy)
+                .read(backends.section(ReasonReader.KEY)).stream()
+                    .map(
+                        one ->
+                            new Reason(
+                                Position.Proxy.copyId(behind.name(), one.id()),
+                                one.query(),
+                                added,
+                                one.fault(),
+                                one.runbook()))
+                    .toList();
+    return Components.copy(own, checks, own.dependencies())
+        .reasons(reasons)
+        .position(position)
+        .build();
   }
 
   /**
@@ -207,6 +227,9 @@ record BackendChecks(
     changed = set(changed, "healthy", comparison + limits.healthy());
     if (limits.warning().isPresent()) {
       changed = set(changed, "warning", comparison + limits.warning().getAsDouble());
+    }
+    if (rule instanceof LatencyRule latency && !isPlainLatency) {
+      return set(changed, "critical-from", latency.criticalFrom());
     }
     return rule instanceof FailureRule failures && failures.criticalFrom() > 0
         ? set(changed, "critical-from", failures.criticalFrom())

@@ -6,6 +6,7 @@ import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.parameter.Quantities;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Choices;
 import dev.panopticon.rules.internal.schema.Level;
@@ -17,7 +18,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads a check on failed requests, latency or steady traffic: its kind, limits and options. */
 final class RequestReader {
@@ -72,7 +75,9 @@ final class RequestReader {
     query("retried", counters, check::retried);
     query("unless", counters, check::unless);
     fields.oneOf("else", Choices.ELSE).ifPresent(check::otherwise);
-    amount("critical-from", counters, check::criticalFrom);
+    if (!hasOwnLatencyLimits()) {
+      amount("critical-from", counters, check::criticalFrom);
+    }
     amount("outliers", counters, check::outliers);
     Optional<Double> healthy = healthy();
     Optional<Double> warning = limit("warning");
@@ -86,6 +91,15 @@ final class RequestReader {
           case DURATIONS -> check.latency(healthy.get());
           default -> check.failures(healthy.get());
         });
+  }
+
+  /** If a team has written how slow answers are rated, a shipped pack does not rate them worse. */
+  private boolean hasOwnLatencyLimits() {
+    Predicate<String> isWritten =
+        key -> fields.has(key) && !ShippedPacks.contain(fields.keyPlace(key));
+    return kind.equals(DURATIONS)
+        && !isWritten.test("critical-from")
+        && Stream.of("healthy", "warning", "else").anyMatch(isWritten);
   }
 
   /** A fixed window of a pack grows with {@code short_window}, so that it suits slow scrapes. */
@@ -114,9 +128,7 @@ final class RequestReader {
   }
 
   private void refuseKeysOfOtherKinds() {
-    if (kind.equals(DURATIONS)) {
-      refuse(List.of("critical-from"), "it is for a check on failed requests or steady traffic");
-    } else {
+    if (!kind.equals(DURATIONS)) {
       refuse(List.of("outliers"), "it is for a check with 'durations'");
     }
     refuse(Level.OF_FORMULAS, "'%s' writes the queries and conditions itself".formatted(kind));

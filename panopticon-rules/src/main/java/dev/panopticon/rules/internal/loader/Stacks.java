@@ -155,7 +155,12 @@ final class Stacks {
       // The calls of a family show who uses a store that is one of its members.
       case SERVICE ->
           all(Kind.STORE, Kind.UNKNOWN).filter(store -> !store.hasCalls() || !part.hasCalls());
-      case PROXY -> knowsServices ? Stream.empty() : all(Kind.PROXY, Kind.SERVICE);
+      case PROXY -> {
+        boolean isBackend = !part.component().position().proxies().isEmpty();
+        yield knowsServices
+            ? Stream.empty()
+            : isBackend ? all(Kind.SERVICE) : all(Kind.PROXY, Kind.SERVICE);
+      }
       case PROBE -> {
         if (part.component().dependencies().stream()
             .anyMatch(edge -> edge.impact().equals(Impact.hard()))) {

@@ -130,14 +130,17 @@ final class WorkloadComponents {
     }
     Map<String, Map<String, Impact>> backends = new HashMap<>();
     findings
-        .probed()
+        .entrances()
+        .behind()
         .forEach(
-            (probe, ids) ->
-                ids.forEach(
-                    id ->
-                        backends
-                            .computeIfAbsent(probe, first -> new LinkedHashMap<>())
-                            .put(id, Impact.maybe())));
+            (id, entrances) ->
+                entrances
+                    .keySet()
+                    .forEach(
+                        entrance ->
+                            backends
+                                .computeIfAbsent(entrance, first -> new LinkedHashMap<>())
+                                .put(id, Impact.maybe())));
     for (WorkloadMember member : findings.members()) {
       components.computeIfPresent(
           member.id(),
@@ -163,6 +166,7 @@ final class WorkloadComponents {
                     new WorkloadName("", id),
                     backends.getOrDefault(id, Map.of()),
                     written.keySet())));
+    problems.addAll(findings.entrances().addTo(components, rules));
   }
 
   /**

@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
  *
  * @param retired the written components whose workloads are gone
  * @param absent the workloads that Kubernetes no longer wants, or that have just returned
- * @param probed the ids of the workloads that each probe names, by its id
  * @param protocols those that each wanted workload serves
  * @param count the deployments and stateful sets that want pods
  * @param problem why workloads may be missing, or an empty string
@@ -31,7 +30,7 @@ record WorkloadFindings(
     List<WorkloadMember> members,
     Set<String> retired,
     Set<WorkloadName> absent,
-    Map<String, Set<String>> probed,
+    FoundEntrances entrances,
     Map<WorkloadName, Set<Protocol>> protocols,
     long count,
     String problem,
@@ -73,11 +72,9 @@ record WorkloadFindings(
             .filter(one -> !rules.excludes(one.name()))
             .toList();
     WorkloadPlaces places = new WorkloadPlaces(rules, census, choices, ids);
-    Map<String, Set<String>> probed = places.probed();
     choices =
         choices.stream()
-            .filter(
-                one -> one.state() != FoundWorkload.State.GONE || places.mayBeMissed(one, probed))
+            .filter(one -> one.state() != FoundWorkload.State.GONE || places.mayBeMissed(one))
             .toList();
     String problem = census.failure();
     if (choices.size() > Family.MAX_MEMBERS) {
@@ -98,7 +95,7 @@ record WorkloadFindings(
             .filter(one -> one.state() != FoundWorkload.State.WANTED)
             .map(FoundWorkload::name)
             .collect(Collectors.toSet()),
-        probed,
+        places.entrances(),
         census.workloads().stream()
             .filter(one -> one.state().isWanted())
             .collect(Collectors.toMap(FoundWorkload::name, FoundWorkload::protocols)),

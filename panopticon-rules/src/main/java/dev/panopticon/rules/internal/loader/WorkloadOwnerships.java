@@ -46,7 +46,7 @@ final class WorkloadOwnerships {
 
   /** Returns the owner of a backend, which is its proxy unless it leads to a workload. */
   Ownership ofBackend(String thing, Backend backend, String proxy) {
-    return linked(thing, linker.ofBackend(backend), proxy);
+    return linked(thing, linker.ofBackend(backend, census.routes()), proxy);
   }
 
   /**

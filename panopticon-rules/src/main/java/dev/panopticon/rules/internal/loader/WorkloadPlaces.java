@@ -2,6 +2,7 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.sample.Labels;
 import dev.panopticon.rules.internal.inventory.Address;
 import dev.panopticon.rules.internal.inventory.Backend;
 import dev.panopticon.rules.internal.inventory.Census;
@@ -9,9 +10,13 @@ import dev.panopticon.rules.internal.inventory.Decision;
 import dev.panopticon.rules.internal.inventory.FoundWorkload;
 import dev.panopticon.rules.internal.inventory.Inventory;
 import dev.panopticon.rules.internal.inventory.Linker;
+import dev.panopticon.rules.internal.inventory.Route;
 import dev.panopticon.rules.internal.inventory.Scrape;
 import dev.panopticon.rules.internal.inventory.StackChoice;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +53,8 @@ final class WorkloadPlaces {
   private final Map<WorkloadName, String> ids;
   private final Inventory inventory;
   private final Linker<WorkloadName> linker;
+  private final Map<Route, Instant> routes;
+  private final Map<String, Map<String, Map<String, Set<String>>>> entrances = new TreeMap<>();
   private final Map<WorkloadName, FoundWorkload> found = new HashMap<>();
   private final Map<WorkloadName, WorkloadChoice> choices = new HashMap<>();
   private final Map<WorkloadName, Set<String>> hosts = new HashMap<>();
@@ -67,11 +74,15 @@ final class WorkloadPlaces {
     this.ids = ids;
     this.inventory = census.inventory();
     this.linker = Linker.of(census.workloads());
+    this.routes = census.routes();
     census.workloads().forEach(one -> found.put(one.name(), one));
     chosen.forEach(one -> one.workloads().forEach(part -> choices.put(WorkloadName.of(part), one)));
     inventory
         .backends()
         .forEach((proxy, all) -> all.forEach(backend -> addBackend(proxy, backend)));
+    rules.written().values().stream()
+        .filter(one -> one.source().map().section("init").text("kind").equals("probe"))
+        .forEach(this::addAddresses);
     chosen.stream().filter(one -> !one.isRemoved()).forEach(this::addCalls);
     chosen.stream()
         .filter(
@@ -121,46 +132,46 @@ final class WorkloadPlaces {
     return choice.mayKeepData() ? Kind.UNKNOWN : Kind.SERVICE;
   }
 
-  /**
-   * Returns the workloads that each probe names. Without a proxy, an address that matches nothing
-   * may be that of any service, so the stack goes on guessing.
-   */
-  Map<String, Set<String>> probed() {
-    Map<String, Set<String>> all = new HashMap<>();
-    rules
-        .written()
-        .forEach(
-            (id, written) -> {
-              if (written.source().map().section("init").text("kind").equals("probe")) {
-                List<Optional<String>> named =
-                    WorkloadRules.targetsOf(written, inventory).stream()
-                        .map(
-                            target ->
-                                linker
-                                    .ofHost(target.instance(), Linker.NO_NAMESPACE)
-                                    .only()
-                                    .map(choices::get)
-                                    .map(one -> ids.get(one.name())))
-                        .toList();
-                if (!behind.isEmpty() || named.stream().allMatch(Optional::isPresent)) {
-                  all.put(id, new TreeSet<>(named.stream().flatMap(Optional::stream).toList()));
-                }
-              }
-            });
-    return all;
+  /** Returns the links that no {@link Placement} has. */
+  FoundEntrances entrances() {
+    return new FoundEntrances(entrances);
+  }
+
+  private void addAddresses(LoadedComponent probe) {
+    for (Target target : WorkloadRules.targetsOf(probe, inventory)) {
+      Backend address = Backend.of(Labels.of(Map.of("instance", target.instance())));
+      linker
+          .ofAddress(target.instance(), routes)
+          .only()
+          .ifPresent(owner -> addEntrance(owner, probe.component().id(), address));
+    }
+  }
+
+  private void addEntrance(WorkloadName owner, String entrance, Backend backend) {
+    WorkloadChoice choice = choices.get(owner);
+    Set<String> rating =
+        choice == null
+            ? workloads.naming(Objects.requireNonNull(found.get(owner)))
+            : Set.of(Objects.requireNonNull(ids.get(choice.name())));
+    if (rating.size() == 1 && !rating.contains(entrance)) {
+      backend.addTo(
+          entrances
+              .computeIfAbsent(rating.iterator().next(), id -> new TreeMap<>())
+              .computeIfAbsent(entrance, id -> new TreeMap<>()));
+    }
   }
 
   /**
    * Returns whether a workload that is gone may still be the cause of failures: something names it,
    * or it may have been a store.
    */
-  boolean mayBeMissed(WorkloadChoice choice, Map<String, Set<String>> probed) {
+  boolean mayBeMissed(WorkloadChoice choice) {
     WorkloadName name = choice.name();
     return !workloads.tests().contain(name.namespace())
         && (behind.containsKey(name)
             || hosts.containsKey(name)
             || choice.mayKeepData()
-            || probed.values().stream().anyMatch(all -> all.contains(ids.get(name))));
+            || entrances.containsKey(ids.getOrDefault(name, "")));
   }
 
   private FoundWorkload found(WorkloadChoice choice) {
@@ -175,17 +186,19 @@ final class WorkloadPlaces {
   }
 
   private void addBackend(String proxy, Backend backend) {
-    linker
-        .ofBackend(backend)
-        .only()
-        .filter(any -> !backend.labels().isEmpty())
-        .map(choices::get)
-        .ifPresent(
-            one ->
-                backend.addTo(
-                    behind
-                        .computeIfAbsent(one.name(), name -> new TreeMap<>())
-                        .computeIfAbsent(proxy, id -> new TreeMap<>())));
+    WorkloadName owner = linker.ofBackend(backend, routes).only().orElse(null);
+    if (owner == null || backend.labels().isEmpty()) {
+      return;
+    }
+    WorkloadChoice choice = choices.get(owner);
+    if (choice == null) {
+      addEntrance(owner, proxy, backend);
+    } else {
+      backend.addTo(
+          behind
+              .computeIfAbsent(choice.name(), name -> new TreeMap<>())
+              .computeIfAbsent(proxy, id -> new TreeMap<>()));
+    }
   }
 
   private Map<String, Impact> edges(WorkloadChoice from) {

@@ -161,7 +161,12 @@ final class ComponentKeys {
             "unless",
             new Many(Notation.PROMQL, 1, true),
             "Queries that have a sample for each backend that the proxy cannot connect to. The "
-                + "proxy is then the cause, provided that the service has answered its recent scrapes."),
+                + "proxy is then the cause, provided that the service has answered its recent scrapes. "
+                + "On Kubernetes, its other backends must fail too."),
+        Key.optional(
+            "reasons",
+            Named.of(Notation.CHECK_NAME, new Keys(Level.REASON)),
+            "The reasons that a Kubernetes workload gets for these checks, after its own. They are limited to its backends."),
         Key.optional(
             "by",
             new Many(Notation.LABEL, 1, true),

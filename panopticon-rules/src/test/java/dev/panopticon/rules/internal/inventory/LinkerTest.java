@@ -3,6 +3,7 @@ package dev.panopticon.rules.internal.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.sample.Labels;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,7 +52,8 @@ class LinkerTest {
           httproute-shop-cart-gw-edge-main-ep-web-0-a621494c27c089eff189-svc-shop-cart-api-0@kubernetesgateway, shop/cart-api
           shop-public-site-cart-api-80@kubernetesingressnginx, shop/cart-api
           httproute/shop/cart/rule/0,                  shop/cart
-          httproute/shop/cart-route/rule/1/backend/0,  shop/cart
+          httproute/shop/cart-route/rule/0/backend/0,  shop/cart
+          httproute/shop/cart/rule/1,                  ''
           grpcroute/shop-test/cart/rule/0,             shop-test/cart
           httproute/shop/cart-admin/rule/0,            ''
           httproute/bank/cart/rule/0,                  ''
@@ -86,5 +88,44 @@ class LinkerTest {
   void endpointsOfAService_comeBeforeAName() {
     assertThat(linker.ofHost("www", "shop"))
         .isEqualTo(new Decision<>(List.of("shop/storefront"), Basis.ENDPOINTS.reason()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "https://shop.example.org, shop/storefront",
+    "http://SHOP.example.org:8000/cart/items?page=2, shop/cart",
+    "shop.example.org/cartoons, shop/storefront",
+    "https://shop.example.org/api/v1, shop/cart-api",
+    "https://a.preview.example.org/, shop/cart",
+    "https://a.b.preview.example.org/, ''",
+    "https://moved.example.org/, shop/cart-api",
+    "https://broken.example.org/, shop/cart",
+    "https://shop.example.org/external, ''",
+    "https://partner.example.com/, ''",
+    "http://cart.shop-test.svc/, shop-test/cart"
+  })
+  void address_isFollowedThroughItsIngress(String url, String owner) {
+    Instant earlier = Instant.EPOCH;
+    Instant now = earlier.plusSeconds(600);
+    Map<Route, Instant> routes =
+        Map.of(
+            route("shop.example.org", "/", "www"), now,
+            route("shop.example.org", "/cart/", "cart"), now,
+            route("shop.example.org", "/api(/|$)(.*)", "cart-api"), now,
+            route("shop.example.org", "/external", "partner"), now,
+            route("*.preview.example.org", "/", "cart"), now,
+            route("", "/", "cart"), now,
+            route("moved.example.org", "/", "cart"), earlier,
+            route("moved.example.org", "/", "cart-api"), now,
+            route("broken.example.org", "/", "cart"), earlier,
+            route("broken.example.org", "/", "left-over"), now);
+
+    assertThat(linker.ofAddress(url, routes).only().orElse("")).isEqualTo(owner);
+  }
+
+  private static Route route(String host, String path, String service) {
+    return Route.of(
+        Labels.of(
+            Map.of("namespace", "shop", "host", host, "path", path, "service_name", service)));
   }
 }

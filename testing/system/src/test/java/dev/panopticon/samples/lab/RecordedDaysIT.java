@@ -110,7 +110,9 @@ class RecordedDaysIT {
     try (ServerProcess server = serve(lane);
         PrometheusSource source =
             PrometheusSource.at(server.uri()).withDeadline(Duration.ofMinutes(5))) {
-      List<ClusterStatus> statuses = watch(lane, draft(lane, source), source);
+      List<ClusterStatus> statuses =
+          watch(
+              lane, draft(lane.day(), Instant.ofEpochSecond(lane.calm()), source, folder), source);
       assertVerdicts(lane, statuses.stream().map(ScoredRound::of).toList(), softly);
       assertSentences(lane, statuses, source, softly);
     }
@@ -183,14 +185,15 @@ class RecordedDaysIT {
   }
 
   /** Takes the steps of {@code panopticon init}, with the calm moment as the present. */
-  private Cluster draft(RecordedLane lane, PrometheusSource source) throws Exception {
-    SampleSource then = asAt(Instant.ofEpochSecond(lane.calm()), source);
-    ClusterDraft first = ClusterDraft.of(lane.day(), then, Map.of());
-    Cluster loaded = load(first);
-    return load(first.fittedTo(loaded, then.fetch(loaded.queries())));
+  static Cluster draft(String day, Instant calm, PrometheusSource source, Path folder)
+      throws Exception {
+    SampleSource then = asAt(calm, source);
+    ClusterDraft first = ClusterDraft.of(day, then, Map.of());
+    Cluster loaded = load(first, folder);
+    return load(first.fittedTo(loaded, then.fetch(loaded.queries())), folder);
   }
 
-  private Cluster load(ClusterDraft draft) throws IOException {
+  private static Cluster load(ClusterDraft draft, Path folder) throws IOException {
     return RuleFiles.load(Files.writeString(folder.resolve("cluster.yaml"), draft.text()));
   }
 

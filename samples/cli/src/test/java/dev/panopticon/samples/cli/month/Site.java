@@ -31,6 +31,9 @@ final class Site {
   /** The time at which each node was created. */
   final Map<Integer, Long> nodes = new TreeMap<>();
 
+  /** Further series of each scrape. */
+  Runnable others = () -> {};
+
   final Set<Integer> cordoned = new TreeSet<>();
 
   /** The namespaces that do not use ServiceMonitors. */
@@ -124,6 +127,7 @@ final class Site {
       workloads.forEach(this::scrapePods);
       nodes.keySet().forEach(this::scrapeNode);
       probed.forEach(this::probe);
+      others.run();
       String api = "job=apiserver,service=kubernetes,namespace=default,instance=10.0.9.1:443";
       scrapes.gauge("up", api, 1);
       scrapes.gauge("aggregator_unavailable_apiservice", api + ",name=v1.apps", 0);
