@@ -81,6 +81,7 @@ public record Failure(
    * @param longestPause the longest time for which it has passed in between
    * @param percent the share of requests or instances that failed when it paged, from 0 to 100
    * @param percentSeenAt when about that share last failed
+   * @param wasMuted whether it was in maintenance when samples last showed it
    */
   public record Course(
       Instant changedAt,
@@ -88,7 +89,8 @@ public record Failure(
       int returns,
       Duration longestPause,
       int percent,
-      Instant percentSeenAt) {}
+      Instant percentSeenAt,
+      boolean wasMuted) {}
 
   /** Returns whether nothing has shown yet that it is over. */
   public boolean lasts() {

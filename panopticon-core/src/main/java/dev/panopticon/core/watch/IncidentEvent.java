@@ -10,14 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * News of an incident. A watch passes it to the listeners of {@link Panopticon#onIncident}.
  *
  * @param kind what has happened
  * @param incident the incident after it has happened
- * @param alerts the alerts that have begun, changed or ended, whose labels tell the teams concerned
+ * @param alerts the alerts whose teams are concerned. Those that have ended or become milder are
+ *     given as they were before
  */
 public record IncidentEvent(Kind kind, Incident incident, List<Incident.Alert> alerts) {
 
@@ -49,7 +49,7 @@ public record IncidentEvent(Kind kind, Incident incident, List<Incident.Alert> a
     for (Incident now : later) {
       Incident before = announced.remove(now.id());
       if (before != null) {
-        between(before, now).ifPresent(events::add);
+        events.addAll(between(before, now));
       } else if (!now.alerts().isEmpty()) {
         events.add(new IncidentEvent(Kind.OPENED, now, now.alerts()));
       }
@@ -61,9 +61,9 @@ public record IncidentEvent(Kind kind, Incident incident, List<Incident.Alert> a
     return List.copyOf(events);
   }
 
-  private static Optional<IncidentEvent> between(Incident before, Incident now) {
+  private static List<IncidentEvent> between(Incident before, Incident now) {
     if (now.alerts().isEmpty()) {
-      return Optional.of(new IncidentEvent(Kind.RESOLVED, now, before.alerts()));
+      return List.of(new IncidentEvent(Kind.RESOLVED, now, before.alerts()));
     }
     Map<String, Instant> told = new HashMap<>();
     before.alerts().forEach(one -> told.put(one.component(), one.since()));
@@ -71,14 +71,16 @@ public record IncidentEvent(Kind kind, Incident incident, List<Incident.Alert> a
         now.alerts().stream()
             .filter(one -> !one.since().equals(told.get(one.component())))
             .toList();
+    List<Incident.Alert> better = new ArrayList<>(before.alerts());
+    better.removeAll(new HashSet<>(now.alerts()));
+    worse.forEach(alert -> better.removeIf(one -> one.component().equals(alert.component())));
+    List<IncidentEvent> events = new ArrayList<>();
     if (!worse.isEmpty()) {
-      return Optional.of(new IncidentEvent(Kind.WORSE, now, worse));
+      events.add(new IncidentEvent(Kind.WORSE, now, worse));
     }
-    List<Incident.Alert> ended = new ArrayList<>(before.alerts());
-    ended.removeAll(new HashSet<>(now.alerts()));
-    boolean isSame = ended.isEmpty() && now.cause().equals(before.cause());
-    return isSame || now.assignee().isPresent()
-        ? Optional.empty()
-        : Optional.of(new IncidentEvent(Kind.CHANGED, now, ended));
+    if (!better.isEmpty() || (worse.isEmpty() && !now.cause().equals(before.cause()))) {
+      events.add(new IncidentEvent(Kind.CHANGED, now, better));
+    }
+    return events;
   }
 }

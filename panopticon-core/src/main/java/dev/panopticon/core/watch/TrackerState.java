@@ -467,9 +467,9 @@ public record TrackerState(
   }
 
   /**
-   * Returns a copy which records that a person is working on an incident. There are no events for
-   * it until it gets worse, gains a failure or is resolved. If it still lasts at the given time, it
-   * pages again. To take an acknowledgement back, give a time that has passed.
+   * Returns a copy which records that a person is working on an incident. It pages again if it gets
+   * worse, gains a failure, or still lasts at the given time. To take an acknowledgement back, give
+   * a time that has passed.
    *
    * @throws IllegalArgumentException if no incident with this id has an alert, or {@code by} is
    *     blank

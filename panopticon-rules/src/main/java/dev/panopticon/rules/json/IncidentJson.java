@@ -61,6 +61,7 @@ final class IncidentJson {
     json.writeStringProperty("longestPause", course.longestPause().toString());
     json.writeNumberProperty("percent", course.percent());
     json.writeStringProperty("percentSeenAt", course.percentSeenAt().toString());
+    json.writeBooleanProperty("muted", course.wasMuted());
     json.writeEndObject();
     json.writeEndObject();
   }
@@ -118,7 +119,8 @@ final class IncidentJson {
   }
 
   private static Failure.Course course(JsonValue json) {
-    json.withKeys("changedAt", "returnedAt", "returns", "longestPause", "percent", "percentSeenAt");
+    json.withKeys(
+        "changedAt", "returnedAt", "returns", "longestPause", "percent", "percentSeenAt", "muted");
     JsonValue pause = json.get("longestPause");
     String text = pause.text();
     return new Failure.Course(
@@ -127,7 +129,8 @@ final class IncidentJson {
         json.get("returns").count(),
         pause.make(() -> duration(text)),
         json.get("percent").count(),
-        json.get("percentSeenAt").instant());
+        json.get("percentSeenAt").instant(),
+        json.get("muted").isTrue());
   }
 
   private static Duration duration(String text) {

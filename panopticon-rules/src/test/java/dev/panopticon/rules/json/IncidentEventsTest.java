@@ -87,6 +87,10 @@ class IncidentEventsTest {
           a repair before that          | db=1 120 ack 300 db=0 1800                 | OPENED 1, RESOLVED 1
           maintenance                   | maintain db=1 600 db=0 600                 | ''
           it ends too early             | maintain db=1 1200                         | OPENED 1
+          it begins after the page      | db=1 120 maintain 1200                     | OPENED 1, WORSE 1
+          an address takes over         | blog=1 900 blog=0 login=1 300              | OPENED 1, RESOLVED 1, OPENED 2
+          a relapse, acknowledged       | blog=1 login=1 120 login=0 120 ack 60 login=1 90 | OPENED 1, WORSE 1
+          a part ends, acknowledged     | web=1 blog=1 120 ack blog=0 600            | OPENED 1, WORSE 1, CHANGED 1
           a gap is no repair            | db=1 600 gap=1 db=0 900                    | OPENED 1, OPENED 2
           """)
   void script_givesTheseEvents(String name, String script, String expected) {

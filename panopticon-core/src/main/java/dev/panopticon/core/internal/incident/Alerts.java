@@ -132,14 +132,4 @@ final class Alerts {
     takenGroups.add(group);
     return group;
   }
-
-  /** Promise 4: reopens an alert that has not paged since an acknowledgement, if it still fails. */
-  void reopenAfter(Instant acknowledgedAt, TrackedIncident incident, Alert alert) {
-    if (alert.reopened().filter(acknowledgedAt::isBefore).isEmpty()
-        && incident.announced(alert.component()).stream()
-            .anyMatch(one -> one.isFailing() && !round.isMuted(one))) {
-      // After a restart, the same acknowledgement must give the same label.
-      reopen(incident, alert, acknowledgedAt.plusMillis(1));
-    }
-  }
 }

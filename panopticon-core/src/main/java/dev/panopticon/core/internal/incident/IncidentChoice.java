@@ -50,6 +50,7 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
   private Optional<TrackedIncident> withFailure(
       TrackedFailure failure, Predicate<TrackedFailure> isRelated) {
     return incidents.stream()
+        .filter(incident -> !failure.isAnnounced() || !incident.isResolved(failure))
         .flatMap(
             incident ->
                 incident.failures.stream()

@@ -6,7 +6,6 @@ import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Failure.Notice;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.incident.Incident.Alert;
-import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -92,7 +91,7 @@ public final class Incidents {
     failing.forEach(this::pageIfMuchWorse);
     for (TrackedIncident incident : incidents) {
       new Recovery(round, blame, incident).lowerAlerts();
-      pageIfNoLongerAcknowledged(incident);
+      new Muting(round, alerts, incident).pageIfEnded();
       incident.summary = new Summaries(round, blame).of(incident);
     }
     return incidents.stream()
@@ -117,7 +116,7 @@ public final class Incidents {
     if (failure.isAnnounced()) {
       return;
     }
-    boolean wasMuted = failure.notice == Notice.MUTED;
+
     // A state that was saved without incidents still knows when its ratings took effect.
     Instant since =
         hadIncidents ? round.at : round.ratings.since(failure.component(), failure.place.check());
@@ -136,7 +135,7 @@ public final class Incidents {
     } else if (failure.severity == alert.severity()
         && hadIncidents
         && alert.since().isBefore(round.at)
-        && (wasMuted || isNews(failure, incident, alert))) {
+        && isNews(failure, incident, alert)) {
       alerts.reopen(incident, alert, round.at);
     }
   }
@@ -174,34 +173,5 @@ public final class Incidents {
         alerts.reopen(incident, alert, round.at);
       }
     }
-  }
-
-  private void pageIfNoLongerAcknowledged(TrackedIncident incident) {
-    Optional<Incident.Assignee> ended =
-        incident.assignee.filter(person -> hasEnded(person, incident));
-    for (Alert alert : List.copyOf(incident.alerts.values())) {
-      Optional.ofNullable(round.options.acknowledged().get(alert.component()))
-          .filter(Acknowledged::hasEnded)
-          .map(Acknowledged::at)
-          .or(() -> ended.map(Incident.Assignee::since))
-          .ifPresent(at -> alerts.reopenAfter(at, incident, alert));
-    }
-    // One that runs out during a gap stays until its incident can page.
-    if (incident.alerts.isEmpty()
-        || ended.filter(person -> hasPagedSince(person, incident)).isPresent()) {
-      incident.assignee = Optional.empty();
-    }
-  }
-
-  private boolean hasEnded(Incident.Assignee person, TrackedIncident incident) {
-    return !round.at.isBefore(person.until())
-        || hasPagedSince(person, incident)
-        || incident
-            .lasting()
-            .anyMatch(one -> one.isAnnounced() && one.since.isAfter(person.since()));
-  }
-
-  private static boolean hasPagedSince(Incident.Assignee person, TrackedIncident incident) {
-    return incident.alerts.values().stream().anyMatch(one -> one.since().isAfter(person.since()));
   }
 }

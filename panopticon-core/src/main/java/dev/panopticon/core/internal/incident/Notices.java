@@ -60,6 +60,10 @@ record Notices(Observation round, Blame blame, List<TrackedIncident> incidents) 
    * have acknowledged it before the failure showed. A guess is enough only for a milder failure.
    */
   private boolean isCovered(TrackedFailure failure) {
+    if (failure.place.check().isEmpty()
+        && round.status.component(failure.component()).filter(round::isPassedOn).isPresent()) {
+      return true;
+    }
     List<String> causes =
         failure.isCritical() ? blame.facts(failure.place) : blame.roots(failure.place);
     for (TrackedIncident incident : incidents) {

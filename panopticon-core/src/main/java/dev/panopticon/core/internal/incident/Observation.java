@@ -193,7 +193,7 @@ final class Observation {
   /**
    * Returns whether a dependency or member is as bad, so that it has a failure of this severity.
    */
-  private boolean isPassedOn(ComponentStatus owner) {
+  boolean isPassedOn(ComponentStatus owner) {
     Component component = owner.component();
     Rating rating = owner.rating();
     for (Dependency dependency : component.dependencies()) {

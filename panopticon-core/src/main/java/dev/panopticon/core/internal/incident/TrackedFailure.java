@@ -25,6 +25,7 @@ final class TrackedFailure {
   Duration longestPause;
   int percent;
   Instant percentSeenAt;
+  boolean wasMuted;
 
   /** Null until a new failure is grouped. */
   @Nullable TrackedIncident incident;
@@ -43,11 +44,12 @@ final class TrackedFailure {
     returns = course.returns();
     longestPause = course.longestPause();
     percent = course.percent();
+    wasMuted = course.wasMuted();
     percentSeenAt = Times.min(course.percentSeenAt(), at);
   }
 
   static TrackedFailure open(Place place, Rating severity, Instant since, Instant at) {
-    Course course = new Course(at, at, 0, Duration.ZERO, 0, at);
+    Course course = new Course(at, at, 0, Duration.ZERO, 0, at, /* wasMuted= */ false);
     return new TrackedFailure(
         new Failure(place, severity, since, Notice.WAITING, State.FAILING, course), at);
   }
@@ -59,7 +61,7 @@ final class TrackedFailure {
         since,
         notice,
         state,
-        new Course(changedAt, returnedAt, returns, longestPause, percent, percentSeenAt));
+        new Course(changedAt, returnedAt, returns, longestPause, percent, percentSeenAt, wasMuted));
   }
 
   void moveTo(@Nullable TrackedIncident other) {

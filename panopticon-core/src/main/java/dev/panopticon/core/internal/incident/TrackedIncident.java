@@ -113,6 +113,12 @@ final class TrackedIncident {
     return alert == null ? Rating.HEALTHY : alert.severity();
   }
 
+  /** Returns whether its teams have heard that it is over, before a failure became due. */
+  boolean isResolved(TrackedFailure due) {
+    return alerts.isEmpty()
+        && failures.stream().anyMatch(one -> one.isAnnounced() && !one.equals(due));
+  }
+
   Stream<TrackedFailure> lasting() {
     return failures.stream().filter(TrackedFailure::lasts);
   }

@@ -46,13 +46,13 @@ record Worsening(Observation round) {
   boolean hasBecomeTotal(TrackedFailure failure, Instant pagedAt) {
     int known = failure.percent;
     int now = percent(failure.place);
-    boolean isFilling = known == 0 || isFilling(failure.place, Times.max(pagedAt, failure.since));
+    boolean isFilling = known == 0 || isFilling(failure, pagedAt);
     boolean isWorse = !isFilling && isMuchWorse(now, known);
     boolean isBetter = isMuchWorse(known, now);
     if (isFilling) {
       failure.percent = Math.max(known, now);
     } else if (isWorse || (isBetter && !round.isWithin(Times.MAX_PAUSE, failure.percentSeenAt))) {
-      failure.percent = now;
+      failure.percent = isWorse ? 100 : now;
     }
     failure.percentSeenAt = isBetter ? failure.percentSeenAt : round.at;
     return isWorse;
@@ -63,7 +63,7 @@ record Worsening(Observation round) {
     int percent = percent(failure.place);
     return others.stream()
         .filter(TrackedFailure::isCritical)
-        .allMatch(one -> isMuchWorse(percent, one.percent) && !isFilling(one.place, pagedAt));
+        .allMatch(one -> isMuchWorse(percent, one.percent) && !isFilling(one, pagedAt));
   }
 
   private static boolean isMuchWorse(int percent, int before) {
@@ -72,8 +72,10 @@ record Worsening(Observation round) {
 
   /**
    * A share rises by itself until the range of its query, and all scrapes, lie within the fault.
+   * The other checks of the component follow a page a little later.
    */
-  private boolean isFilling(Place place, Instant since) {
+  private boolean isFilling(TrackedFailure failure, Instant pagedAt) {
+    Place place = failure.place;
     Optional<Check> check = round.check(place).map(CheckStatus::check);
     Duration range = check.map(Signs::shortestRange).orElse(Duration.ZERO);
     boolean countsInstances = check.filter(one -> !one.voters().by().isEmpty()).isPresent();
@@ -81,8 +83,11 @@ record Worsening(Observation round) {
         countsInstances
             ? Times.min(round.holdTime(place), Times.SCRAPE.multipliedBy(2))
             : Duration.ZERO;
-    return since.equals(round.at)
-        || round.isWithin(Times.oneAndAHalf(Times.max(range, scrapes)), since);
+    Duration filling = Times.oneAndAHalf(Times.max(range, scrapes));
+    return pagedAt.equals(round.at)
+        || round.isWithin(Times.min(filling, Times.UNREPORTED), pagedAt)
+        || round.isWithin(
+            Times.min(filling, range.plus(Times.SCRAPE.multipliedBy(2))), failure.since);
   }
 
   /** Returns the share of the requests that fail at a place, or else that of its instances. */

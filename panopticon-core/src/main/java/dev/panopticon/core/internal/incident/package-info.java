@@ -6,7 +6,7 @@
  *   <li>Each critical failure reaches its team. A guess never withholds an alert ({@code Notices}).
  *   <li>A later fault pages again, as a new incident ({@code IncidentChoice}).
  *   <li>Much worse pages again, once ({@code Worsening}).
- *   <li>Only a person mutes, and what still fails pages when that ends ({@code Alerts}).
+ *   <li>Only a person mutes, and what still fails pages when that ends ({@code Muting}).
  *   <li>Resolved means over ({@code Failures}, {@code Recovery}).
  *   <li>A restart changes nothing, and a second replica adds no incident ({@code FoundAlert}).
  * </ol>

@@ -1,6 +1,5 @@
 package dev.panopticon.samples.cli.month;
 
-
 import dev.panopticon.core.cluster.Cause;
 import java.nio.file.Path;
 import java.time.Instant;
