@@ -36,7 +36,7 @@ final class ReleasedFormulaLint implements CheckLint {
         check.report(
             Code.RELEASED_FORMULA,
             override.place(),
-            "this override applies to '%s' of an earlier release, because today's check would change its meaning; for today's check, add and adapt `%s`"
+            "this override applies to '%s' of an earlier release, because today's check would change its meaning; today's check has `%s`; to use it, add that, and make your own queries and value fit it (see `panopticon explain` without the override)"
                 .formatted(override.check(), String.join("` and `", override.lines())));
         return;
       }
