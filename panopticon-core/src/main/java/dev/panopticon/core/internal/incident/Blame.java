@@ -104,7 +104,7 @@ final class Blame {
             .filter(cause -> !cause.isGuess())
             .map(Fault.Cause::component)
             .toList());
-    if (kind(place) == Kind.PROXY) {
+    if (isObserver(place)) {
       status.components().stream()
           .filter(service -> isRoutedTo(service, place))
           .forEach(service -> tied.add(service.component().id()));
@@ -113,9 +113,9 @@ final class Blame {
   }
 
   /**
-   * A service has copies of the checks of its proxy, whose voters are its own backends. A check
-   * without copies, such as that of a frontend, follows the services while only one target fails
-   * it.
+   * A service has copies of the checks of its proxy or probe, whose voters are its own backends. A
+   * check without copies, such as that of a frontend, follows the services while only one target
+   * fails it.
    */
   private boolean isRoutedTo(ComponentStatus service, Place proxy) {
     String copy = Position.Proxy.copyId(proxy.component(), proxy.check());
@@ -125,11 +125,16 @@ final class Blame {
       return !own.get().measured().rating().isHealthy()
           && (proxy.target().isEmpty() || round.voter(own.get(), proxy.target()).isPresent());
     }
-    return service.component().position().proxies().stream()
-            .anyMatch(one -> one.id().equals(proxy.component()))
+    return kind(proxy) == Kind.PROXY
+        && service.component().position().isBehind(proxy.component())
         && (roots(proxy).contains(service.component().id())
             || !Collections.disjoint(roots(proxy), service.explainedBy()))
         && round.check(proxy).filter(check -> Signs.votes(check).critical() <= 1).isPresent();
+  }
+
+  /** Returns whether a place is a proxy or probe, which sees the failures of services. */
+  boolean isObserver(Place place) {
+    return kind(place) == Kind.PROXY || kind(place) == Kind.PROBE;
   }
 
   Kind kind(Place place) {

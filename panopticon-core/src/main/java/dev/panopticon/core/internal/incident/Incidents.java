@@ -1,7 +1,6 @@
 package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Failure.Notice;
 import dev.panopticon.core.incident.Incident;
@@ -108,7 +107,7 @@ public final class Incidents {
   /** An alert must exist before the failures that it may report are looked at. */
   private Comparator<TrackedFailure> causesFirst() {
     return Comparator.comparing((TrackedFailure one) -> !blame.roots(one.place).isEmpty())
-        .thenComparing(one -> blame.kind(one.place) == Kind.PROXY)
+        .thenComparing(one -> blame.isObserver(one.place))
         .thenComparing(one -> one.severity, Comparator.reverseOrder());
   }
 

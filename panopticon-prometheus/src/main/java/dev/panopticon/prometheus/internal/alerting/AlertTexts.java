@@ -163,10 +163,14 @@ final class AlertTexts {
     // A long summary is cut before its reason.
     own.map(Cause::reason).filter(text -> !text.isEmpty()).ifPresent(text -> reasons.add(0, text));
     String runbook = runbook(component, Rating.best(rating, component.own()));
+    String state =
+        gone.stream().allMatch(round.status().nodes()::isCutOff)
+            ? "Ready but cut off from the pod network. "
+            : "gone. ";
     String lost =
         gone.isEmpty()
             ? ""
-            : String.join(", ", gone) + Text.plural(gone.size(), " is gone. ", " are gone. ");
+            : String.join(", ", gone) + Text.plural(gone.size(), " is ", " are ") + state;
     Optional<String> ofTarget = runbookOfTarget(component, failures);
     RootCause fault = new RootCause(component.component().id(), rating, List.of(), List.of());
     String step =

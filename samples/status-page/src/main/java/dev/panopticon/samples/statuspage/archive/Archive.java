@@ -1,6 +1,5 @@
 package dev.panopticon.samples.statuspage.archive;
 
-import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.samples.statuspage.summary.Summary;
@@ -73,12 +72,12 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
   /**
    * What the history adds to a status.
    *
-   * @param incident the id of the open incident of the worst cause
+   * @param incidents the open incidents
    * @param lostSince since when each lost node is gone
    * @param removals what was recently removed from the rules
    */
   public record Present(
-      Optional<String> incident,
+      List<IncidentRepository.Incident> incidents,
       Map<String, Instant> lostSince,
       List<RemovalRepository.Removal> removals) {}
 
@@ -180,7 +179,7 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
           () -> committed.add(save(summary, alerting)),
           () -> {
             committed.forEach(Runnable::run);
-            present = Optional.of(readPresent(summary.status()));
+            present = Optional.of(readPresent());
           });
       isMigrated = true;
       if (rounds % ROUNDS_BETWEEN_COMPACTING == 1) {
@@ -201,16 +200,14 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
    * Returns what the history adds to a status. It was read when the last round was saved, so that a
    * status does not wait while the next one is written.
    */
-  public Present present(ClusterStatus status) {
-    return present.orElseGet(() -> readPresent(status));
+  public Present present() {
+    return present.orElseGet(this::readPresent);
   }
 
-  private Present readPresent(ClusterStatus status) {
+  private Present readPresent() {
     Instant now = clock.instant();
     return new Present(
-        incidents.open(status).map(IncidentRepository.Incident::id),
-        troubles.lostSince(),
-        removals.between(now.minus(REMOVAL_SHOWN), now));
+        incidents.open(), troubles.lostSince(), removals.between(now.minus(REMOVAL_SHOWN), now));
   }
 
   /** Returns whether rounds are saved; false after several failures in a row. */

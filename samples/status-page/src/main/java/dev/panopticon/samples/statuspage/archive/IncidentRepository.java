@@ -66,6 +66,10 @@ public final class IncidentRepository {
       Peak peak,
       Set<String> faults,
       Set<String> involved) {
+    boolean isDueTo(String cause) {
+      return faults.contains(cause) || peak.rootCauses().contains(cause);
+    }
+
     /** Returns whether a component or the source may have had a part in it. */
     public boolean involves(String component) {
       return involved.isEmpty() || involved.contains(component);
@@ -437,18 +441,16 @@ public final class IncidentRepository {
     return where("to_at is null or to_at >= ? order by from_at desc limit " + MAX_INCIDENTS, since);
   }
 
-  private List<Incident> open() {
+  List<Incident> open() {
     return where("to_at is null order by id");
   }
 
-  /** Returns the open incident of the worst cause of a status, or else the newest open one. */
-  public Optional<Incident> open(ClusterStatus status) {
-    List<Incident> open = open();
-    return (open.size() < 2 ? List.<Cause>of() : status.causes())
-        .stream()
-            .flatMap(cause -> open.stream().filter(one -> one.faults().contains(cause.id())))
-            .findFirst()
-            .or(() -> open.stream().reduce((earlier, later) -> later));
+  /** Returns the open incident of the first of some causes that has one, or else the newest. */
+  public static Optional<Incident> ofFirst(List<Cause> causes, List<Incident> open) {
+    return causes.stream()
+        .flatMap(cause -> open.stream().filter(one -> one.faults().contains(cause.id())))
+        .findFirst()
+        .or(() -> open.stream().reduce((earlier, later) -> later));
   }
 
   /**
@@ -457,10 +459,7 @@ public final class IncidentRepository {
    */
   public Optional<Incident> ofAlert(String component, Instant start) {
     Comparator<Incident> nearest =
-        Comparator.comparing(
-                (Incident one) ->
-                    !one.faults().contains(component)
-                        && !one.peak().rootCauses().contains(component))
+        Comparator.comparing((Incident one) -> !one.isDueTo(component))
             .thenComparing(one -> one.from().isAfter(start))
             .thenComparing(one -> Duration.between(one.from(), start).abs());
     return where("(to_at is null or to_at > ?) and from_at < ?", start, start.plus(MAX_ALERT_LEAD))

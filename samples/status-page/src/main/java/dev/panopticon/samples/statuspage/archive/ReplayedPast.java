@@ -89,6 +89,7 @@ public final class ReplayedPast implements AutoCloseable {
     database.copy(past, "transition", "at", "subject", "was", "became", "reason", "told");
     database.copy(past, "trouble", "subject", "name", "from_at", "to_at", "word");
     database.copy(past, "news", "at", "rating", "sentence");
+    database.copy(past, "news_cause", "at", "sentence", "cause");
     itsIncidents.prepend(incidents, first);
   }
 

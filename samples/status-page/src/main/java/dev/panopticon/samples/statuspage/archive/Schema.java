@@ -41,6 +41,7 @@ final class Schema {
               + " to_at bigint, word varchar not null)",
           "news (id bigint generated always as identity primary key, at bigint not null,"
               + " rating varchar not null, sentence text not null)",
+          "news_cause (at bigint not null, sentence varchar not null, cause varchar not null)",
           "operator_action (kind varchar not null, ref bigint not null, covers text not null,"
               + " given_by varchar not null, comment text not null, from_at bigint not null,"
               + " to_at bigint, ended_by varchar not null, primary key (kind, ref))",
@@ -54,6 +55,7 @@ final class Schema {
           "numbers_at on numbers (at)",
           "trouble_end on trouble (to_at)",
           "incident_subject on incident_detail (subject)",
+          "news_cause_at on news_cause (at)",
           "news_at on news (at)",
           "trouble_key on trouble (subject, name, to_at)");
 

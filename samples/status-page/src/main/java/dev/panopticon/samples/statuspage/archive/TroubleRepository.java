@@ -19,6 +19,7 @@ import dev.panopticon.samples.statuspage.summary.Words;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -159,13 +160,13 @@ public final class TroubleRepository {
       }
     }
     if (!back.isEmpty()) {
-      addNews(at, Rating.HEALTHY, Words.nodesAre(back, "back"));
+      addNews(Cause.NODES, at, Rating.HEALTHY, Words.nodesAre(back, "back"));
     }
     List<String> gone =
         lost.stream().filter(node -> !before.containsKey(new Key(NODES, node))).toList();
     for (Cause cause : summary.causes()) {
       if (cause.isNodes() && !gone.isEmpty()) {
-        addNews(at, cause.rating(), Words.nodesAre(gone, "gone"));
+        addNews(Cause.NODES, at, cause.rating(), Words.nodesAre(gone, "gone"));
       }
     }
   }
@@ -183,20 +184,30 @@ public final class TroubleRepository {
       if (summary.isTroubled(key.name())) {
         now.put(key, before.getOrDefault(key, ""));
       } else if (key.name().equals(RootCause.SOURCE)) {
-        addNews(at, Rating.HEALTHY, "Samples arrive again");
+        addNews(key.name(), at, Rating.HEALTHY, "Samples arrive again");
       } else if (status.component(key.name()).isPresent() && !removed.contains(key.name())) {
-        addNews(at, Rating.HEALTHY, Titles.of(status.cluster(), key.name()) + " is healthy again");
+        addNews(
+            key.name(),
+            at,
+            Rating.HEALTHY,
+            Titles.of(status.cluster(), key.name()) + " is healthy again");
       }
     }
     for (Cause cause : summary.causes()) {
       String rating = cause.rating().word();
       if (!cause.isNodes() && !rating.equals(now.put(new Key(CAUSES, cause.id()), rating))) {
-        addNews(at, cause.rating(), summary.headline(cause));
+        addNews(cause.id(), at, cause.rating(), summary.headline(cause));
       }
     }
   }
 
-  /** Adds news; part of a transaction. */
+  private void addNews(String cause, Instant at, Rating rating, String sentence)
+      throws SQLException {
+    addNews(at, rating, sentence);
+    database.update("insert into news_cause values (?, ?, ?)", at, sentence, cause);
+  }
+
+  /** Adds news whose cause is not known; part of a transaction. */
   void addNews(Instant at, Rating rating, String sentence) throws SQLException {
     database.update(
         "insert into news (at, rating, sentence) values (?, ?, ?)", at, rating.word(), sentence);
@@ -206,6 +217,7 @@ public final class TroubleRepository {
   void deleteBefore(Instant before) throws SQLException {
     database.update("delete from trouble where to_at < ?", before);
     database.update("delete from news where at < ?", before);
+    database.update("delete from news_cause where at < ?", before);
   }
 
   /** Returns the news of a period, the newest first. */
@@ -217,6 +229,27 @@ public final class TroubleRepository {
         row -> new News(Instant.ofEpochMilli(row.getLong(1)), row.getString(2), row.getString(3)),
         from,
         to);
+  }
+
+  /**
+   * Returns the news of an incident until an instant, and any that an older version stored then.
+   */
+  public List<News> news(IncidentRepository.Incident incident, Instant to) {
+    Map<Map.Entry<Instant, String>, Boolean> isOwn = new HashMap<>();
+    database
+        .read(
+            "select at, sentence, cause from news_cause where at between ? and ?",
+            row ->
+                Map.entry(
+                    Map.entry(Instant.ofEpochMilli(row.getLong(1)), row.getString(2)),
+                    row.getString(3)),
+            incident.from(),
+            to)
+        .forEach(
+            one -> isOwn.merge(one.getKey(), incident.isDueTo(one.getValue()), Boolean::logicalOr));
+    return news(incident.from(), to).stream()
+        .filter(one -> isOwn.getOrDefault(Map.entry(one.at(), one.sentence()), true))
+        .toList();
   }
 
   /** Returns since when each lost node is gone. */

@@ -124,7 +124,7 @@ public final class ClustersDocument {
         .with("causes", summary.causes().stream().map(causes::brief).toList())
         .with("lastKnown", LastKnownDocument.of(summary, entry.archive()))
         .withAll(stored.alerting())
-        .with("incident", stored.incident())
+        .with("incident", stored.incident(summary))
         .with("spans", spans(entry.archive().ratings(), now));
   }
 

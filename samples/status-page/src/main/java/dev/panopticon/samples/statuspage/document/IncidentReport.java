@@ -286,7 +286,9 @@ public final class IncidentReport {
 
   private List<Event> events(List<Action> actions) {
     List<Event> events = new ArrayList<>();
-    IncidentNews.of(archive, incident, end)
+    archive
+        .troubles()
+        .news(incident, end)
         .forEach(
             news ->
                 events.add(

@@ -59,7 +59,7 @@ public final class StatusDocument {
         .with("facts", Fact.of(summary).stream().map(StatusDocument::fact).toList())
         .withAll(answer(headline, summary, rules, causes, tolerance))
         .withAll(since(summary.round().since(Subject.cluster())))
-        .with("incident", stored.incident().filter(id -> !status.rating().isHealthy()))
+        .with("incident", stored.incident(summary).filter(id -> !status.rating().isHealthy()))
         .with("at", status.at())
         .with("now", live.now())
         .with("interval", live.interval())

@@ -4,11 +4,13 @@ import dev.panopticon.prometheus.SilenceReconciler;
 import dev.panopticon.samples.statuspage.archive.AcknowledgementRepository.Acknowledgement;
 import dev.panopticon.samples.statuspage.archive.Archive;
 import dev.panopticon.samples.statuspage.archive.ArchiveException;
+import dev.panopticon.samples.statuspage.archive.IncidentRepository;
 import dev.panopticon.samples.statuspage.archive.MaintenanceRepository.Window;
 import dev.panopticon.samples.statuspage.archive.RemovalRepository.Removal;
 import dev.panopticon.samples.statuspage.json.JsonObject;
 import dev.panopticon.samples.statuspage.live.AlertState;
 import dev.panopticon.samples.statuspage.live.LiveCluster;
+import dev.panopticon.samples.statuspage.summary.Summary;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +23,7 @@ import java.util.function.Function;
  *
  * @param acknowledgements the acknowledgements that cover the current faults
  * @param windows all maintenance windows, also past and future ones
- * @param incident the id of the open incident of the worst cause
+ * @param incidents the open incidents
  * @param lostSince since when each lost node is gone
  * @param now the current time
  * @param remarks problems of the page, such as an archive that cannot be read
@@ -31,7 +33,7 @@ import java.util.function.Function;
 public record StoredState(
     List<Acknowledgement> acknowledgements,
     List<Window> windows,
-    Optional<String> incident,
+    List<IncidentRepository.Incident> incidents,
     Map<String, Instant> lostSince,
     Instant now,
     List<String> remarks,
@@ -59,11 +61,11 @@ public record StoredState(
     if (!archive.problem().isEmpty()) {
       notices.add("the history is not saved: " + archive.problem());
     }
-    Optional<String> incident = Optional.empty();
+    List<IncidentRepository.Incident> incidents = List.of();
     Map<String, Instant> lostSince = Map.of();
     try {
-      Archive.Present present = archive.present(live.status());
-      incident = present.incident();
+      Archive.Present present = archive.present();
+      incidents = present.incidents();
       lostSince = present.lostSince();
       present.removals().stream()
           .filter(one -> !one.rating().isHealthy() && !one.isIn(live.status().cluster()))
@@ -77,12 +79,18 @@ public record StoredState(
     return new StoredState(
         archive.acknowledgements().covering(live.status(), now),
         archive.maintenance().all(),
-        incident,
+        incidents,
         lostSince,
         now,
         remarks,
         notices,
         alerts);
+  }
+
+  /** Returns the id of the incident that the headline of a summary is about. */
+  Optional<String> incident(Summary summary) {
+    return IncidentRepository.ofFirst(summary.causes(), incidents)
+        .map(IncidentRepository.Incident::id);
   }
 
   /** Returns the properties {@code delivery}, {@code silences} and {@code notices}. */

@@ -28,7 +28,9 @@ class IncidentRepositoryTest {
       page.take(WARNING, OUTAGE);
       page.restart();
       page.take(OUTAGE);
-      assertThat(page.archive.incidents().open(Given.evaluate(page.rules, OUTAGE)))
+      assertThat(
+              IncidentRepository.ofFirst(
+                  Given.evaluate(page.rules, OUTAGE).causes(), page.archive.incidents().open()))
           .map(Incident::id)
           .contains("20260101-120020");
       page.take(WARNING, OUTAGE, WARNING);

@@ -124,7 +124,7 @@ class MorningAfterTest {
 
   @Test
   void report_listsOnlyTheEventsOfItsIncident() {
-    shop.play(", backup, backup disk, backup disk, disk, disk, disk, disk, ");
+    shop.play(", backup disk, backup disk, backup disk, disk, disk, disk, disk, ");
 
     assertThat(incident("backup").path("events").findValuesAsString("sentence"))
         .containsExactly("Backups have failed.", "Backups is healthy again.");
