@@ -2,6 +2,7 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.cluster.LostNodeFinder.Loss;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
@@ -173,9 +174,8 @@ public final class Cause {
   }
 
   /**
-   * Returns the ids of the components whose symptoms show what this cause does to users. One that
-   * also suffers from another cause, as a shared proxy may, is only included if there are no
-   * others.
+   * Returns the ids of the components whose symptoms show what this cause does to users. A proxy or
+   * probe, or one that also suffers from another cause, is only included if there are no others.
    */
   public List<String> harmed() {
     List<String> own = components();
@@ -195,7 +195,13 @@ public final class Cause {
             .filter(one -> own.containsAll(one.explainedBy()))
             .filter(one -> own.contains(one.component().id()) || one.role() != Role.ROOT_CAUSE)
             .toList();
-    return (alone.isEmpty() ? all : alone).stream().map(one -> one.component().id()).toList();
+    List<Component> harmed =
+        (alone.isEmpty() ? all : alone).stream().map(ComponentStatus::component).toList();
+    List<Component> services =
+        harmed.stream()
+            .filter(one -> !Set.of(Kind.PROXY, Kind.PROBE).contains(one.position().kind()))
+            .toList();
+    return (services.isEmpty() ? harmed : services).stream().map(Component::id).toList();
   }
 
   /**

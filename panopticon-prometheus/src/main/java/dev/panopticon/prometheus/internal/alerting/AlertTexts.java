@@ -174,7 +174,8 @@ final class AlertTexts {
     Optional<String> ofTarget = runbookOfTarget(component, failures);
     RootCause fault = new RootCause(component.component().id(), rating, List.of(), List.of());
     String step =
-        ofTarget
+        stepOfWaitingCause(component)
+            .or(() -> ofTarget)
             .or(() -> own.filter(Cause::isNodes).map(Cause::firstStep))
             .orElseGet(() -> summary.firstStep(fault));
     AlertDescription description =
@@ -260,6 +261,30 @@ final class AlertTexts {
     return component.checks().stream().anyMatch(check -> check.rating() == rating)
         ? summary.fault(new RootCause(id, rating, List.of(), List.of())) + guess
         : "%s is %s: %s".formatted(id, rating.word(), String.join("; ", component.because()));
+  }
+
+  /**
+   * A cause that still waits for its hold time or for new samples has no alert that would give its
+   * first step.
+   */
+  private Optional<String> stepOfWaitingCause(ComponentStatus symptom) {
+    return symptom.explainedBy().stream()
+        .filter(
+            id ->
+                rootCause(symptom).isEmpty()
+                    && round
+                        .status()
+                        .component(id)
+                        .filter(
+                            one ->
+                                one.troubled().stream()
+                                        .allMatch(check -> check.freshFault().isHealthy())
+                                    && !one.isRecovering())
+                        .isPresent())
+        .flatMap(id -> Stream.ofNullable(rootCauses.get(id)))
+        .map(summary::firstStep)
+        .filter(step -> !step.isEmpty())
+        .findFirst();
   }
 
   /** Returns the ids of the root causes that maintenance mutes. */
