@@ -202,9 +202,11 @@ public final class CheckStatus {
         revisions.stream()
             .filter(one -> !(one instanceof Revision.CountedOnce || one instanceof Revision.Blind))
             .toList();
+    // Only a tracker rates a stall, but it is measured in each round.
+    Rating bySamples = kept.stream().anyMatch(VoterStatus::isStalled) ? capped : rating;
     CheckStatus next =
         new CheckStatus(check, capped, Optional.of(counted), () -> kept, notes, valid)
-            .with(new Revision.Kept(rating));
+            .with(new Revision.Kept(bySamples));
     return isDownCountedOnce() ? next.withoutSilentVoters() : next;
   }
 

@@ -1,5 +1,6 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.internal.traffic.LatencyRule;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
@@ -119,6 +120,12 @@ public final class VoterStatus {
 
   boolean isFading() {
     return shows(TrafficRule::isFading);
+  }
+
+  boolean isStalled() {
+    return rating() == Rating.CRITICAL
+        && shows(
+            (rule, numbers) -> rule instanceof LatencyRule latency && latency.isStalled(numbers));
   }
 
   /**

@@ -83,7 +83,7 @@ public final class Incidents {
     List<TrackedFailure> failing =
         new Failures(round, blame)
             .update(incidents.stream().flatMap(one -> one.failures.stream()).toList()).stream()
-                .filter(one -> one.isFailing() || one.incident == null)
+                .filter(one -> round.mayPage(one) || one.incident == null)
                 .sorted(causesFirst())
                 .toList();
     failing.forEach(this::announceIfDue);
@@ -153,7 +153,10 @@ public final class Incidents {
   }
 
   private void pageIfMuchWorse(TrackedFailure failure) {
-    if (!failure.isCritical() || failure.notice == Notice.WAITING || round.isMuted(failure)) {
+    if (!failure.isCritical()
+        || !failure.isFailing()
+        || failure.notice == Notice.WAITING
+        || round.isMuted(failure)) {
       return;
     }
     TrackedIncident incident = Objects.requireNonNull(failure.incident);

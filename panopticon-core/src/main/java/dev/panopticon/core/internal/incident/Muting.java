@@ -10,7 +10,7 @@ import java.util.Optional;
 record Muting(Observation round, Alerts alerts, TrackedIncident incident) {
 
   void pageIfEnded() {
-    incident.failures.stream().filter(TrackedFailure::isFailing).forEach(this::afterMaintenance);
+    incident.failures.stream().filter(round::mayPage).forEach(this::afterMaintenance);
     List.copyOf(incident.alerts.values()).forEach(this::afterSilence);
     // An acknowledgement that runs out during a gap stays until its incident can page.
     if (incident.alerts.isEmpty()
@@ -58,7 +58,7 @@ record Muting(Observation round, Alerts alerts, TrackedIncident incident) {
   }
 
   private boolean mayPage(TrackedFailure failure) {
-    return failure.isAnnounced() && failure.isFailing() && !round.isMuted(failure);
+    return failure.isAnnounced() && round.mayPage(failure) && !round.isMuted(failure);
   }
 
   private void pageAgain(TrackedFailure failure) {

@@ -23,7 +23,7 @@ record Notices(Observation round, Blame blame, List<TrackedIncident> incidents) 
     if (round.isMuted(failure)) {
       return Notice.MUTED;
     }
-    if (!failure.isFailing() || round.isWithin(delay(failure), failure.since)) {
+    if (!round.mayPage(failure) || round.isWithin(delay(failure), failure.since)) {
       return Notice.WAITING;
     }
     return !round.options.withAffected() && isCovered(failure) ? Notice.COVERED : Notice.ANNOUNCED;

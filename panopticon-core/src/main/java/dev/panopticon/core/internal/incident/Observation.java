@@ -12,6 +12,7 @@ import dev.panopticon.core.cluster.Group;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Combination;
@@ -205,6 +206,21 @@ final class Observation {
     return rating == owner.own()
         && component.group().map(Group::members).orElse(List.of()).stream()
             .anyMatch(member -> !rating.isWorseThan(ratings.reported(member, "")));
+  }
+
+  /**
+   * Returns whether a failure may page. New samples must show it, or else it must be an outage that
+   * has kept its rating for a while without any, as when users have given up.
+   */
+  boolean mayPage(TrackedFailure failure) {
+    return failure.isFailing()
+        || (failure.state == Failure.State.HELD
+            && failure.isCritical()
+            && failure.notice != Failure.Notice.COVERED
+            && !isWithin(Times.IDLE, failure.changedAt)
+            && check(failure.place)
+                .filter(one -> one.rating() == Rating.CRITICAL && !one.isPartOfOutage())
+                .isPresent());
   }
 
   /** Returns whether a person has planned maintenance for a failure. */

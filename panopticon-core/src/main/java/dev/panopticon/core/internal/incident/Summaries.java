@@ -63,7 +63,7 @@ public final class Summaries {
       return ofResolved(incident.summary);
     }
     return incident.failures.stream()
-        .filter(TrackedFailure::isFailing)
+        .filter(round::mayPage)
         .max(
             Comparator.comparing((TrackedFailure one) -> !blame.isSymptom(one.place))
                 .thenComparing(one -> one.severity))

@@ -32,6 +32,9 @@ final class Times {
   /** Alertmanager may take this long to report an end, with the recommended group_interval. */
   static final Duration UNREPORTED = Duration.ofSeconds(90);
 
+  /** After a repair, requests have usually reached every instance within this time. */
+  static final Duration IDLE = Duration.ofMinutes(1);
+
   /** Two replicas see the same change within this time. */
   static final Duration REPLICA_LAG = Duration.ofMinutes(1);
 

@@ -2,6 +2,7 @@ package dev.panopticon.core.internal.traffic;
 
 import static dev.panopticon.core.internal.traffic.Window.MEDIUM;
 
+import dev.panopticon.core.internal.text.Numbers;
 import dev.panopticon.core.rating.Rating;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -38,7 +39,8 @@ public record LatencyRule(Duration window, Limits limits, double outliers, doubl
     return isStalled(numbers) && wasQuick(numbers) ? Rating.CRITICAL : byLimits(numbers);
   }
 
-  private boolean isStalled(Numbers numbers) {
+  /** Returns whether the latest requests take so long that users give up. */
+  public boolean isStalled(Numbers numbers) {
     Window recent = Window.recent(window);
     double requests = recent.requests(numbers);
     return criticalFrom > 0

@@ -68,6 +68,7 @@ final class IncidentAlerts {
     Instant start =
         open.map(Alert::startsAt)
             .orElseGet(() -> last.isPresent() ? now : start(incident, alert, failures));
+    boolean isNew = alert.since().equals(round.status().at());
     boolean isMeasured =
         failures.stream()
             .anyMatch(
@@ -77,7 +78,7 @@ final class IncidentAlerts {
         start,
         texts.notes(incident, alert, failures, last.map(Alert::notes), start),
         AlertEvidence.of(failures),
-        isMeasured ? now : last.map(Alert::seenAt).orElse(Instant.EPOCH));
+        isMeasured || isNew ? now : last.map(Alert::seenAt).orElse(Instant.EPOCH));
   }
 
   private static List<Failure> failures(Incident incident, Incident.Alert alert) {

@@ -60,6 +60,7 @@ class FreshFaultsTest {
           stack: main
           checks:
             requests: { query: requests, healthy: value == 1, idle: value == 2, symptom: true, recover-for: 2m }
+            orders: { query: orders, healthy: value == 1, idle: value == 2, symptom: true, for: 1m }
             routes: { query: routes, healthy: value == 1, else: warning, symptom: true, recover-for: 4m }
       """;
 
@@ -104,6 +105,8 @@ class FreshFaultsTest {
       another instance falls silent    | answers=01 90 acknowledge 300 rejected=1- 300                 | store warning, store warning
       another instance has a fault     | answers=01 90 acknowledge 300 rejected=-0 300                 | store warning, store warning
       a pause just after a restart     | disk=00 120 reboot disk=11 30 disk=00 200                     | store critical
+      users give up within a hold time | orders=00 30 orders=22 300                                    | web critical
+      they stay away after a silence   | orders=00 120 orders=22 take-web 900                          | web critical, web critical
       silence without an outage        | rejected=-- 90                                                | store unknown
       """)
   void script_givesThesePages(String name, String script, String expected) {
@@ -162,6 +165,8 @@ class FreshFaultsTest {
         values.put(word.split("=", 2)[0], word.split("=", 2)[1]);
       } else if (word.equals("acknowledge")) {
         assertThat(page.acknowledge("store", now.plusSeconds(3_600))).contains("store");
+      } else if (word.equals("take-web")) {
+        page.acknowledge("web", now.plusSeconds(300));
       } else if (word.equals("reboot")) {
         page.setRunning(false);
         page.setRunning(true);
