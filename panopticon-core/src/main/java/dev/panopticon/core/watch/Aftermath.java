@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Keeps a repair from raising a new alarm. Requests that waited for a store end late or fail just
@@ -56,15 +57,24 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
     Duration range = Signs.shortestRange(check.check());
     boolean hasWaitedSinceOutage =
         !memory.standing().isEmpty()
-            && end(Subject.component(component.id()), Rating.CRITICAL, range)
-                .filter(
+            && endsOfOutages(component, range)
+                .anyMatch(
                     end ->
-                        memory.standing().values().stream().allMatch(start -> start.isBefore(end)))
-                .isPresent();
+                        memory.standing().values().stream().allMatch(start -> start.isBefore(end)));
     return hasWaitedSinceOutage
         || (memory.measured() == Rating.UNKNOWN && lacksShortWindow(check))
         || isLate(component, check, range)
         || (lacksRate(check) && hasReturned(component, range, rated));
+  }
+
+  /** The instances may be back while another fault keeps the component critical. */
+  private Stream<Instant> endsOfOutages(Component component, Duration within) {
+    return Stream.concat(
+            Stream.of(Subject.component(component.id())),
+            component.checks().stream()
+                .filter(Signs::isLiveness)
+                .map(check -> Subject.check(component.id(), check.id())))
+        .flatMap(subject -> end(subject, Rating.CRITICAL, within).stream());
   }
 
   /** A full disk lets some writes through, which does not show that users can do without it. */

@@ -61,17 +61,13 @@ class RecordedPagerIT {
 
   private final List<String> summaries = new ArrayList<>();
 
-  /**
-   * The pods of a node fail one after the other, so it matters when the rounds fall. If the page is
-   * sent before all teams are hit, a second one has the alerts of the rest.
-   */
+  /** The pods of a node fail one after the other, so it matters when the rounds fall. */
   @ParameterizedTest
-  @CsvSource({"00:01:00, 4", "00:01:07, 5"})
-  void deadNode_isOneIncident(String firstRound, int notifications) throws Exception {
+  @CsvSource({"00:01:00", "00:01:07"})
+  void deadNode_isOneIncident(String firstRound) throws Exception {
     play("cluster/cluster", "00:01:00", firstRound, "00:12:45");
 
-    assertThat(received).hasSize(notifications);
-    assertThat(received.stream().distinct())
+    assertThat(received)
         .containsExactly("node/node-3 critical", "node/node-3 warning", "node/node-3 resolved");
     assertThat(summaries.get(0)).startsWith("node-3 is gone.");
     assertThat(summaries).endsWith("It is over: node-3 is back.");
@@ -87,16 +83,18 @@ class RecordedPagerIT {
   }
 
   @Test
-  void longFault_isNotRepeatedForTheSymptomsOfASecondOne() throws Exception {
-    play("long/billing", LONG_DAY_CALM, LONG_DAY_CALM, "23:36:00");
+  void secondFaultDuringALongOne_isASecondIncident() throws Exception {
+    play("long/billing", LONG_DAY_CALM, LONG_DAY_CALM, "23:38:30");
 
     assertThat(received)
         .containsExactly(
             "billing-api critical",
-            "billing-api critical", // its probe
-            "postgres critical",
-            "postgres resolved",
+            "billing-api critical", // most of its requests fail now
+            "billing-probe critical", // it fails a round before the store, and names the incident
+            "billing-probe critical", // the store is back, but some probes still fail
+            "billing-probe resolved",
             "billing-api resolved");
+    assertThat(summaries.get(2)).startsWith("No answer from PostgreSQL");
   }
 
   @Test
@@ -107,13 +105,13 @@ class RecordedPagerIT {
         .containsExactly(
             "redis critical",
             "redis critical", // the probe
-            "redis resolved",
             "source unknown",
+            "redis resolved",
             "search-api critical",
             "search-api critical", // the probe
             "source resolved",
             "search-api resolved");
-    assertThat(summaries.get(3)).startsWith("No answer from search-api");
+    assertThat(summaries.get(4)).startsWith("No answer from search-api");
   }
 
   private void play(String lane, String calm, String from, String to) throws Exception {
