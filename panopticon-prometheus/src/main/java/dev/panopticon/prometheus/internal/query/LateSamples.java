@@ -93,10 +93,14 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
     answers.replaceAll(
         (query, answer) ->
             answer instanceof Answer.Failed failed && failed.gap() != Answer.Gap.NONE
-                ? new Answer.Failed(
-                    failed.cause(), Answer.Trouble.NO_DATA, /* isWrongQuery= */ false, failed.gap())
+                ? withoutData(failed)
                 : answer);
     return snapshot.with(answers);
+  }
+
+  static Answer withoutData(Answer.Failed failed) {
+    return new Answer.Failed(
+        failed.cause(), Answer.Trouble.NO_DATA, /* isWrongQuery= */ false, failed.gap());
   }
 
   /** The first call must have the queries of {@code up}, and can fail those of later calls too. */

@@ -67,7 +67,8 @@ public record ReplayedGaps(
         (query, answer) -> {
           if (step.answer(query) instanceof Answer.Samples) {
             answers.put(
-                query, answer instanceof Answer.Failed gap ? Answer.noData(gap.cause()) : answer);
+                query,
+                answer instanceof Answer.Failed failed ? LateSamples.withoutData(failed) : answer);
           }
         });
     return step.with(answers);
