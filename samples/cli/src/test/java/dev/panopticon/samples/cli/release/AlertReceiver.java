@@ -2,6 +2,8 @@ package dev.panopticon.samples.cli.release;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.panopticon.core.cluster.Role;
+import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.prometheus.AlertDelivery;
 import dev.panopticon.prometheus.Alertmanager;
@@ -46,13 +48,49 @@ final class AlertReceiver {
               alert ->
                   Instant.parse(alert.get("endsAt").toString())
                       .isAfter(Instant.now().plusSeconds(60)))
-          .map(alert -> new TreeMap<>((Map<?, ?>) alert.get("labels")).toString())
+          .map(alert -> new TreeMap<>((Map<?, ?>) alert.get("labels")))
+          .filter(labels -> !mayHaveEnded(labels.get("component").toString(), rounds))
+          .map(labels -> describe(labels, rounds))
           .sorted()
           .toList()
           .toString();
     } finally {
       server.stop(0);
     }
+  }
+
+  /** How long an alert outlasts its fault, or a warning its blame, is no promise. */
+  private static boolean mayHaveEnded(String component, List<Round> rounds) {
+    return rounds
+        .get(rounds.size() - 1)
+        .status()
+        .component(component)
+        .filter(
+            one ->
+                one.checks().stream().allMatch(check -> check.rating().isHealthy())
+                    || (one.role() != Role.ROOT_CAUSE
+                        && one.rating() == Rating.WARNING
+                        && hasBlameMoved(component, rounds)))
+        .isPresent();
+  }
+
+  /** If the blame has moved during a fault, the group may be named after either cause. */
+  private static String describe(Map<?, ?> labels, List<Round> rounds) {
+    if (rounds.get(0).status().components().stream()
+        .anyMatch(one -> hasBlameMoved(one.component().id(), rounds))) {
+      List.of("service", "namespace", "cause").forEach(labels::remove);
+    }
+    return labels.toString();
+  }
+
+  private static boolean hasBlameMoved(String component, List<Round> rounds) {
+    return rounds.stream()
+            .flatMap(round -> round.status().component(component).stream())
+            .filter(one -> !one.rating().isHealthy())
+            .map(one -> one.role() == Role.ROOT_CAUSE)
+            .distinct()
+            .count()
+        > 1;
   }
 
   private void answer(HttpExchange exchange) throws IOException {
