@@ -89,7 +89,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     Streaks streaks = Streaks.next(before, raw, at);
 
     Rating ofStreaks =
-        raw.isAnswered() ? streaks.rating(inEffect, raw.check(), at) : Rating.HEALTHY;
+        raw.isAnswered() ? streaks.rating(inEffect, times.worse(), at) : Rating.HEALTHY;
     Rating now =
         mustWait || hovers
             ? inEffect
@@ -227,10 +227,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     }
     boolean isWorse = measured.isWorseThan(now);
     if (!isWorse && times.better().isZero() && standIn.isEmpty()) {
-      return "held at %s because it fails %s"
-          .formatted(
-              now.word(),
-              Signs.isBlackboxProbe(raw.check()) ? "again and again" : "most of the time");
+      return "held at %s because it fails most of the time".formatted(now.word());
     }
     Duration hold = isWorse ? times.worse() : times.better();
     boolean isFarthest = isWorse ? measured.worse().isEmpty() : measured.better().isEmpty();

@@ -114,26 +114,6 @@ class StreaksTest {
         .isEqualTo(expected);
   }
 
-  @ParameterizedTest(name = "{0}")
-  @CsvSource({
-    "one in three,     ..c,                     '[.]{1,30}c+'",
-    "bursts,           .ccc.........,           '[.]{1,45}c+'",
-    "one in ten,       .........c,              '[.]+'",
-    "separate outages, ............ccccccccc.,  '([.]+c{5,9}[.]?)+'"
-  })
-  void probe_isRatedByItsShareOfFailures(String name, String period, String expected) {
-    Check plain = Given.check("a", "c", Given.times(60, 0, 0, 0));
-    Check check =
-        Check.builder("c", "min(probe_success)", plain.voters(), plain.bands())
-            .holdTimes(plain.holdTimes())
-            .symptom()
-            .build();
-    Cluster cluster = Given.cluster(Component.builder("a").check(check));
-
-    assertThat(play(cluster, period.repeat(20), letter -> Given.answer(WORDS.get(letter))))
-        .matches(expected);
-  }
-
   private static String play(Cluster cluster, String rounds, Function<Character, Answer> answers) {
     StatusTracker tracker = StatusTracker.create();
     StringBuilder shown = new StringBuilder();

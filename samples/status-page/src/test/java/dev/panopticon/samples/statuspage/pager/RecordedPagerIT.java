@@ -83,18 +83,16 @@ class RecordedPagerIT {
   }
 
   @Test
-  void secondFaultDuringALongOne_isASecondIncident() throws Exception {
-    play("long/billing", LONG_DAY_CALM, LONG_DAY_CALM, "23:38:30");
+  void longFault_isNotRepeatedForTheSymptomsOfASecondOne() throws Exception {
+    play("long/billing", LONG_DAY_CALM, LONG_DAY_CALM, "23:36:00");
 
     assertThat(received)
         .containsExactly(
             "billing-api critical",
             "billing-api critical", // most of its requests fail now
-            "billing-probe critical", // it fails a round before the store, and names the incident
-            "billing-probe critical", // the store is back, but some probes still fail
-            "billing-probe resolved",
+            "postgres critical",
+            "postgres resolved",
             "billing-api resolved");
-    assertThat(summaries.get(2)).startsWith("No answer from PostgreSQL");
   }
 
   @Test
@@ -105,13 +103,13 @@ class RecordedPagerIT {
         .containsExactly(
             "redis critical",
             "redis critical", // the probe
-            "source unknown",
             "redis resolved",
+            "source unknown",
             "search-api critical",
             "search-api critical", // the probe
             "source resolved",
             "search-api resolved");
-    assertThat(summaries.get(4)).startsWith("No answer from search-api");
+    assertThat(summaries.get(3)).startsWith("No answer from search-api");
   }
 
   private void play(String lane, String calm, String from, String to) throws Exception {
