@@ -108,6 +108,9 @@ final class ProxyBackends {
       return false;
     }
     Collection<Component> ends = failing.unreached.isEmpty() ? failing.owners : failing.unreached;
+    if (failing.owners.contains(cause.component()) && !ends.contains(cause.component())) {
+      return true; // a sound service is not out of reach because another one fails
+    }
     if (!failing.hasUnowned && ends.stream().anyMatch(owner -> leadsTo(owner, cause))) {
       return false;
     }
