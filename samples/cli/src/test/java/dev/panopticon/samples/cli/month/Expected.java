@@ -45,14 +45,23 @@ interface Expected {
 
   /** One page, and the cluster is critical with this cause at the end of the outage. */
   static Expected pages(String cause, int minutes) {
-    Expected once =
-        rounds -> {
-          int pages = rounds.stream().mapToInt(Seen::pages).sum();
-          return pages == 1 ? Stream.empty() : Stream.of(pages + " pages");
-        };
     return after(minutes, "a missed outage", one -> one.rating() == Rating.CRITICAL)
         .and(names(cause, minutes))
-        .and(once);
+        .and(pageCount(1));
+  }
+
+  /** A partial outage pages again when it becomes total. */
+  static Expected growingOutage(String cause, int minutes) {
+    return after(minutes, "a missed outage", one -> one.rating() == Rating.CRITICAL)
+        .and(reported(cause, minutes))
+        .and(pageCount(2));
+  }
+
+  private static Expected pageCount(int expected) {
+    return rounds -> {
+      int pages = rounds.stream().mapToInt(Seen::pages).sum();
+      return pages == expected ? Stream.empty() : Stream.of(pages + " pages");
+    };
   }
 
   /** The cluster is not healthy at the end of the fault, and there is no other cause. */

@@ -136,7 +136,7 @@ class HiddenCausesIT {
         () -> site.crash(tool, 7));
     month.event(
         "a service fails some requests for a long time, and then all",
-        Expected.outage("wiki", 18),
+        Expected.growingOutage("wiki", 18),
         () -> {
           site.fail(wiki, 0.2, 14);
           site.fail(wiki, 1, 4);
