@@ -109,7 +109,7 @@ class RecordedPagerIT {
             "search-api critical", // the probe
             "source resolved",
             "search-api resolved");
-    assertThat(summaries.get(3)).startsWith("No answer from search-api");
+    assertThat(summaries.get(4)).startsWith("No answer from search-api");
   }
 
   private void play(String lane, String calm, String from, String to) throws Exception {
