@@ -67,6 +67,30 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
         || (lacksRate(check) && hasReturned(component, range, rated));
   }
 
+  /**
+   * Returns whether another check reports an outage that a probe may see too, or has just done so.
+   * That check shows the repair sooner than the probe's share of failures could.
+   */
+  boolean hasOutageOnTheWay(Component component, Subject probe) {
+    if (component.checks().stream()
+        .map(check -> Subject.check(component.id(), check.id()))
+        .anyMatch(other -> !other.equals(probe) && isOrWasCritical(other))) {
+      return true;
+    }
+    if (inEffect(probe) == Rating.CRITICAL) {
+      return before.faults().stream()
+          .filter(fault -> Subject.check(fault.component(), fault.check()).equals(probe))
+          .anyMatch(fault -> !fault.causes().isEmpty());
+    }
+    return cluster.components().stream()
+        .filter(used -> isOrWasCritical(Subject.component(used.id())))
+        .anyMatch(used -> !used.equals(component) && cluster.mayNeed(component, used));
+  }
+
+  private boolean isOrWasCritical(Subject subject) {
+    return inEffect(subject) == Rating.CRITICAL || end(subject, Rating.CRITICAL, LATE).isPresent();
+  }
+
   /** The instances may be back while another fault keeps the component critical. */
   private Stream<Instant> endsOfOutages(Component component, Duration within) {
     return Stream.concat(

@@ -58,7 +58,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
             Map.of(),
             FlappingDetector.none(),
             List.of());
-    return next(Rating.HEALTHY, healthy, raw, at, /* isAftermath= */ false);
+    return next(Rating.HEALTHY, healthy, raw, at, /* isAftermath= */ false, /* isByShare= */ false);
   }
 
   /**
@@ -66,9 +66,15 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
    *
    * @param isAftermath whether its queries may still see an outage that has ended, or only a pause
    *     in one that has not
+   * @param isByShare whether it is a probe whose share of failures counts, as in {@link Streaks}
    */
   static HoldTimeFilter next(
-      Rating inEffect, CheckMemory before, CheckStatus raw, Instant at, boolean isAftermath) {
+      Rating inEffect,
+      CheckMemory before,
+      CheckStatus raw,
+      Instant at,
+      boolean isAftermath,
+      boolean isByShare) {
     HoldTimes times = raw.check().holdTimes();
     Optional<Known> standIn = raw.isAnswered() ? Optional.empty() : usable(before, raw.check(), at);
     Rating measured = standIn.map(Known::rating).orElse(raw.rating());
@@ -86,10 +92,10 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
                 before.changes(), measured != before.measured(), at, times.flapping());
     boolean hovers =
         mayHover && inEffect == Rating.WARNING && measured.isHealthy() && changes.at().size() > 1;
-    Streaks streaks = Streaks.next(before, raw, at);
+    Streaks streaks = Streaks.next(before, raw, at, isByShare);
 
     Rating ofStreaks =
-        raw.isAnswered() ? streaks.rating(inEffect, times.worse(), at) : Rating.HEALTHY;
+        raw.isAnswered() ? streaks.rating(inEffect, times.worse(), at, isByShare) : Rating.HEALTHY;
     Rating now =
         mustWait || hovers
             ? inEffect
@@ -227,7 +233,10 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     }
     boolean isWorse = measured.isWorseThan(now);
     if (!isWorse && times.better().isZero() && standIn.isEmpty()) {
-      return "held at %s because it fails most of the time".formatted(now.word());
+      return "held at %s because it fails %s"
+          .formatted(
+              now.word(),
+              Signs.isBlackboxProbe(raw.check()) ? "again and again" : "most of the time");
     }
     Duration hold = isWorse ? times.worse() : times.better();
     boolean isFarthest = isWorse ? measured.worse().isEmpty() : measured.better().isEmpty();

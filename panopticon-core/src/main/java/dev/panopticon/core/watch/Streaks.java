@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Lets a check that fails most of the time take effect, although it never fails for its whole
@@ -35,6 +36,10 @@ import java.util.stream.Collectors;
  * into effect, and it stays in effect until the streak ends. So one restart or two change nothing,
  * and an ordinary outage ends without delay.
  *
+ * <p>A probe stands for users, who are hurt long before most requests fail. If it is rated <em>by
+ * share</em>, its lead grows while more than a sixth of the probes fail, and brief failures may be
+ * five minutes apart.
+ *
  * @param times for each rating, the times at which its failures began and ended, in turn
  * @param failing the voters that have failed in these streaks
  */
@@ -47,8 +52,11 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
 
   private static final int HOLD_TIMES_TO_RETURN = 10;
 
+  /** The number of successful probes that make up for a failed one. */
+  private static final int PROBES_PER_FAILURE = 5;
+
   /** Returns the streaks after a measurement. A failed query counts as no failure. */
-  static Streaks next(CheckMemory before, CheckStatus raw, Instant at) {
+  static Streaks next(CheckMemory before, CheckStatus raw, Instant at, boolean isByShare) {
     HoldTimes hold = raw.check().holdTimes();
     if (hold.worse().isZero()
         || !hold.better().isZero()
@@ -63,7 +71,8 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
       boolean fails = counts && (raw.rating() == rating || raw.rating() == Rating.CRITICAL);
       List<Instant> streak = new ArrayList<>(before.streaks().getOrDefault(rating, List.of()));
       if (isPaused(streak)
-          && (isOver(streak, hold.worse(), at) || (fails && !isSameFault(before, raw)))) {
+          && (isOver(streak, hold.worse(), at, isByShare)
+              || (fails && !isSameFault(before, raw)))) {
         streak.clear();
       }
       if (!streak.isEmpty()) {
@@ -76,7 +85,7 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
         failing.addAll(Waits.failing(raw));
       }
       if (!streak.isEmpty()) {
-        times.put(rating, shortened(streak, hold.worse()));
+        times.put(rating, shortened(streak, hold.worse(), isByShare));
       }
     }
     if (!failing.isEmpty() && raw.isAnswered()) {
@@ -108,10 +117,21 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
     return !streak.isEmpty() && streak.size() % 2 == 0;
   }
 
-  private static boolean isOver(List<Instant> paused, Duration holdTime, Instant at) {
-    Duration maxPause = Collections.min(List.of(holdTime.multipliedBy(2), MAX_PAUSE));
-    return lead(paused, holdTime, at).compareTo(Duration.ZERO) <= 0
+  private static boolean isOver(
+      List<Instant> paused, Duration holdTime, Instant at, boolean isByShare) {
+    Duration maxPause =
+        isByShare && hasBriefFailure(paused, holdTime)
+            ? MAX_PAUSE
+            : Collections.min(List.of(holdTime.multipliedBy(2), MAX_PAUSE));
+    return lead(paused, holdTime, at, isByShare).compareTo(Duration.ZERO) <= 0
         || !at.isBefore(paused.get(paused.size() - 1).plus(maxPause));
+  }
+
+  /** Returns whether one of the last two failures was brief, unlike an ordinary outage. */
+  private static boolean hasBriefFailure(List<Instant> paused, Duration holdTime) {
+    Duration brief = holdTime.multipliedBy(3).dividedBy(2);
+    return IntStream.of(paused.size() - 4, paused.size() - 2)
+        .anyMatch(i -> i >= 0 && paused.get(i).plus(brief).isAfter(paused.get(i + 1)));
   }
 
   private static boolean isSameFault(CheckMemory before, CheckStatus raw) {
@@ -119,29 +139,35 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
         || !Collections.disjoint(Set.copyOf(before.failing()), Waits.failing(raw));
   }
 
-  private static Duration lead(List<Instant> streak, Duration holdTime, Instant at) {
+  private static Duration lead(
+      List<Instant> streak, Duration holdTime, Instant at, boolean isByShare) {
+    int weight = isByShare ? PROBES_PER_FAILURE : 1;
     Duration max = holdTime.multipliedBy(2);
     Duration lead = Duration.ZERO;
     for (int i = 0; i < streak.size(); i++) {
       Duration length =
           Duration.between(streak.get(i), i + 1 < streak.size() ? streak.get(i + 1) : at);
-      lead = i % 2 == 0 ? Collections.min(List.of(lead.plus(length), max)) : lead.minus(length);
+      lead =
+          i % 2 == 0
+              ? Collections.min(List.of(lead.plus(length), max))
+              : lead.minus(length.dividedBy(weight));
     }
     return lead;
   }
 
   /** Keeps three failures, by replacing the first two with one that gives the same lead. */
-  private static List<Instant> shortened(List<Instant> streak, Duration holdTime) {
+  private static List<Instant> shortened(
+      List<Instant> streak, Duration holdTime, boolean isByShare) {
     if (streak.size() <= RETURNED_TWICE + 1) {
       return streak;
     }
     List<Instant> rest = new ArrayList<>(streak.subList(2, streak.size()));
-    rest.set(0, rest.get(0).minus(lead(streak.subList(0, 2), holdTime, rest.get(0))));
+    rest.set(0, rest.get(0).minus(lead(streak.subList(0, 2), holdTime, rest.get(0), isByShare)));
     return rest;
   }
 
   /** Returns the rating that these streaks put into effect, or keep in effect. */
-  Rating rating(Rating inEffect, Duration holdTime, Instant at) {
+  Rating rating(Rating inEffect, Duration holdTime, Instant at, boolean isByShare) {
     Rating worst = Rating.HEALTHY;
     for (Map.Entry<Rating, List<Instant>> entry : times.entrySet()) {
       List<Instant> streak = entry.getValue();
@@ -150,7 +176,8 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
         // A failed query has hidden the rating, but has not ended the streak.
         boolean wasHidden = inEffect == Rating.UNKNOWN;
         boolean isDue =
-            (wasHidden || !isPaused(streak)) && lead(streak, holdTime, at).compareTo(holdTime) >= 0;
+            (wasHidden || !isPaused(streak))
+                && lead(streak, holdTime, at, isByShare).compareTo(holdTime) >= 0;
         if (isDue || (!wasHidden && !entry.getKey().isWorseThan(inEffect))) {
           worst = Rating.worst(worst, entry.getKey());
         }

@@ -256,13 +256,19 @@ final class TrackerStep {
           LastVotes.apply(raw, memory, at, new EndedOutage(before, component, raw.check(), at));
       Rating inEffect =
           confirmed.contains(subject) ? measured.rating() : tracked.standing().rating();
+      Aftermath aftermath = new Aftermath(before, cluster, at);
+      boolean isByShare =
+          !memory.streaks().isEmpty()
+              && Signs.isBlackboxProbe(raw.check())
+              && !aftermath.hasOutageOnTheWay(component, subject);
       holding =
           HoldTimeFilter.next(
               inEffect,
               memory,
               measured,
               at,
-              new Aftermath(before, cluster, at).holds(component, measured, memory, checks));
+              aftermath.holds(component, measured, memory, checks),
+              isByShare);
     } else if (isNew(component) && !confirmed.contains(subject)) {
       holding = HoldTimeFilter.fromHealthy(raw, at);
     } else {

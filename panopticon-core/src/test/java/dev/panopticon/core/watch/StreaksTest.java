@@ -6,8 +6,11 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.rating.Combination;
+import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +115,65 @@ class StreaksTest {
                             "n3",
                             node == '3' ? 0 : 1))))
         .isEqualTo(expected);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "one in three,     ..c,                     '[.]{1,30}c+'",
+    "bursts,           .ccc.........,           '[.]{1,45}c+'",
+    "one in ten,       .........c,              '[.]+'",
+    "separate outages, ............ccccccccc.,  '([.]+c{5,9}[.]?)+'"
+  })
+  void probe_isRatedByItsShareOfFailures(String name, String period, String expected) {
+    Check plain = Given.check("a", "c", Given.times(60, 0, 0, 0));
+    Check check =
+        Check.builder("c", "min(probe_success)", plain.voters(), plain.bands())
+            .holdTimes(plain.holdTimes())
+            .symptom()
+            .build();
+    Cluster cluster = Given.cluster(Component.builder("a").check(check));
+
+    assertThat(play(cluster, period.repeat(20), letter -> Given.answer(WORDS.get(letter))))
+        .matches(expected);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "only the probe fails, healthy, healthy, CRITICAL",
+    "its cause is repaired, critical, healthy, HEALTHY",
+    "a later outage does not end it, healthy, critical, CRITICAL"
+  })
+  void flakyProbe_isHeldUnlessAnotherCheckShowsTheRepair(
+      String name, String store, String storeAfterwards, Rating expected) {
+    Check plain = Given.check("store", "c", Given.times(60, 0, 0, 0));
+    Check probe =
+        Check.builder("c", "min(probe_success)", plain.voters(), plain.bands())
+            .holdTimes(plain.holdTimes())
+            .symptom()
+            .build();
+    Cluster cluster =
+        Given.cluster(
+            Component.builder("store").check(plain),
+            Component.builder("probe").check(probe).dependsOn("store", Impact.maybe()));
+    StatusTracker tracker = StatusTracker.create();
+    String probes = "..c".repeat(20) + ".".repeat(10);
+    Rating last = Rating.UNKNOWN;
+    for (int i = 0; i < probes.length(); i++) {
+      Map<Query, Answer> answers =
+          Map.of(
+              plain.queries().iterator().next(),
+              Given.answer(i < 60 ? store : storeAfterwards),
+              probe.queries().iterator().next(),
+              Given.answer(WORDS.get(probes.charAt(i))));
+      last =
+          tracker
+              .track(cluster, Given.snapshot(Given.at(15L * i), answers))
+              .orElseThrow()
+              .status()
+              .ratingOf("probe");
+    }
+
+    assertThat(last).isEqualTo(expected);
   }
 
   private static String play(Cluster cluster, String rounds, Function<Character, Answer> answers) {

@@ -129,6 +129,8 @@ final class Failures {
     } else if (last == State.UNSEEN && next != last) {
       // A gap does not show that a failure has lasted without a pause.
       failure.returnedAt = failure.returnedAt.plus(Duration.between(failure.changedAt, round.at));
+    } else if (last == State.PASSING && !round.isWithin(Times.MAX_PAUSE, failure.changedAt)) {
+      failure.returns = 0; // it has stopped coming back, even if its rating is still held
     }
     failure.state = next;
     failure.changedAt = next == last ? failure.changedAt : round.at;
