@@ -1,5 +1,6 @@
 package dev.panopticon.core.internal.incident;
 
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.incident.Incident.Alert;
 import dev.panopticon.core.incident.Incident.Grouping;
@@ -14,12 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Begins and reopens the alerts of incidents. An alert never leaves its group. */
 final class Alerts {
 
+  private static final String NODE_PREFIX = "node/";
+
   private final Observation round;
   private final Blame blame;
+  private final List<TrackedIncident> incidents;
 
   private final Set<String> takenGroups = new HashSet<>();
 
@@ -32,6 +37,7 @@ final class Alerts {
   Alerts(Observation round, Blame blame, List<TrackedIncident> incidents) {
     this.round = round;
     this.blame = blame;
+    this.incidents = incidents;
     incidents.forEach(
         one -> one.alerts.values().forEach(alert -> takenGroups.add(alert.group().name())));
     for (TrackedIncident incident : incidents) {
@@ -69,6 +75,21 @@ final class Alerts {
             Optional.of(label.truncatedTo(ChronoUnit.MILLIS))));
   }
 
+  /**
+   * Returns whether another alert of the same component, which is at least as severe, has paged
+   * since a time.
+   */
+  boolean hasPagedElsewhere(Alert alert, Instant since) {
+    return incidents.stream()
+        .flatMap(one -> Stream.ofNullable(one.alerts.get(alert.component())))
+        .anyMatch(
+            other ->
+                !other.equals(alert)
+                    && other.reopened().isEmpty()
+                    && other.since().isAfter(since)
+                    && !alert.severity().isWorseThan(other.severity()));
+  }
+
   private Map<String, String> labels(String component) {
     return round.status.cluster().labelsOf(component);
   }
@@ -89,13 +110,14 @@ final class Alerts {
         incident.failures.stream()
             .map(one -> one.place.nodes())
             .filter(lost -> !lost.isEmpty())
-            .map(lost -> "node/" + String.join(",", lost))
+            .map(lost -> NODE_PREFIX + String.join(",", lost))
             .findFirst()
             .orElse(incident.cause);
 
     String name =
         incident.alerts.values().stream()
             .filter(one -> !one.group().name().isEmpty())
+            .filter(one -> !isOfEarlierCause(one, incident))
             .filter(one -> mayShareGroup(failure, one, incident))
             .max(Comparator.comparing(Alert::severity))
             .map(one -> one.group().name())
@@ -103,6 +125,18 @@ final class Alerts {
                 () ->
                     newGroup(takenGroups.contains(cause) && nodes.isEmpty() ? id : cause, failure));
     return new Grouping(name, nodes, nodes.isEmpty() && !cause.equals(id) ? cause : "");
+  }
+
+  /**
+   * A symptom can page before its cause is found. The cause must not join that group, because
+   * routes and silences expect it under its own name.
+   */
+  private static boolean isOfEarlierCause(Alert alert, TrackedIncident incident) {
+    Grouping group = alert.group();
+    String cause = group.cause().isEmpty() ? alert.component() : group.cause();
+    return incident.cause.equals(Cause.NODES)
+        ? !group.name().startsWith(NODE_PREFIX)
+        : !cause.equals(incident.cause);
   }
 
   /**

@@ -74,10 +74,9 @@ final class AlertReceiver {
         .isPresent();
   }
 
-  /** If the blame has moved during a fault, the group may be named after either cause. */
+  /** An alert keeps its group when its own blame moves, where the release moved it to another. */
   private static String describe(Map<?, ?> labels, List<Round> rounds) {
-    if (rounds.get(0).status().components().stream()
-        .anyMatch(one -> hasBlameMoved(one.component().id(), rounds))) {
+    if (hasBlameMoved(labels.get("component").toString(), rounds)) {
       List.of("service", "namespace", "cause").forEach(labels::remove);
     }
     return labels.toString();
