@@ -39,7 +39,7 @@ checks:
   routes: { requests: *requests, failed: *failed, relabel: ~, by: uri }
   latency:
     runbook: &threads >-
-      First: `jstack PID` on an instance shows what its request threads wait for. Then look at the last release of the
+      First: `jcmd 0 Thread.print` on an instance shows what its request threads wait for. Then look at the last release of the
       service.
     # WebSockets and event streams last as long as their clients stay.
     durations: http_server_requests_seconds{job="${service_job}",uri!~"/actuator.*|/q/.*|/health.*|/metrics|.*/(events|sse|stream)",status!="101"}

@@ -165,7 +165,7 @@ checks:
     fault: is busy with garbage collection
     unit: ratio
     runbook: >-
-      First: `jcmd PID GC.heap_info`, then take a heap dump with `jcmd PID GC.heap_dump FILE`. The heap is too small, or
+      First: `jcmd 0 GC.heap_info`, then take a heap dump with `jcmd PID GC.heap_dump FILE`. The heap is too small, or
       objects are never released.
     queries:
       running: up{job="${service_job}"}

@@ -133,5 +133,5 @@ checks:
           unless sum by (job) (rate(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[3m])
             or rate(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|/health.*|/metrics"}[${short_window}])) > 0))
   hanging:
-    runbook: "First: `jstack PID` on an instance shows what its request threads wait for. Then look at the last release of the service."
+    runbook: "First: `jcmd 0 Thread.print` on an instance shows what its request threads wait for. Then look at the last release of the service."
     steady: *requests

@@ -2,7 +2,6 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.cluster.LostNodeFinder.Loss;
-import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
@@ -197,10 +196,7 @@ public final class Cause {
             .toList();
     List<Component> harmed =
         (alone.isEmpty() ? all : alone).stream().map(ComponentStatus::component).toList();
-    List<Component> services =
-        harmed.stream()
-            .filter(one -> !Set.of(Kind.PROXY, Kind.PROBE).contains(one.position().kind()))
-            .toList();
+    List<Component> services = harmed.stream().filter(one -> !one.position().isEntrance()).toList();
     return (services.isEmpty() ? harmed : services).stream().map(Component::id).toList();
   }
 

@@ -112,7 +112,15 @@ public final class ComponentStatus {
 
   /** Returns what changed just before the worst fault of this component, if that is known. */
   Optional<RecentChange> change() {
-    return since().flatMap(start -> evaluator.change(component.id(), start));
+    return since()
+        .flatMap(start -> evaluator.change(component.id(), start))
+        .filter(change -> reason().isEmpty() || !isGuessedDependency(change.component()));
+  }
+
+  /** Once the reason of a fault is known, a change of such a component would only mislead. */
+  private boolean isGuessedDependency(String id) {
+    return component.dependencies().stream()
+        .anyMatch(edge -> edge.on().equals(id) && edge.impact().equals(Impact.maybe()));
   }
 
   /**

@@ -71,6 +71,11 @@ public record Position(
     return proxies.stream().anyMatch(one -> one.id().equals(proxy));
   }
 
+  /** Returns whether it is a probe or a proxy, except a web server that is itself behind one. */
+  public boolean isEntrance() {
+    return (kind == Kind.PROXY || kind == Kind.PROBE) && proxies.isEmpty();
+  }
+
   /** Returns whether a check of the component reads the metrics of a proxy. */
   public boolean isOfProxy(Check check) {
     return proxies.stream().anyMatch(proxy -> proxy.checks().contains(check.id()));

@@ -1,6 +1,9 @@
 package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.cluster.Cause;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.prometheus.internal.exchange.OneLine;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -15,23 +18,45 @@ import java.util.stream.Stream;
  * @param firstStep the first command, or a link to the runbook
  */
 record AlertDescription(String fault, String impact, String change, String firstStep) {
+
   private static final int MAX_SENTENCE = 500;
 
   /** A command that is cut cannot be pasted, so it has more room. */
   private static final int MAX_STEP = 1_000;
 
   /** Describes a root cause. */
-  static AlertDescription of(String fault, Cause cause, String firstStep) {
-    String users = cause.users().replaceFirst("^users are affected: ", "");
+  static AlertDescription of(String fault, Cause cause, ClusterStatus status, String firstStep) {
+    return new AlertDescription(fault, impact(fault, cause, status), cause.change(), firstStep);
+  }
+
+  /** Proxies and probes only report the harm, so they are named only if no service shows it. */
+  private static String impact(String fault, Cause cause, ClusterStatus status) {
     List<String> harmed = cause.harmed();
-    // The fault of a service is often what its users get, and a single effect needs no list.
-    boolean isSaid = cause.components().containsAll(harmed) || fault.contains(users);
-    String effects =
-        !isSaid && cause.affected().size() == 1 && cause.components().size() == 1
+    if (harmed.isEmpty()) {
+      return cause.effects();
+    }
+    String users = cause.users().replaceFirst("^users are affected: ", "");
+    List<String> services =
+        Stream.concat(harmed.stream(), cause.affected().stream())
+            .distinct()
+            .filter(id -> !status.cluster().component(id).orElseThrow().position().isEntrance())
+            .toList();
+    boolean isGuess =
+        services.stream()
+            .flatMap(id -> status.component(id).stream())
+            .anyMatch(ComponentStatus::isExplainedByGuess);
+    String list =
+        services.isEmpty()
             ? ""
-            : cause.effects();
-    return new AlertDescription(
-        fault, ((isSaid ? "" : users + ". ") + effects).strip(), cause.change(), firstStep);
+            : "This %s the users of %s."
+                .formatted(isGuess ? "probably affects" : "affects", Text.and(services));
+    // The fault of a service is often what its users get, and a single effect needs no list.
+    if (cause.components().containsAll(harmed) || fault.contains(users)) {
+      return list;
+    }
+    return services.isEmpty() || services.equals(harmed.subList(0, 1))
+        ? users + "."
+        : users + ". " + list;
   }
 
   String text() {

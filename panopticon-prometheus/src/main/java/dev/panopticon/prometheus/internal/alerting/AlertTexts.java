@@ -104,7 +104,9 @@ final class AlertTexts {
             .limit(MAX_NODES)
             .toList();
     Alert.Notes notes = notes(component, alert.severity(), failures, gone, start);
-    return notes.startingWith(Summaries.ofTargets(failures, component));
+    List<Failure> ofIncident =
+        incident.failures().stream().filter(one -> one.state() != Failure.State.OVER).toList();
+    return notes.startingWith(Summaries.ofTargets(ofIncident, component));
   }
 
   /** Returns the annotations of the alert about the source of samples. */
@@ -180,9 +182,16 @@ final class AlertTexts {
             .orElseGet(() -> summary.firstStep(fault));
     AlertDescription description =
         own.filter(any -> rootCause(component).filter(root -> root.rating() == rating).isPresent())
-            .map(cause -> AlertDescription.of(lost + summary.fault(fault), cause, step))
+            .map(
+                cause ->
+                    AlertDescription.of(lost + summary.fault(fault), cause, round.status(), step))
             .orElseGet(
-                () -> new AlertDescription(lost + ofSymptom(component, rating), "", "", step));
+                () ->
+                    new AlertDescription(
+                        gone.isEmpty() ? ofSymptom(component, rating) : lost + summary.fault(fault),
+                        "",
+                        "",
+                        step));
     return notes(
             lost + summary(component, rating, MAX_SUMMARY - lost.length()),
             reasons,

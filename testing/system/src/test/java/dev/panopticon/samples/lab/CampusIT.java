@@ -95,7 +95,7 @@ class CampusIT {
   @ParameterizedTest
   @CsvSource({
     "14:19, artifacts, hub-docker-registry, cannot connect, forge-|likes-|www-caddy",
-    "14:23, web, nginx, 'docs-nginx, which has no endpoints', forge-|blobs-|hub-",
+    "14:23, web, nginx, 'docs-nginx, which has no endpoints', forge-|blobs-|hub-|likes-",
     "14:31, code, forge-gitea, Ingress forge-gitea was deleted, blobs-|hub-|www-caddy"
   })
   void routingMistake_pagesItsOwnTeam(
