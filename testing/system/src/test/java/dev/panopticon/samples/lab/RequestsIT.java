@@ -93,6 +93,12 @@ class RequestsIT {
   /** For each server, the status of each round from the second 0 on. */
   private static final List<List<ClusterStatus>> WATCHES = new ArrayList<>();
 
+  /**
+   * For each server, the ratings of three fetches. These precede the replays, after which the
+   * samples may be stale.
+   */
+  private static final List<List<Map<String, Rating>>> FETCHES = new ArrayList<>();
+
   private static Cluster cluster;
 
   @BeforeAll
@@ -123,6 +129,12 @@ class RequestsIT {
       SAMPLES.sendTo(server.uri());
       try (PrometheusSource source = source(server)) {
         Polling.await().until(() -> isFilled(server, source));
+        FETCHES.add(
+            IntStream.range(0, 3).mapToObj(i -> byComponent(cluster.evaluate(source))).toList());
+      }
+    }
+    for (ServerProcess server : SERVERS) {
+      try (PrometheusSource source = source(server)) {
         StatusTracker tracker = StatusTracker.create();
         WATCHES.add(
             source
@@ -270,15 +282,12 @@ class RequestsIT {
   /** Later fetches reuse answers about the past, and leave out the metrics of other libraries. */
   @Test
   void fetch_repeated_givesTheSameRatings() {
-    for (ServerProcess server : SERVERS) {
-      try (PrometheusSource source = source(server)) {
-        List<Map<String, Rating>> rounds =
-            IntStream.range(0, 3).mapToObj(i -> byComponent(cluster.evaluate(source))).toList();
+    assertThat(FETCHES).hasSameSizeAs(SERVERS);
+    for (List<Map<String, Rating>> rounds : FETCHES) {
 
-        assertThat(rounds).containsOnly(rounds.get(0));
-        assertThat(rounds.get(0))
-            .containsAllEntriesOf(Map.of("flask", CRITICAL, "stopped", WARNING, "third", HEALTHY));
-      }
+      assertThat(rounds).containsOnly(rounds.get(0));
+      assertThat(rounds.get(0))
+          .containsAllEntriesOf(Map.of("flask", CRITICAL, "stopped", WARNING, "third", HEALTHY));
     }
   }
 
