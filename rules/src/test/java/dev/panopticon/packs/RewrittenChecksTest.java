@@ -22,7 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a team wrote for one release keeps its meaning when a pack gains or rewrites the check. */
+/**
+ * A file that was written for one release keeps its meaning when a pack gains or rewrites the
+ * check.
+ */
 class RewrittenChecksTest {
   private static final String SAMPLES =
       """

@@ -111,7 +111,7 @@ final class RunbookCommands {
         : Optional.empty();
   }
 
-  /** Returns what a placeholder stands for, or an empty string. */
+  /** Returns the value of a placeholder, or an empty string. */
   private String value(String placeholder, String command) {
     return switch (placeholder) {
       case "NAMESPACE" -> namespace(command);

@@ -13,7 +13,7 @@ import java.util.List;
  * @param place where it is
  * @param severity the rating that the check has there, or exceeds
  * @param since when samples first showed it, before any hold time
- * @param notice whether its team has been told
+ * @param notice whether its team has been notified
  * @param state what the latest round shows of it
  * @param course what is remembered to tell whether it has got much worse, or is likely to return
  */
@@ -44,7 +44,7 @@ public record Failure(
     }
   }
 
-  /** Whether the team of a failure has been told of it. */
+  /** Whether the team of a failure has been notified of it. */
   public enum Notice {
     /** Not yet, because it has not lasted long enough. */
     WAITING,
@@ -56,7 +56,7 @@ public record Failure(
     ANNOUNCED
   }
 
-  /** What a round shows of a failure. */
+  /** The state of a failure in the latest round. */
   public enum State {
     /** The samples show it. */
     FAILING,

@@ -23,8 +23,8 @@ import java.util.TreeMap;
  * @param pagedAt when its {@link #severity()} last rose
  * @param summary a few sentences for people. Their wording may change in any release
  * @param failures those that last, and those that ended in the last minutes
- * @param alerts what the teams have been told, with at most one alert for each component. It is
- *     empty while maintenance mutes the incident, and once that is resolved
+ * @param alerts the firing alerts, at most one for each component. It is empty while maintenance
+ *     mutes the incident, and once that is resolved
  * @param ended the alerts that have just ended, each with the time of its end as {@code since}
  * @param assignee the person who has acknowledged it
  */
@@ -47,7 +47,7 @@ public record Incident(
   }
 
   /**
-   * What the team of one component has been told about an incident.
+   * The alert that notifies the team of one component about an incident.
    *
    * @param component the id of the component, or {@link RootCause#SOURCE}
    * @param severity the worst severity of its failures

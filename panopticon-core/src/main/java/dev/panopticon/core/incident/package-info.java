@@ -1,6 +1,6 @@
 /**
- * Incidents: what has broken, and who has been told. A watch passes their changes to the listeners
- * of {@link dev.panopticon.core.watch.Panopticon#onIncident}.
+ * Incidents, with their failures and alerts. A watch passes their changes to the listeners of
+ * {@link dev.panopticon.core.watch.Panopticon#onIncident}.
  *
  * <p>Start with {@link dev.panopticon.core.incident.Incident}.
  */

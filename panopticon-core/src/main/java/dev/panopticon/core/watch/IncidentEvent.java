@@ -21,7 +21,7 @@ import java.util.Objects;
  */
 public record IncidentEvent(Kind kind, Incident incident, List<Incident.Alert> alerts) {
 
-  /** What has happened to an incident. */
+  /** The kinds of change to an incident. */
   public enum Kind {
     /** It is new, or maintenance no longer mutes it. */
     OPENED,

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Promise 1: the only reasons for which the team of a failure is not told at once. */
+/** Promise 1: the only reasons for which the team of a failure is not notified at once. */
 record Notices(Observation round, Blame blame, List<TrackedIncident> incidents) {
 
   Notice of(TrackedFailure failure) {

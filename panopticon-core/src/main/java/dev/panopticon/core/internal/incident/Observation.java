@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What one round shows at each place. It knows nothing of earlier rounds. */
+/** The ratings of one round at each place. It knows nothing of earlier rounds. */
 final class Observation {
 
   final ClusterStatus status;

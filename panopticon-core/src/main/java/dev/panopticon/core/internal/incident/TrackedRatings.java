@@ -5,7 +5,10 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a tracker knows besides the status. An empty check stands for the whole component. */
+/**
+ * The maintenance, acknowledgements and start times of a tracker. An empty check stands for the
+ * whole component.
+ */
 public interface TrackedRatings {
 
   /** Returns the rating that may be reported, which is better than the true one in maintenance. */

@@ -143,7 +143,7 @@ final class OverrideFit {
         && (read(newer, key).contains(VALUE) || read(earlier, key).contains(VALUE));
   }
 
-  /** What missed the user's limit was critical, and would now only warn. */
+  /** A value that missed the user's limit was critical, and would now only warn. */
   private boolean softensOwnLimit(String key, Mapping earlier) {
     return changes.has(HEALTHY)
         && !RequestReader.isRequestCheck(earlier)

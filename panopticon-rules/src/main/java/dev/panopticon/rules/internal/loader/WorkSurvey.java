@@ -41,7 +41,7 @@ final class WorkSurvey {
 
   private boolean isFirstRound = true;
 
-  /** Returns what has been seen to work in a job. */
+  /** Returns the aspects of a job that were seen to work. */
   Set<Aspect> worked(String job) {
     return Stream.of(Aspect.values())
         .filter(one -> seen.contains(new Sign(job, one)))
