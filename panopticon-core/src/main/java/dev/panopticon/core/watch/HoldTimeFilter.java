@@ -92,7 +92,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
                 before.changes(), measured != before.measured(), at, times.flapping());
     boolean hovers =
         mayHover && inEffect == Rating.WARNING && measured.isHealthy() && changes.at().size() > 1;
-    Streaks streaks = Streaks.next(before, raw, at, isByShare);
+    Streaks streaks = Streaks.next(inEffect, before, raw, at, isByShare);
 
     Rating ofStreaks =
         raw.isAnswered() ? streaks.rating(inEffect, times.worse(), at, isByShare) : Rating.HEALTHY;

@@ -38,7 +38,8 @@ import java.util.stream.IntStream;
  *
  * <p>A probe stands for users, who are hurt long before most requests fail. If it is rated <em>by
  * share</em>, its lead grows while more than a sixth of the probes fail, and brief failures may be
- * five minutes apart.
+ * five minutes apart. Once it is in effect, it ends only after a pause of eight times the recent
+ * ones, but of five to ten minutes.
  *
  * @param times for each rating, the times at which its failures began and ended, in turn
  * @param failing the voters that have failed in these streaks
@@ -55,8 +56,11 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
   /** The number of successful probes that make up for a failed one. */
   private static final int PROBES_PER_FAILURE = 5;
 
+  private static final int PAUSES_TO_RECOVER = 8;
+
   /** Returns the streaks after a measurement. A failed query counts as no failure. */
-  static Streaks next(CheckMemory before, CheckStatus raw, Instant at, boolean isByShare) {
+  static Streaks next(
+      Rating inEffect, CheckMemory before, CheckStatus raw, Instant at, boolean isByShare) {
     HoldTimes hold = raw.check().holdTimes();
     if (hold.worse().isZero()
         || !hold.better().isZero()
@@ -70,8 +74,9 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
     for (Rating rating : ratings(raw.check())) {
       boolean fails = counts && (raw.rating() == rating || raw.rating() == Rating.CRITICAL);
       List<Instant> streak = new ArrayList<>(before.streaks().getOrDefault(rating, List.of()));
+      boolean isFlaky = isByShare && !rating.isWorseThan(inEffect) && isFlaky(streak, hold.worse());
       if (isPaused(streak)
-          && (isOver(streak, hold.worse(), at, isByShare)
+          && ((isFlaky ? hasRecovered(streak, at) : isOver(streak, hold.worse(), at, isByShare))
               || (fails && !isSameFault(before, raw)))) {
         streak.clear();
       }
@@ -127,6 +132,23 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
         || !at.isBefore(paused.get(paused.size() - 1).plus(maxPause));
   }
 
+  private static boolean isFlaky(List<Instant> streak, Duration holdTime) {
+    return streak.size() >= RETURNED_TWICE
+        && (!isPaused(streak) || hasBriefFailure(streak, holdTime));
+  }
+
+  private static boolean hasRecovered(List<Instant> paused, Instant at) {
+    Duration longest =
+        Collections.max(
+            List.of(
+                Duration.between(paused.get(1), paused.get(2)),
+                Duration.between(paused.get(3), paused.get(4))));
+    Duration pause = Duration.between(paused.get(paused.size() - 1), at);
+    return pause.compareTo(MAX_PAUSE.multipliedBy(2)) >= 0
+        || (pause.compareTo(MAX_PAUSE) >= 0
+            && pause.compareTo(longest.multipliedBy(PAUSES_TO_RECOVER)) >= 0);
+  }
+
   /** Returns whether one of the last two failures was brief, unlike an ordinary outage. */
   private static boolean hasBriefFailure(List<Instant> paused, Duration holdTime) {
     Duration brief = holdTime.multipliedBy(3).dividedBy(2);
@@ -162,7 +184,8 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
       return streak;
     }
     List<Instant> rest = new ArrayList<>(streak.subList(2, streak.size()));
-    rest.set(0, rest.get(0).minus(lead(streak.subList(0, 2), holdTime, rest.get(0), isByShare)));
+    Duration lead = lead(streak.subList(0, 2), holdTime, rest.get(0), isByShare);
+    rest.set(0, rest.get(0).minus(lead.isNegative() ? Duration.ZERO : lead));
     return rest;
   }
 
@@ -171,7 +194,9 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
     Rating worst = Rating.HEALTHY;
     for (Map.Entry<Rating, List<Instant>> entry : times.entrySet()) {
       List<Instant> streak = entry.getValue();
-      if (streak.size() >= RETURNED_TWICE
+      if (isByShare && entry.getKey() == inEffect && isFlaky(streak, holdTime)) {
+        worst = Rating.worst(worst, inEffect);
+      } else if (streak.size() >= RETURNED_TWICE
           && at.isBefore(streak.get(1).plus(holdTime.multipliedBy(HOLD_TIMES_TO_RETURN)))) {
         // A failed query has hidden the rating, but has not ended the streak.
         boolean wasHidden = inEffect == Rating.UNKNOWN;

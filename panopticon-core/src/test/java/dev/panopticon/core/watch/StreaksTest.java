@@ -121,6 +121,7 @@ class StreaksTest {
   @CsvSource({
     "one in three,     ..c,                     '[.]{1,30}c+'",
     "bursts,           .ccc.........,           '[.]{1,45}c+'",
+    "a lucky spell,    .cc.cc.cc.cc....c........................, '[.]{1,12}c+'",
     "one in ten,       .........c,              '[.]+'",
     "separate outages, ............ccccccccc.,  '([.]+c{5,9}[.]?)+'"
   })
