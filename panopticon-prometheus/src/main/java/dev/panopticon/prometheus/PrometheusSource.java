@@ -443,7 +443,8 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
   /**
    * Finds out when each fault (the problem of an unhealthy check) started, by querying the recent
    * past. Returns a copy of the status with these start times. They improve the root causes: a
-   * fault that started long ago is not blamed for a new one. All ratings stay the same.
+   * fault that started long ago is not blamed for a new one. All ratings stay the same, except that
+   * a latency becomes critical if the past shows that a quick service has stalled.
    *
    * <pre>{@code
    * ClusterStatus status = source.lookBack(cluster.evaluate(source.fetch(cluster.plan())));

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -203,7 +204,10 @@ public final class CheckStatus {
             .filter(one -> !(one instanceof Revision.CountedOnce || one instanceof Revision.Blind))
             .toList();
     // Only a tracker rates a stall, but it is measured in each round.
-    Rating bySamples = kept.stream().anyMatch(VoterStatus::isStalled) ? capped : rating;
+    Rating bySamples =
+        kept.stream().anyMatch(one -> one.rating() == Rating.CRITICAL && one.isStalled())
+            ? capped
+            : rating;
     CheckStatus next =
         new CheckStatus(check, capped, Optional.of(counted), () -> kept, notes, valid)
             .with(new Revision.Kept(bySamples));
@@ -358,6 +362,16 @@ public final class CheckStatus {
     List<VoterStatus> all = List.copyOf(heard);
     return new CheckStatus(check, better, Optional.of(counted), () -> all, notes, revisions)
         .with(excuse);
+  }
+
+  /**
+   * Returns a copy with the same rating that names only some of its voters.
+   *
+   * @hidden
+   */
+  public CheckStatus naming(Predicate<VoterStatus> which) {
+    List<VoterStatus> named = voters().stream().filter(which).toList();
+    return new CheckStatus(check, rating, votes, () -> named, notes, revisions);
   }
 
   CheckStatus with(Revision revision) {

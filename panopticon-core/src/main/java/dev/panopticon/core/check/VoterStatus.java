@@ -122,10 +122,15 @@ public final class VoterStatus {
     return shows(TrafficRule::isFading);
   }
 
-  boolean isStalled() {
-    return rating() == Rating.CRITICAL
-        && shows(
-            (rule, numbers) -> rule instanceof LatencyRule latency && latency.isStalled(numbers));
+  /**
+   * Returns whether its requests take so long that users give up, whether or not they were quick
+   * before.
+   *
+   * @hidden
+   */
+  public boolean isStalled() {
+    return shows(
+        (rule, numbers) -> rule instanceof LatencyRule latency && latency.isStalled(numbers));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.panopticon.core.watch;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
@@ -83,9 +84,7 @@ public final class LookBack {
     LookBack lookBack = new LookBack(status);
     return lookBack
         .replay(past, isLate)
-        .map(
-            last ->
-                (appliesHoldTimes ? lookBack.held(last) : status).withFaults(last.state().faults()))
+        .map(last -> lookBack.rated(last, appliesHoldTimes).withFaults(last.state().faults()))
         .map(Disappearances::blamed)
         .map(timed -> new ChangeFinder().addTo(timed, past::snapshots, isLate))
         .orElse(status);
@@ -198,26 +197,37 @@ public final class LookBack {
     return all.with(answers);
   }
 
-  /** Returns the status in which the faults that still wait for their hold time do not count. */
-  private ClusterStatus held(Round last) {
+  /**
+   * Returns the status with the ratings that need the past: those of stalls, and optionally of hold
+   * times.
+   */
+  private ClusterStatus rated(Round last, boolean appliesHoldTimes) {
     Map<Subject, CheckStatus> tracked = bySubject(last.status());
     Map<Subject, CheckStatus> checks = bySubject(status);
-    boolean isAnyHeld = false;
+    boolean isChanged = false;
     for (Fault fault : last.state().faults()) {
       Subject subject = Subject.check(fault.component(), fault.check());
       CheckStatus measured = checks.get(subject);
       CheckStatus inEffect = tracked.get(subject);
-      if (measured != null
-          && inEffect != null
+      if (measured == null || inEffect == null) {
+        continue;
+      }
+      if (inEffect.measured().rating().isWorseThan(measured.rating())
+          && measured.voters().stream().anyMatch(VoterStatus::isStalled)) {
+        measured = inEffect.measured();
+        checks.put(subject, measured);
+        isChanged = true;
+      }
+      if (appliesHoldTimes
           && measured.rating().isWorseThan(inEffect.rating())
           && !fault.isFirstSeen()
           && !afterGaps.contains(fault.since())) {
         String why = why(measured.check(), inEffect.rating());
         checks.put(subject, measured.held(inEffect.rating(), inEffect.evidence(), why));
-        isAnyHeld = true;
+        isChanged = true;
       }
     }
-    return isAnyHeld
+    return isChanged
         ? status
             .cluster()
             .evaluate(

@@ -112,7 +112,8 @@ final class Observation {
         isSourceEmpty
             || !check.isAnswered()
             || !now.isAnswered()
-            || (rating == Rating.UNKNOWN && !now.isBlind());
+            || (rating == Rating.UNKNOWN && !now.isBlind())
+            || hasStallWithoutPast(now, target);
     if (target.isEmpty()) {
       return new Reading(rating, now.rating(), fresh, isHidden);
     }
@@ -123,6 +124,13 @@ final class Observation {
         Rating.best(own, now.rating()),
         confirmed(fresh, own),
         isHidden || own == Rating.UNKNOWN);
+  }
+
+  /** A process that starts during a stall rates it as a warning, which shows no improvement. */
+  private static boolean hasStallWithoutPast(CheckStatus measured, String target) {
+    return measured.rating() == Rating.WARNING
+        && measured.voters().stream()
+            .anyMatch(one -> one.isStalled() && (target.isEmpty() || one.voter().equals(target)));
   }
 
   /** Missing samples do not confirm an outage. */
