@@ -498,6 +498,17 @@ enum BlameRule {
     },
 
     /**
+     * A probe gets the status 404, and the candidate is a store or a symptom. Those cause errors
+     * and timeouts, while this address has lost its route.
+     */
+    NOT_FOUND(/* isOnlyForGuesses= */ true) {
+      @Override
+      boolean rejects(Trouble cause, Trouble fault, Troubles all) {
+        return (cause.isOf(Kind.STORE) || cause.isSymptom()) && all.isNotFound(fault);
+      }
+    },
+
+    /**
      * The candidate is in another stack. A component with targets in several stacks fails only in
      * those of its failing targets, and a probe does not reach other stacks through a shared proxy.
      */

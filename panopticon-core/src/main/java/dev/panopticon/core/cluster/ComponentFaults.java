@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -42,13 +43,15 @@ final class ComponentFaults {
    * @param name the name of the component in a sentence
    * @param rating the rating to explain
    * @param hurtsOthers whether it explains faults of other components
+   * @param ownPart leaves out the voters of a check whose failures belong to other components
    */
   ComponentFaults(
       ComponentStatus status,
       String name,
       Rating rating,
       boolean hurtsOthers,
-      Unmeasured unmeasured) {
+      Unmeasured unmeasured,
+      UnaryOperator<CheckStatus> ownPart) {
     this.status = status;
     this.unmeasured = unmeasured;
     this.name = name;
@@ -59,6 +62,7 @@ final class ComponentFaults {
             .map(check -> isHeldSinceGap(check, rating) ? check.measured() : check)
             .filter(Signs::isOwn)
             .filter(check -> !status.isRefilling(check))
+            .map(ownPart)
             .sorted(
                 Comparator.<CheckStatus, Boolean>comparing(check -> check.rating() != rating)
                     .thenComparing(CheckClauses::hasImproved)

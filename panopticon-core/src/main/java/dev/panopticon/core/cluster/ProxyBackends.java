@@ -54,6 +54,31 @@ final class ProxyBackends {
     this.isUnreached = isUnreached;
   }
 
+  /**
+   * Returns a check of a proxy or probe that is a root cause, without the backends that fail for
+   * reasons of their own.
+   */
+  static CheckStatus ownPart(CheckStatus check, ComponentStatus proxy, ClusterStatus status) {
+    if (proxy.role() != Role.ROOT_CAUSE || !proxy.component().position().isEntrance()) {
+      return check;
+    }
+    String id = proxy.component().id();
+    String copy = Position.Proxy.copyId(id, check.check().id());
+    Set<String> ofOthers =
+        status.components().stream()
+            .filter(
+                one -> one.component().position().isBehind(id) && !one.explainedBy().contains(id))
+            .flatMap(one -> one.troubled().stream())
+            .filter(one -> one.check().id().equals(copy))
+            .flatMap(one -> one.voters().stream())
+            .map(VoterStatus::voter)
+            .collect(Collectors.toSet());
+    CheckStatus own = check.naming(voter -> !ofOthers.contains(voter.voter()));
+    return !ofOthers.isEmpty() && own.voters().stream().anyMatch(VoterStatus::provesFault)
+        ? own
+        : check;
+  }
+
   /** Returns the faults of the services that report all the failures of a proxy or probe. */
   Stream<Trouble> ofOwners(Trouble fault) {
     Failing failing = failing(fault);
@@ -110,6 +135,11 @@ final class ProxyBackends {
     Collection<Component> ends = failing.unreached.isEmpty() ? failing.owners : failing.unreached;
     if (failing.owners.contains(cause.component()) && !ends.contains(cause.component())) {
       return true; // a sound service is not out of reach because another one fails
+    }
+    if (failing.hasUnowned
+        && fault.isOf(Kind.PROXY)
+        && cause.component().position().isBehind(fault.component().id())) {
+      return true; // its own backends are known, and are not all that fail
     }
     if (!failing.hasUnowned && ends.stream().anyMatch(owner -> leadsTo(owner, cause))) {
       return false;

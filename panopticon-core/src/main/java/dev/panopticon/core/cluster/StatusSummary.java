@@ -352,7 +352,8 @@ public final class StatusSummary {
         name(component.component()),
         rating,
         explaining.contains(id),
-        new Unmeasured(status));
+        new Unmeasured(status),
+        check -> ProxyBackends.ownPart(check, component, status));
   }
 
   /** Returns the title, followed by the id unless the title alone identifies the component. */

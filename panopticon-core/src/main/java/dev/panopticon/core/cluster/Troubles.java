@@ -2,7 +2,9 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.evidence.ProbeSteps;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.lazy.Memoized;
@@ -274,6 +276,12 @@ final class Troubles {
             Signs.hasOnlySilentExporters(checks(id))
                 && !HangingExporters.hasAny(trouble.component(), snapshot)
                 && !Blindness.hasLostExporter(checks(id), nodes.get()));
+  }
+
+  /** Returns whether a fault is of a probe that gets the status 404. */
+  boolean isNotFound(Trouble fault) {
+    CheckStatus check = fault.check();
+    return check != null && fault.isOf(Kind.PROBE) && ProbeSteps.isNotFound(check, snapshot);
   }
 
   /** Returns whether a fault is of a sound service that its proxy cannot reach. */

@@ -19,6 +19,8 @@ import java.util.TreeMap;
 /** Finds the step at which the probes of the blackbox exporter fail. It changes no rating. */
 public final class ProbeSteps {
 
+  private static final int NOT_FOUND = 404;
+
   private ProbeSteps() {}
 
   /** Returns the queries that show the step; none if the check is not that of a probe. */
@@ -67,6 +69,16 @@ public final class ProbeSteps {
                         .formatted(Text.and(step.getValue()))
                     + step.getKey())
         .reduce((one, next) -> one + "; " + next);
+  }
+
+  /** Returns whether a failing probe gets the status 404. */
+  public static boolean isNotFound(CheckStatus check, Snapshot snapshot) {
+    List<Query> queries = queries(check.check());
+    Map<String, Double> statuses =
+        queries.isEmpty() ? Map.of() : byAddress(snapshot.answer(queries.get(1)));
+    return check.voters().stream()
+        .filter(VoterStatus::provesFault)
+        .anyMatch(voter -> statuses.getOrDefault(voter.label("instance"), 0.0) == NOT_FOUND);
   }
 
   private static String step(String address, double protocol, double status) {
