@@ -49,6 +49,7 @@ final class AcceleratedSource implements SampleSource {
       queries.forEach(query -> answers.put(query, real.answer(shortened(query))));
       now = now.plusNanos(Math.min(nanos - lastNanos, MAX_STEP.toNanos()) * FACTOR);
     } else {
+      queries.forEach(query -> answers.putIfAbsent(query, real.answer(shortened(query))));
       now = now.plusMillis(1); // A watch ignores a snapshot that is not newer.
     }
     lastNanos = nanos;
