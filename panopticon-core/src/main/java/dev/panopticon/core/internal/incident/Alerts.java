@@ -1,6 +1,7 @@
 package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.cluster.Cause;
+import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.incident.Incident.Alert;
 import dev.panopticon.core.incident.Incident.Grouping;
@@ -144,9 +145,14 @@ final class Alerts {
    * team.
    */
   private boolean mayShareGroup(TrackedFailure failure, Alert other, TrackedIncident incident) {
+    boolean isItsMeasuredCause =
+        other.component().equals(incident.cause)
+            && incident.announced(incident.cause).stream()
+                .noneMatch(one -> one.state == Failure.State.UNSEEN);
+    boolean isItsSymptom = other.group().cause().equals(failure.component());
     return failure.severity == other.severity()
         || !Collections.disjoint(failure.place.nodes(), other.group().nodes())
-        || (other.component().equals(incident.cause)
+        || ((isItsMeasuredCause || isItsSymptom)
             && other.labels().equals(labels(failure.component())));
   }
 

@@ -65,8 +65,10 @@ final class IncidentAlerts {
                             one.name().component().equals(name.component())
                                 && one.name().group().equals(name.group()))
                     .findFirst());
+    // A milder alert keeps the start, or group_wait would let it arrive after the end of the page.
     Instant start =
-        open.map(Alert::startsAt)
+        open.or(() -> last.filter(one -> one.name().severity().isWorseThan(alert.severity())))
+            .map(Alert::startsAt)
             .orElseGet(() -> last.isPresent() ? now : start(incident, alert, failures));
     boolean isNew = alert.since().equals(round.status().at());
     boolean isMeasured =

@@ -166,7 +166,7 @@ class ActiveAlertsTest {
 
     take("warning", "healthy");
     assertThat(standing())
-        .containsExactly("firing consul warning since 3", "resolved consul critical since 2 at 3");
+        .containsExactly("firing consul warning since 2", "resolved consul critical since 2 at 3");
   }
 
   @Test

@@ -140,6 +140,8 @@ class PagerSimulationTest {
           it is taken back at once                  | release flawed, settle, acknowledge web, take-back
           a symptom outlasts its guessed cause      | fail cache node1, fail cache node2, release bad, settle, repair cache node1, later
           a node is lost beside a removed check     | disk full, settle, rules cut-off, lose node2
+          a brief outage leaves a warning           | fail cache node1, lose node2, settle, return node2
+          a symptom has a second, milder cause      | fail cache node1, fail cache node2, disk low, timeout web, settle, disk full, wait, timeout db, answer web, settle, disk low, answer db
           a lost node follows a fault of its own    | disk low, settle, disk full, lose node3, wait, fail host node2, disk low
           """)
   void rareSequence_keepsTheRule(String name, String events) {
