@@ -65,12 +65,21 @@ final class Alerts {
 
   /** Has the team of an alert notified again. */
   void reopen(TrackedIncident incident, Alert alert, Instant label) {
-    String id = alert.component();
+    renew(incident, alert, labels(alert.component()), label);
+  }
+
+  /** Pages the same receiver again. With changed labels, it would hear that the outage is over. */
+  void repeat(TrackedIncident incident, Alert alert) {
+    renew(incident, alert, alert.labels(), round.at);
+  }
+
+  private void renew(
+      TrackedIncident incident, Alert alert, Map<String, String> labels, Instant label) {
     incident.put(
         new Alert(
-            id,
+            alert.component(),
             alert.severity(),
-            labels(id),
+            labels,
             alert.group(),
             round.at,
             Optional.of(label.truncatedTo(ChronoUnit.MILLIS))));

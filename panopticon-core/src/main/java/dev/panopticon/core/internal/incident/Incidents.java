@@ -172,7 +172,7 @@ public final class Incidents {
       if (worsening.hasBecomeLasting(failure, alert.since())
           || isTotal
           || worsening.hasRelapsed(failure, alert.since())) {
-        alerts.reopen(incident, alert, round.at);
+        alerts.repeat(incident, alert);
       }
     }
   }

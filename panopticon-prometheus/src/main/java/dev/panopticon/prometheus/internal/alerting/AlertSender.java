@@ -83,6 +83,9 @@ public final class AlertSender {
       failingSince = failure.map(failed -> failingSince.orElse(now));
       retry = failure.map(failed -> nextRetry());
       due = clock.instant().plus(retry.orElse(resendEvery));
+      if (others.blindUntil().isAfter(clock.instant()) && others.blindUntil().isBefore(due)) {
+        due = others.blindUntil();
+      }
       failure.ifPresent(failed -> failures.incrementAndGet());
       problem = failure;
       failure.ifPresent(problems);

@@ -108,6 +108,11 @@ final class OtherReplicas {
         notice.heartbeat());
   }
 
+  /** Returns the time until which the end of the alert about the source is withheld. */
+  Instant blindUntil() {
+    return blindAt.plus(settings.confirmedWithin());
+  }
+
   /** A replica that still measures the fault an interval later is not just behind. */
   private boolean staysEnded(Alert alert) {
     Instant noticed = ended.get(alert.name());

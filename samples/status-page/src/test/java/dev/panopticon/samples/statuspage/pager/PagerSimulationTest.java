@@ -142,6 +142,8 @@ class PagerSimulationTest {
           a node is lost beside a removed check     | disk full, settle, rules cut-off, lose node2
           a brief outage leaves a warning           | fail cache node1, lose node2, settle, return node2
           a symptom has a second, milder cause      | fail cache node1, fail cache node2, disk low, timeout web, settle, disk full, wait, timeout db, answer web, settle, disk low, answer db
+          it gets worse after its team has changed  | release flawed, wait, rules cut-off, wait, rules whole, fail cache node1, settle, wait, fail cache node2
+          the source returns during a restart       | prometheus down, wait, wait, page down
           a lost node follows a fault of its own    | disk low, settle, disk full, lose node3, wait, fail host node2, disk low
           """)
   void rareSequence_keepsTheRule(String name, String events) {
