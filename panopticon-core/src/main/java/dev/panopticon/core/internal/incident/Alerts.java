@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Begins and reopens the alerts of incidents. An alert never leaves its group. */
 final class Alerts {
@@ -25,7 +24,6 @@ final class Alerts {
 
   private final Observation round;
   private final Blame blame;
-  private final List<TrackedIncident> incidents;
 
   private final Set<String> takenGroups = new HashSet<>();
 
@@ -38,7 +36,6 @@ final class Alerts {
   Alerts(Observation round, Blame blame, List<TrackedIncident> incidents) {
     this.round = round;
     this.blame = blame;
-    this.incidents = incidents;
     incidents.forEach(
         one -> one.alerts.values().forEach(alert -> takenGroups.add(alert.group().name())));
     for (TrackedIncident incident : incidents) {
@@ -83,21 +80,6 @@ final class Alerts {
             alert.group(),
             round.at,
             Optional.of(label.truncatedTo(ChronoUnit.MILLIS))));
-  }
-
-  /**
-   * Returns whether another alert of the same component, which is at least as severe, has paged
-   * since a time.
-   */
-  boolean hasPagedElsewhere(Alert alert, Instant since) {
-    return incidents.stream()
-        .flatMap(one -> Stream.ofNullable(one.alerts.get(alert.component())))
-        .anyMatch(
-            other ->
-                !other.equals(alert)
-                    && other.reopened().isEmpty()
-                    && other.since().isAfter(since)
-                    && !alert.severity().isWorseThan(other.severity()));
   }
 
   private Map<String, String> labels(String component) {

@@ -39,7 +39,6 @@ record Muting(Observation round, Alerts alerts, TrackedIncident incident) {
     Acknowledged last = round.options.acknowledged().get(alert.component());
     if (last != null
         && last.hasEnded()
-        && !alerts.hasPagedElsewhere(alert, last.at())
         && alert.reopened().filter(last.at()::isBefore).isEmpty()
         && incident.announced(alert.component()).stream().anyMatch(this::mayPage)) {
       // After a restart, the same acknowledgement must give the same label.

@@ -116,8 +116,8 @@ class IncidentNotificationsTest {
         proxies-of-team store=0 jobs=0 60 web=0 60 acknowledge 900 runs=0 180 runs=1 120 restart 120
         store: jobs store
         store: jobs store web
-        web: web
         store: web -web
+        web: web
         web: -web
 
       a late symptom after an acknowledgement
@@ -182,8 +182,8 @@ class IncidentNotificationsTest {
       a second fault during an acknowledgement
         store=0 web=0 jobs=0 120 acknowledge 900 runs=0 180 runs=1 120 store=1 web=1 jobs=1 120
         store: jobs store web
-        web: web
         store: web -web
+        web: web
         web: -web
         store: jobs store web
         store: -jobs -store -web -web
@@ -191,8 +191,8 @@ class IncidentNotificationsTest {
       the same, with a restart
         store=0 web=0 120 acknowledge 900 runs=0 60 restart 120 runs=1 120 store=1 web=1 120
         store: store web
-        web: web
         store: web -web
+        web: web
         web: -web
         store: store web
         store: -store -web
