@@ -1,6 +1,6 @@
 package dev.panopticon.rules;
 
-import dev.panopticon.rules.internal.loader.ClusterLoader;
+import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.internal.loader.source.RuleFileKind;
 import dev.panopticon.rules.internal.loader.source.SourceFiles;
 import dev.panopticon.rules.lint.IncludeLint;
@@ -125,7 +125,7 @@ final class RuleCheck {
     if (lintedOn.isPresent()) {
       Lint.look(file, given, lintedOn.get(), problems);
     } else {
-      new ClusterLoader(problems).check(file, given);
+      Discoveries.loader(problems).check(file, given);
     }
     return problems;
   }
@@ -134,7 +134,7 @@ final class RuleCheck {
     collect(
         given -> {
           Problems problems = new Problems();
-          new ClusterLoader(problems).checkComponent(file, given);
+          Discoveries.loader(problems).checkComponent(file, given);
           return problems;
         });
   }

@@ -5,6 +5,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.explain.EffectiveRules;
+import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.internal.loader.ClusterLoader;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.MaintenanceReader;
@@ -122,8 +123,8 @@ public final class RuleFiles {
 
   private static RuleWarnings loaded(Function<ClusterLoader, Optional<LoadedCluster>> read) {
     return new RuleWarnings(
-        orThrow(problems -> read.apply(new ClusterLoader(problems))),
-        () -> read.apply(new ClusterLoader(new Problems())));
+        orThrow(problems -> read.apply(Discoveries.loader(problems))),
+        () -> read.apply(Discoveries.loader(new Problems())));
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.rules.explain.EffectiveRules;
+import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.internal.loader.ClusterLoader;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.source.SeenFiles;
@@ -190,10 +191,10 @@ public final class RuleWatch implements AutoCloseable {
 
   private Loaded load() {
     Problems problems = new Problems();
-    ClusterLoader loader = new ClusterLoader(problems);
+    ClusterLoader loader = Discoveries.loader(problems);
     Optional<RuleWarnings> rules =
         read(loader)
-            .map(one -> new RuleWarnings(one, () -> read(new ClusterLoader(new Problems()))));
+            .map(one -> new RuleWarnings(one, () -> read(Discoveries.loader(new Problems()))));
     return new Loaded(loader.seen(), rules, rules.isPresent() ? List.of() : problems.sorted());
   }
 

@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
+import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.testing.HouseRules;
 import java.lang.module.ModuleDescriptor.Exports;
 import java.lang.module.ModuleFinder;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class RulesArchitectureTest {
@@ -51,6 +55,8 @@ class RulesArchitectureTest {
         .definedBy(ROOT + ".internal.suppress")
         .layer("loader")
         .definedBy(ROOT + ".internal.loader")
+        .layer("discovery")
+        .definedBy(ROOT + ".internal.discovery")
         .layer("source")
         .definedBy(ROOT + ".internal.loader.source")
         .layer("mapping")
@@ -122,6 +128,19 @@ class RulesArchitectureTest {
             "promql")
         .whereLayer("suppress")
         .mayOnlyAccessLayers("problem", "yaml", "source", "loader")
+        .whereLayer("discovery")
+        .mayOnlyAccessLayers(
+            "words",
+            "inventory",
+            "counter",
+            "problem",
+            "yaml",
+            "source",
+            "parameter",
+            "promql",
+            "expression",
+            "mapping",
+            "loader")
         .whereLayer("lint")
         .mayOnlyAccessLayers(
             "problem",
@@ -130,17 +149,34 @@ class RulesArchitectureTest {
             "source",
             "parameter",
             "loader",
+            "discovery",
             "suppress",
             "alert",
             "promql")
         .whereLayer("explain")
         .mayOnlyAccessLayers(
-            "problem", "yaml", "expression", "source", "mapping", "parameter", "loader", "lint")
+            "problem",
+            "yaml",
+            "expression",
+            "source",
+            "mapping",
+            "parameter",
+            "loader",
+            "discovery",
+            "lint")
         .whereLayer("live")
         .mayOnlyAccessLayers(
-            "problem", "yaml", "source", "loader", "suppress", "probe", "promql", "parameter")
+            "problem",
+            "yaml",
+            "source",
+            "loader",
+            "discovery",
+            "suppress",
+            "probe",
+            "promql",
+            "parameter")
         .whereLayer("entry")
-        .mayOnlyAccessLayers("problem", "source", "loader", "lint", "explain", "live")
+        .mayOnlyAccessLayers("problem", "source", "loader", "discovery", "lint", "explain", "live")
         .whereLayer("trial")
         .mayOnlyAccessLayers(
             "problem",
@@ -151,13 +187,15 @@ class RulesArchitectureTest {
             "mapping",
             "parameter",
             "loader",
+            "discovery",
             "entry",
             "promql",
             "probe")
         .whereLayer("alert")
-        .mayOnlyAccessLayers("problem", "yaml", "mapping", "loader", "promql")
+        .mayOnlyAccessLayers("problem", "yaml", "mapping", "loader", "discovery", "promql")
         .whereLayer("export")
-        .mayOnlyAccessLayers("problem", "yaml", "expression", "source", "loader", "entry")
+        .mayOnlyAccessLayers(
+            "problem", "yaml", "expression", "source", "loader", "discovery", "entry")
         .whereLayer("draft")
         .mayOnlyAccessLayers(
             "words",
@@ -169,11 +207,53 @@ class RulesArchitectureTest {
             "yaml",
             "source",
             "loader",
+            "discovery",
             "probe")
         .whereLayer("property")
         .mayOnlyAccessLayers("probe", "problem", "yaml", "expression", "promql")
         .ensureAllClassesAreContainedInArchitectureIgnoring(ROOT + ".internal.resource")
         .check(MAIN);
+  }
+
+  @Test
+  void loader_asksNoSource() {
+    ArchRuleDefinition.noClasses()
+        .that()
+        .resideInAPackage(ROOT + ".internal.loader..")
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(SampleSource.class, Snapshot.class)
+        .check(MAIN);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          taking a census;     TargetCensus.<init>;          FamilyDiscovery|GapDiscovery|Census
+          listing targets;     inventory.Target.of;          TargetCensus|WorkloadPast|PushSurvey
+          finding a counter;   ServiceCounter.<init>;        CounterFinder
+          matching a backend;  BackendScheme.*;              Linker|Backend|BackendScheme|Address
+          resolving a host;    inventory.Candidate.<init>;   Linker|Candidate
+          naming a machine;    MachineNames.*;               Linker|Address|Candidate|Target
+          deciding a stack;    Words.(CONSOLES|STORE_NAMES); StackChoice|Words
+          reading a template;  ComponentReader.readMember;   ComponentReader|MemberReader|UnmeasuredChecks
+          """)
+  void task_isLeftToItsClasses(String task, String member, String classes) {
+    Pattern wanted = Pattern.compile(".*\\.internal\\.(\\w+\\.)*" + member);
+    assertThat(
+            MAIN.stream()
+                .flatMap(one -> one.getAccessesFromSelf().stream())
+                .filter(
+                    access ->
+                        wanted
+                            .matcher(access.getTargetOwner().getName() + "." + access.getName())
+                            .matches())
+                .map(access -> access.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", "")))
+        .as(task)
+        .isNotEmpty()
+        .allMatch(name -> name.matches(classes));
   }
 
   @Test

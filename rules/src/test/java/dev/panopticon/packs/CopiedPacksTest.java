@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.rules.RuleFiles;
-import dev.panopticon.rules.internal.loader.ClusterLoader;
+import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.lint.Lint;
 import dev.panopticon.rules.problem.Problem;
@@ -53,11 +53,14 @@ class CopiedPacksTest {
         include: %s
         """
                 .formatted(file));
-    return new ClusterLoader(new Problems())
-        .load(cluster, pack.required(3)).orElseThrow().components().stream()
-            .flatMap(component -> component.component().checks().stream())
-            .map(Check::definition)
-            .toList();
+    return Discoveries.loader(new Problems())
+        .load(cluster, pack.required(3))
+        .orElseThrow()
+        .components()
+        .stream()
+        .flatMap(component -> component.component().checks().stream())
+        .map(Check::definition)
+        .toList();
   }
 
   /** The shipped text is spared some warnings, which must not hide a mistake in it. */

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.alert;
 
 import dev.panopticon.rules.alert.Translation.Options;
-import dev.panopticon.rules.internal.loader.ClusterLoader;
+import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problem;
@@ -99,7 +99,7 @@ public final class AlertImport {
             "there are more than %d groups; import fewer files at once".formatted(MAX_COMPONENTS));
       }
       Problems found = new Problems();
-      new ClusterLoader(found)
+      Discoveries.loader(found)
           .checkText(RESULT, ImportedComponent.clusterFile("alerts", components));
       if (!found.hasErrors()) {
         return translation;

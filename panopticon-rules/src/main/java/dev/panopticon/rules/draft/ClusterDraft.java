@@ -3,6 +3,7 @@ package dev.panopticon.rules.draft;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.internal.draft.compare.DraftComparison;
 import dev.panopticon.rules.internal.draft.measure.Fitting;
 import dev.panopticon.rules.internal.draft.measure.FoundParts;
@@ -15,7 +16,6 @@ import dev.panopticon.rules.internal.draft.print.Insertion;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
 import dev.panopticon.rules.internal.draft.steps.Steps;
 import dev.panopticon.rules.internal.draft.survey.ServerQueries;
-import dev.panopticon.rules.internal.loader.ClusterLoader;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.words.Ids;
 import dev.panopticon.rules.problem.Problems;
@@ -73,11 +73,10 @@ public final class ClusterDraft {
    */
   public static Map<String, String> whereOf(Path clusterFile) {
     Map<String, String> where = new LinkedHashMap<>();
-    new ClusterLoader(new Problems())
-        .load(clusterFile, Map.of()).stream()
-            .flatMap(loaded -> loaded.where().stream())
-            .filter(matcher -> matcher.values().size() == 1)
-            .forEach(matcher -> where.put(matcher.label(), matcher.values().get(0)));
+    Discoveries.loader(new Problems()).load(clusterFile, Map.of()).stream()
+        .flatMap(loaded -> loaded.where().stream())
+        .filter(matcher -> matcher.values().size() == 1)
+        .forEach(matcher -> where.put(matcher.label(), matcher.values().get(0)));
     return where;
   }
 
@@ -148,7 +147,7 @@ public final class ClusterDraft {
     if (draft.parts().stream().anyMatch(one -> draft.follows(one) && !complete.follows(one))) {
       String text = DraftText.file(cluster, complete);
       found =
-          new ClusterLoader(new Problems())
+          Discoveries.loader(new Problems())
               .loadText("cluster.yaml", text, Map.of())
               .map(one -> one.cluster().discover(server.source()))
               .orElse(found);
@@ -161,13 +160,13 @@ public final class ClusterDraft {
 
   private DraftComparison comparison(Path clusterFile) {
     LoadedCluster loaded =
-        new ClusterLoader(new Problems())
+        Discoveries.loader(new Problems())
             .load(clusterFile, Map.of())
             .orElseThrow(
                 () -> new IllegalArgumentException("the file must load, was " + clusterFile));
     return new DraftComparison(
         draft,
-        loaded.discover(server.source()),
+        Discoveries.discover(loaded, server.source()),
         (job, metrics) -> Measure.lacksAll(server, job, metrics));
   }
 

@@ -4,6 +4,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.lint.ExactBands;
@@ -27,7 +28,7 @@ final class DiscoveredSettings {
    */
   static List<Setting> of(LoadedCluster rules, Map<String, ExactBands> bands, SampleSource source) {
     Cluster cluster = rules.cluster().discover(source);
-    LoadedCluster found = rules.withMembersOf(cluster);
+    LoadedCluster found = Discoveries.withMembersOf(rules, cluster);
     Map<String, List<String>> members =
         cluster.discovery().map(Discovery::members).orElse(Map.of());
     List<String> problems = cluster.discovery().map(Discovery::problems).orElse(List.of());
@@ -57,7 +58,7 @@ final class DiscoveredSettings {
       settings.add(Setting.group("discovery", result));
     }
     List<Setting> owners =
-        found.ownerships(cluster, source).stream()
+        Discoveries.ownerships(found, cluster, source).stream()
             .map(one -> Setting.of(one.thing(), one.owner(), one.reason()))
             .toList();
     if (!owners.isEmpty()) {

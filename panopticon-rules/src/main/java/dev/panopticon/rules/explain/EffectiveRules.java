@@ -1,7 +1,7 @@
 package dev.panopticon.rules.explain;
 
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.rules.internal.loader.ClusterLoader;
+import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.lint.ExactBands;
 import dev.panopticon.rules.lint.Lint;
 import dev.panopticon.rules.problem.Problems;
@@ -48,7 +48,7 @@ public record EffectiveRules(String cluster, List<Setting> settings) {
   public static Optional<EffectiveRules> of(
       Path clusterFile, Map<String, ?> parameters, Problems problems) {
     Map<String, ExactBands> bands = Lint.bands(clusterFile, parameters, new Problems());
-    return new ClusterLoader(problems)
+    return Discoveries.loader(problems)
         .load(clusterFile, parameters)
         .map(
             loaded ->
@@ -67,7 +67,7 @@ public record EffectiveRules(String cluster, List<Setting> settings) {
   public static Optional<EffectiveRules> of(
       Path clusterFile, Map<String, ?> parameters, SampleSource source, Problems problems) {
     Map<String, ExactBands> bands = Lint.bands(clusterFile, parameters, new Problems());
-    return new ClusterLoader(problems)
+    return Discoveries.loader(problems)
         .load(clusterFile, parameters)
         .map(
             loaded ->

@@ -7,6 +7,7 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
@@ -46,7 +47,7 @@ record ExportedFamilies(
     }
     try {
       LoadedCluster found =
-          loaded.discover(matching(source.orElseThrow(ExportedFamilies::noSource)));
+          Discoveries.discover(loaded, matching(source.orElseThrow(ExportedFamilies::noSource)));
       Discovery discovery = found.cluster().discovery().orElseThrow();
       if (!discovery.problems().isEmpty()) {
         throw new NotExportableException(String.join("; ", discovery.problems()));

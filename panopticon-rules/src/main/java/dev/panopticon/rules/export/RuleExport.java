@@ -3,6 +3,7 @@ package dev.panopticon.rules.export;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.rules.RuleFilesException;
 import dev.panopticon.rules.export.ExportOptions.Alerts;
+import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.internal.loader.ClusterLoader;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.source.SourceFiles;
@@ -77,7 +78,7 @@ public final class RuleExport {
 
   private Optional<LoadedCluster> load(Path file, Map<String, ?> parameters) {
     Problems problems = new Problems();
-    ClusterLoader loader = new ClusterLoader(problems);
+    ClusterLoader loader = Discoveries.loader(problems);
     Optional<LoadedCluster> loaded =
         SourceFiles.isOnClassPath(file.toString())
             ? loader.load(file.toString(), parameters)

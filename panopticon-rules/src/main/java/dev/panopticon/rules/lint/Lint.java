@@ -1,7 +1,7 @@
 package dev.panopticon.rules.lint;
 
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.rules.internal.loader.ClusterLoader;
+import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
@@ -98,7 +98,7 @@ public final class Lint {
    */
   public static void look(
       Path clusterFile, Map<String, ?> parameters, LocalDate today, Problems problems) {
-    Optional<LoadedCluster> loaded = new ClusterLoader(problems).load(clusterFile, parameters);
+    Optional<LoadedCluster> loaded = Discoveries.loader(problems).load(clusterFile, parameters);
     try {
       if (loaded.isPresent() && !problems.hasErrors()) {
         inspect(LintedCluster.of(loaded.get(), today, problems), problems);
@@ -122,7 +122,7 @@ public final class Lint {
   public static Map<String, ExactBands> bands(
       Path clusterFile, Map<String, ?> parameters, Problems problems) {
     Map<String, ExactBands> bands = new LinkedHashMap<>();
-    Optional<LoadedCluster> loaded = new ClusterLoader(problems).load(clusterFile, parameters);
+    Optional<LoadedCluster> loaded = Discoveries.loader(problems).load(clusterFile, parameters);
     if (loaded.isPresent()) {
       // Nothing is reported here, so the date for suppressions does not matter.
       for (LintedCheck check : LintedCluster.of(loaded.get(), LocalDate.EPOCH, problems).checks()) {

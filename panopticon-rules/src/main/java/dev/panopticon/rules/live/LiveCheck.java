@@ -9,12 +9,12 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.rules.internal.loader.ClusterLoader;
+import dev.panopticon.rules.internal.discovery.Discoveries;
+import dev.panopticon.rules.internal.discovery.UnratedJobs;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.QueryLocation;
-import dev.panopticon.rules.internal.loader.UnratedJobs;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node;
@@ -117,10 +117,10 @@ public final class LiveCheck {
   public static List<Problem> of(
       Path clusterFile, Map<String, ?> parameters, LocalDate today, SampleSource source) {
     Problems problems = new Problems();
-    Optional<LoadedCluster> rules = new ClusterLoader(problems).load(clusterFile, parameters);
+    Optional<LoadedCluster> rules = Discoveries.loader(problems).load(clusterFile, parameters);
     try {
       if (rules.isPresent()) {
-        LoadedCluster loaded = rules.get().discover(source);
+        LoadedCluster loaded = Discoveries.discover(rules.get(), source);
         Snapshot snapshot = withEmptyAnswers(source.fetch(loaded.cluster().plan()));
         ClusterStatus status = loaded.cluster().evaluate(snapshot);
         Findings findings = Findings.of(loaded, today, problems);
@@ -150,9 +150,9 @@ public final class LiveCheck {
     List<LoadedCluster> clusters = new ArrayList<>();
     clusterFiles.forEach(
         (file, parameters) ->
-            new ClusterLoader(new Problems())
+            Discoveries.loader(new Problems())
                 .load(file, parameters)
-                .ifPresent(loaded -> clusters.add(loaded.discover(source))));
+                .ifPresent(loaded -> clusters.add(Discoveries.discover(loaded, source))));
     // Clusters with the same `where` share their jobs. Others may be other environments.
     Map<Set<LabelMatcher>, List<Cluster>> byScope = new LinkedHashMap<>();
     clusters.forEach(
@@ -183,7 +183,7 @@ public final class LiveCheck {
   @SuppressWarnings("exports") // only this module calls it
   public static List<Problem> hidingFaults(
       LoadedCluster rules, LocalDate today, ClusterStatus status, SampleSource source) {
-    LoadedCluster loaded = rules.withMembersOf(status.cluster());
+    LoadedCluster loaded = Discoveries.withMembersOf(rules, status.cluster());
     Problems problems = new Problems();
     try {
       Findings findings = Findings.of(loaded, today, problems);
@@ -222,7 +222,7 @@ public final class LiveCheck {
   }
 
   private void reportUnknownWorkloads() {
-    for (String name : loaded.unknownWorkloads()) {
+    for (String name : Discoveries.unknownWorkloads(loaded)) {
       Place place =
           Stream.concat(
                   Stream.of("components", "override").map(loaded.root()::section),
@@ -237,7 +237,8 @@ public final class LiveCheck {
           "Kubernetes lists no workload '%s', so what the rules say about it has no effect%s"
               .formatted(
                   name,
-                  Suggestion.nearestOf(name, new TreeSet<>(loaded.workloads().orElse(Set.of())))));
+                  Suggestion.nearestOf(
+                      name, new TreeSet<>(Discoveries.workloads(loaded).orElse(Set.of())))));
     }
   }
 

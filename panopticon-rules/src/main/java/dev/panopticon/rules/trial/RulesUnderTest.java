@@ -2,7 +2,7 @@ package dev.panopticon.rules.trial;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.rules.internal.loader.ClusterLoader;
+import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
 import dev.panopticon.rules.internal.loader.source.RootedPath;
@@ -103,7 +103,7 @@ final class RulesUnderTest {
     given.putAll(parameters);
     Optional<LoadedCluster> loaded =
         Optional.ofNullable(shared.loaded().get(key))
-            .or(() -> new ClusterLoader(problems).load(file, given))
+            .or(() -> Discoveries.loader(problems).load(file, given))
             .map(cluster -> shared.loaded().computeIfAbsent(key, first -> remember(cluster)))
             .map(cluster -> discover(cluster, key));
     loaded.ifPresent(cluster -> clusters.put(key, cluster));
@@ -134,7 +134,7 @@ final class RulesUnderTest {
     if (members.isEmpty() || rules.cluster().discovery().isEmpty()) {
       return rules;
     }
-    LoadedCluster found = rules.discover(members.get());
+    LoadedCluster found = Discoveries.discover(rules, members.get());
     List<Object> findings = new ArrayList<>(List.of(key, found.cluster().queries()));
     findings.add(found.cluster().discovery().orElseThrow().problems());
     found

@@ -51,13 +51,13 @@ public record Census(
         Stream.concat(presence.stream(), proxies.values().stream().map(Backend.Source::query))
             .distinct()
             .toList();
-    Snapshot snapshot = source.fetch(queries);
+    TargetCensus census = new TargetCensus(queries, source);
+    Snapshot snapshot = census.snapshot();
     Replies replies = new Replies(source, snapshot);
     Inventory site =
         Inventory.of(
             presence.stream()
-                .flatMap(query -> replies.samples(query).stream())
-                .map(Target::of)
+                .flatMap(query -> census.inventory(query).targets().stream())
                 .toList());
     SeenBackends backends = new SeenBackends();
     backends.read(proxies, replies, site, snapshot.at());

@@ -53,7 +53,7 @@ public record Questions(
 
   /** Returns the query for all targets, except for the sidecars of the Prometheus operator. */
   public Query targets() {
-    return query("up{%s,%s}".formatted(Job.ANY, Job.NO_SIDECAR));
+    return TargetCensus.scraped(where);
   }
 
   /** Returns the single counters of the templates that know several. */

@@ -37,10 +37,15 @@ final class Replies {
 
   /** Returns the samples of a query without which a fault could be missed. */
   List<Sample> needed(Query query) {
+    require(query);
+    return samples(query);
+  }
+
+  /** Notes the failure of a query without which a fault could be missed. */
+  void require(Query query) {
     if (failure.isEmpty()) {
       failure = failureOf(query);
     }
-    return samples(query);
   }
 
   /**

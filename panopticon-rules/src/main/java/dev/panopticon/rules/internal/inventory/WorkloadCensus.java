@@ -2,7 +2,6 @@ package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.core.sample.Snapshot;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -38,13 +37,13 @@ public final class WorkloadCensus {
    *
    * @param first the answers to the {@linkplain Questions#frequent frequent} queries
    */
-  public synchronized Census take(Questions questions, Snapshot first, SampleSource source) {
-    Instant now = first.at();
-    Replies replies = new Replies(source, first);
+  public synchronized Census take(Questions questions, TargetCensus first, SampleSource source) {
+    Instant now = first.snapshot().at();
+    Replies replies = new Replies(source, first.snapshot());
     List<Sample> listed =
         questions.wanted().stream().flatMap(query -> replies.needed(query).stream()).toList();
-    List<Target> targets = replies.needed(questions.targets()).stream().map(Target::of).toList();
-    Inventory inventory = Inventory.of(targets);
+    replies.require(questions.targets());
+    Inventory inventory = first.inventory(questions.targets());
     String doubt =
         replies.failure().isEmpty() ? update(questions, replies, listed, inventory, now) : "";
     boolean isAnswered = replies.failure().isEmpty();

@@ -43,13 +43,13 @@ import java.util.Set;
  * @param components the enabled components by id, which are replaced by the changed ones
  * @param cluster the keys that components inherit
  */
-record BackendChecks(
+public record BackendChecks(
     Map<String, LoadedComponent> components,
     Mapping cluster,
     Dependencies dependencies,
     Context context) {
-  static final String BEHIND = "behind";
-  static final String BACKENDS = "backends";
+  public static final String BEHIND = "behind";
+  public static final String BACKENDS = "backends";
 
   /** A proxy may still show failed connections this long after a restart of the service. */
   private static final int RESTART_SECONDS = 180;
@@ -75,7 +75,7 @@ record BackendChecks(
   }
 
   /** Adds the checks of its proxies to one service. */
-  void addTo(String id, Set<String> disabled) {
+  public void addTo(String id, Set<String> disabled) {
     for (Entry behind : context.reader(get(id).source().map()).section(BEHIND)) {
       if (!disabled.contains(behind.name()) && isValid(get(id), behind)) {
         components.put(id, get(id).with(withChecks(get(id), get(behind.name()), behind)));
@@ -125,7 +125,7 @@ record BackendChecks(
   }
 
   /** Returns a service with the checks and reasons of one proxy or probe. */
-  Component withChecks(LoadedComponent service, LoadedComponent proxy, Entry behind) {
+  public Component withChecks(LoadedComponent service, LoadedComponent proxy, Entry behind) {
     Context ofProxy = context.of(proxy.parameters());
     MappingReader backends = context.reader(proxy.source().map().section(BACKENDS));
     MappingReader changes = context.reader(backends.section("checks"));

@@ -1,5 +1,7 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScopes;
 import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
 import dev.panopticon.rules.internal.loader.source.ClusterSource;
@@ -12,6 +14,7 @@ import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Problems;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,11 +27,21 @@ import java.util.function.Function;
  */
 public final class ClusterLoader {
   private final Problems problems;
+  private final Completion completion;
   private SeenFiles seen = new SeenFiles(Map.of(), Map.of());
 
+  /** The last step of loading, which adds what depends on the data. */
+  @FunctionalInterface
+  public interface Completion {
+
+    /** Returns a cluster with the settings of an empty one, and these components or a discovery. */
+    Cluster complete(Cluster empty, List<Component> components, FamilyRules rules);
+  }
+
   /** Returns a loader that reports here. */
-  public ClusterLoader(Problems problems) {
+  public ClusterLoader(Problems problems, Completion completion) {
     this.problems = problems;
+    this.completion = completion;
   }
 
   /**
@@ -122,7 +135,8 @@ public final class ClusterLoader {
     ClusterSource overridden = Overrides.apply(changes.rest(), problems).withRoot(written.root());
     ClusterSource adapted = Dependencies.withDefaultRoles(overridden);
     ParameterScopes parameters = ParameterScopes.resolve(adapted, given, problems);
-    return new ClusterReader(adapted, changes, parameters, files.budget(), problems).read();
+    return new ClusterReader(adapted, changes, parameters, files.budget(), problems)
+        .read(completion);
   }
 
   /** Returns whether a file can be read as a cluster; a mistyped key does not prevent that. */

@@ -70,14 +70,14 @@ final class ClusterReader {
   }
 
   /** Returns the cluster, or nothing if anything in its files is wrong. */
-  Optional<LoadedCluster> read() {
+  Optional<LoadedCluster> read(ClusterLoader.Completion completion) {
     List<LabelMatcher> where = new WhereReader(fields, context).read();
     About about = about();
     String hostLabel = hostLabel();
     Map<String, String> labels = LabelsReader.read(fields, context);
-    fields.scalars(UnratedJobs.IGNORED); // only reports errors
-    Set<String> ignored = UnratedJobs.ignored(source.root());
-    FamilyRules rules = components(hostLabel, UnratedJobs.scope(source.root(), fields, where));
+    fields.scalars(JobScope.IGNORED); // only reports errors
+    Set<String> ignored = JobScope.ignored(source.root());
+    FamilyRules rules = components(hostLabel, JobScope.read(source.root(), fields, where));
     List<LoadedComponent> members = changedMembers(rules);
     checkDependencies(rules);
     List<LoadedComponent> components =
@@ -105,7 +105,7 @@ final class ClusterReader {
             .withDisabled(disabled(rules, components))
             .withCoverage(
                 new Coverage(
-                    fields.has(UnratedJobs.IGNORED) ? UnratedJobs.targets(where) : List.of(),
+                    fields.has(JobScope.IGNORED) ? JobScope.targets(where) : List.of(),
                     ignored,
                     unmeasured(rules, components),
                     unreadyPods(components, where)))
@@ -120,9 +120,7 @@ final class ClusterReader {
     }
     return Optional.of(
         new LoadedCluster(
-            rules.templates().isEmpty()
-                ? UnratedJobs.complete(cluster, rated, rules)
-                : cluster.withDiscovery(FamilyDiscovery.of(rules)),
+            completion.complete(cluster, rated, rules),
             source.root(),
             parameters.ofClusterFile(),
             components,
@@ -184,8 +182,8 @@ final class ClusterReader {
   }
 
   /** Reads the components that are written in full, and the templates of families. */
-  private FamilyRules components(String hostLabel, Optional<UnratedJobs.Scope> warned) {
-    Optional<UnratedJobs.Scope> unratedWithin = warned;
+  private FamilyRules components(String hostLabel, Optional<JobScope> warned) {
+    Optional<JobScope> unratedWithin = warned;
     Optional<Node> voters = voters();
     boolean hasUnknownVoters = fields.has(VOTERS) && voters.isEmpty();
     Mapping defaults = defaults(voters);

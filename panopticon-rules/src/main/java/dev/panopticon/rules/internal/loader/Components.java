@@ -16,7 +16,7 @@ public final class Components {
   private Components() {}
 
   /** Returns a builder with the settings of a component, but other checks and dependencies. */
-  static Component.Builder copy(
+  public static Component.Builder copy(
       Component component, List<Check> checks, Collection<Dependency> dependencies) {
     Component.Builder copy =
         Component.builder(component.id())

@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The dependencies between components, with their places in the files. */
-final class Dependencies {
+public final class Dependencies {
   private static final String KEY = "depends-on";
   private static final Map<String, Impact> IMPACTS =
       Choices.IMPACT.stream().collect(Collectors.toMap(Impact::word, impact -> impact));
@@ -52,7 +52,8 @@ final class Dependencies {
   /** The edges that may be part of a cycle, each as its source and its target. */
   private final Set<List<String>> mayCloseCycle = new HashSet<>();
 
-  Dependencies(Problems problems) {
+  /** Starts without any dependency. */
+  public Dependencies(Problems problems) {
     this.problems = problems;
   }
 

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import java.util.List;
@@ -20,16 +21,16 @@ import java.util.stream.Stream;
  * @param unratedWithin the jobs that need rules, if the cluster warns of unrated ones
  * @param workloads the templates for Kubernetes workloads, which are not among the others
  */
-record FamilyRules(
+public record FamilyRules(
     Map<String, Family> families,
     Map<String, LoadedComponent> written,
     Set<String> disabled,
     MemberReader reader,
-    Optional<UnratedJobs.Scope> unratedWithin,
+    Optional<JobScope> unratedWithin,
     Optional<WorkloadRules> workloads) {
 
   /** Returns the templates of all families, and those for workloads. */
-  List<LoadedComponent> templates() {
+  public List<LoadedComponent> templates() {
     return Stream.concat(families.values().stream().map(Family::template), workloadTemplates())
         .toList();
   }
@@ -41,36 +42,45 @@ record FamilyRules(
   }
 
   /** Returns these rules as if the components of the workloads were written. */
-  FamilyRules with(WorkloadComponents found) {
+  public FamilyRules with(Map<String, LoadedComponent> components) {
     return new FamilyRules(
-        families, found.components(), disabled, reader.lenient(), unratedWithin, workloads);
+        families, components, disabled, reader.lenient(), unratedWithin, workloads);
   }
 
   /** Returns the jobs that get basic checks if they have no rules. */
-  Optional<UnratedJobs.Scope> basicallyRated() {
-    return unratedWithin.filter(UnratedJobs.Scope::isOnlyFailing);
+  public Optional<JobScope> basicallyRated() {
+    return unratedWithin.filter(JobScope::isOnlyFailing);
   }
 
-  List<Lookup> lookups() {
+  /** Returns the lookups of all families. */
+  public List<Lookup> lookups() {
     return families.values().stream()
         .flatMap(family -> family.lookups().stream())
         .distinct()
         .toList();
   }
 
-  Set<Lookup> calls() {
+  /** Returns the lookups that find calls. */
+  public Set<Lookup> calls() {
     return families.values().stream()
         .flatMap(family -> family.calls().stream())
         .collect(Collectors.toSet());
   }
 
   /** Returns whether the files switch off a workload. */
-  boolean excludes(WorkloadName name) {
+  public boolean excludes(WorkloadName name) {
     return reader.changes().excludes(name, disabled);
   }
 
   /** Returns whether the files say that there is no component with this id. */
-  boolean excludes(String id) {
+  public boolean excludes(String id) {
     return disabled.contains(id) || reader.changes().isExcluded(id);
+  }
+
+  /** Returns the matchers of the site, if each round lists all its targets. */
+  public Optional<List<LabelMatcher>> listedSite() {
+    return workloads
+        .map(all -> all.questions().where())
+        .or(() -> basicallyRated().map(JobScope::where));
   }
 }

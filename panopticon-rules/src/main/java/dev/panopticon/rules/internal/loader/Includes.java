@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Collects the components of a cluster: included files first, then those in the cluster file. */
-final class Includes {
+public final class Includes {
   static final String COMPONENT_ID = "missing id of the component: add 'component: ID'";
 
   static final int MAX_INCLUDES = 10_000;
@@ -271,7 +271,8 @@ final class Includes {
         : Notes.none();
   }
 
-  static boolean isComponentId(String id) {
+  /** Returns whether a component may have this id. */
+  public static boolean isComponentId(String id) {
     return Ids.isId(id) && !RESERVED.contains(id);
   }
 

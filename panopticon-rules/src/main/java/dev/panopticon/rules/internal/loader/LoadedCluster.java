@@ -6,7 +6,6 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.traffic.FailureGuard;
 import dev.panopticon.core.sample.Labels;
-import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.rules.internal.expression.ExpressionCompiler;
 import dev.panopticon.rules.internal.expression.ExpressionNode;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Extent;
@@ -19,14 +18,11 @@ import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problems;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the cluster
  * @param root the cluster file
  * @param parameters the parameters that it declares
- * @param components the enabled components, in their order. Before {@link #discover}, these include
- *     the templates of families, and the members that the files change
+ * @param components the enabled components, in their order. Before discovery, these include the
+ *     templates of families, and the members that the files change
  * @param sources the keys of all components, also of disabled ones, in their order
  * @param written the queries that {@code where} limits, by their text with its matchers
  * @param where the matchers of the cluster's own {@code where}
@@ -56,65 +52,6 @@ public record LoadedCluster(
     sources = List.copyOf(sources);
     written = Map.copyOf(written);
     where = List.copyOf(where);
-  }
-
-  /**
-   * Returns this cluster with the members that a source has, in place of the templates of their
-   * families. A cluster without families is returned as it is.
-   */
-  public LoadedCluster discover(SampleSource source) {
-    return cluster.discovery().isEmpty() ? this : withMembersOf(cluster.discover(source));
-  }
-
-  /**
-   * Returns the ids of the discovered workloads, or empty if the files have no templates for them.
-   */
-  public Optional<Set<String>> workloads() {
-    return cluster.discovery().orElse(null) instanceof FamilyDiscovery discovery
-        ? discovery.expansion().workloadIds()
-        : Optional.empty();
-  }
-
-  /**
-   * Returns the names in the files that no discovered workload has. They may be retired, or
-   * misspelt.
-   */
-  public Set<String> unknownWorkloads() {
-    return cluster.discovery().orElse(null) instanceof FamilyDiscovery discovery
-            && discovery.problems().isEmpty()
-        ? discovery.expansion().unknownNames()
-        : Set.of();
-  }
-
-  /**
-   * Returns the owner of each workload, job, backend and call of a source.
-   *
-   * @param found the cluster whose members these rules have, with its basic checks
-   */
-  public List<Ownership> ownerships(Cluster found, SampleSource source) {
-    Optional<WorkloadOwnerships> workloads =
-        cluster.discovery().orElse(null) instanceof FamilyDiscovery discovery
-            ? discovery.expansion().ownerships()
-            : Optional.empty();
-    return new Ownerships(this, found, workloads).all(source);
-  }
-
-  /** Returns these rules with the members that a discovery has already found. */
-  public LoadedCluster withMembersOf(Cluster found) {
-    if (!(found.discovery().orElse(null) instanceof FamilyDiscovery discovery)) {
-      return this;
-    }
-    List<LoadedComponent> rated = discovery.expansion().loaded();
-    Map<String, ComponentSource> all = new LinkedHashMap<>();
-    rated.forEach(one -> all.put(one.component().id(), one.source()));
-    Set<String> enabled =
-        components.stream().map(one -> one.component().id()).collect(Collectors.toSet());
-    sources.stream()
-        .filter(one -> !enabled.contains(one.id()))
-        .forEach(one -> all.putIfAbsent(one.id(), one));
-    Map<String, WrittenQuery> queries = new HashMap<>(written);
-    queries.putAll(discovery.expansion().written());
-    return new LoadedCluster(found, root, parameters, rated, all.values(), queries, where);
   }
 
   /**
@@ -190,7 +127,7 @@ public record LoadedCluster(
     }
 
     /** Returns the same keys with another component. */
-    LoadedComponent with(Component other) {
+    public LoadedComponent with(Component other) {
       return new LoadedComponent(other, source, parameters, checks);
     }
 
@@ -208,7 +145,7 @@ public record LoadedCluster(
    * @param map its keys, overrides applied, with those that it inherits
    */
   public record LoadedCheck(Check check, Scalar id, Mapping map) {
-    static final List<String> EXPRESSIONS =
+    public static final List<String> EXPRESSIONS =
         List.of("value", "valid", "healthy", "warning", "expect", "idle", "undercount");
 
     /** Returns whether a shipped pack has written all its queries. */

@@ -26,22 +26,22 @@ import java.util.regex.Pattern;
  * @param remember how long a row stays after the query last returned it
  * @param step the distance between the past instants at which a computed query is evaluated
  */
-record Lookup(Query written, List<String> labels, Duration remember, Duration step) {
+public record Lookup(Query written, List<String> labels, Duration remember, Duration step) {
   /** The last arguments of a {@code label_replace} that copies one label to another. */
   private static final Pattern COPY =
       Pattern.compile(",\\s*\"(\\w+)\",\\s*\"\\$1\",\\s*\"(\\w+)\",\\s*\"\\(\\.\\+\\)\"\\)");
 
-  Lookup {
+  public Lookup {
     labels = List.copyOf(labels);
   }
 
   /** Returns the query for the current rows. The server sends each row only once. */
-  Query current() {
+  public Query current() {
     return Query.of(grouped(written.text()));
   }
 
   /** Returns the query for the rows of the remembered period, if there is one. */
-  Optional<Query> past() {
+  public Optional<Query> past() {
     return remember.isZero() ? Optional.empty() : Optional.of(pastWithout(List.of()));
   }
 
@@ -50,7 +50,7 @@ record Lookup(Query written, List<String> labels, Duration remember, Duration st
    * reads few series. The label values API would be cheaper still, but it can return names that are
    * days older than the period.
    */
-  Query pastWithout(List<List<String>> rows) {
+  public Query pastWithout(List<List<String>> rows) {
     List<String> names =
         rows.stream()
             .filter(row -> row.size() == 1 && !row.contains(""))
@@ -82,7 +82,7 @@ record Lookup(Query written, List<String> labels, Duration remember, Duration st
   }
 
   /** Returns what to ask a source that cannot compute. */
-  SavedSeries saved() {
+  public SavedSeries saved() {
     return SavedSeries.of(written, labels).orElse(new SavedSeries(written, value -> true));
   }
 
@@ -131,7 +131,7 @@ record Lookup(Query written, List<String> labels, Duration remember, Duration st
   }
 
   /** Returns the rows of an answer, sorted. A missing label has the empty string as its value. */
-  List<List<String>> rows(Answer.Samples answer) {
+  public List<List<String>> rows(Answer.Samples answer) {
     return answer.samples().stream()
         .map(sample -> labels.stream().map(sample.labels()::value).toList())
         .distinct()

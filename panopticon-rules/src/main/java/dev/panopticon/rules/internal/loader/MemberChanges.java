@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * own, and overrides of components or checks that are not written anywhere. These are taken out of
  * the cluster, and applied when the member is found.
  */
-final class MemberChanges {
+public final class MemberChanges {
   private static final String CHECKS = "checks";
   private static final String OVERRIDE = "override";
   private static final String DEPENDS_ON = "depends-on";
@@ -211,7 +211,7 @@ final class MemberChanges {
   }
 
   /** Returns whether an entry is meant for the workload of its name in a namespace. */
-  static boolean reaches(Mapping entry, String namespace) {
+  public static boolean reaches(Mapping entry, String namespace) {
     List<String> listed = namespaces(entry);
     return listed.isEmpty() || listed.contains(namespace);
   }
@@ -245,7 +245,7 @@ final class MemberChanges {
   }
 
   /** Returns the ids that have changes, except those of excluded members. */
-  List<String> ids() {
+  public List<String> ids() {
     return changes.keySet().stream().filter(id -> !isExcluded(id)).toList();
   }
 
@@ -260,7 +260,8 @@ final class MemberChanges {
     return ids;
   }
 
-  boolean isChanged(String id) {
+  /** Returns whether the files say anything about a member. */
+  public boolean isChanged(String id) {
     return changes.containsKey(id);
   }
 
@@ -284,7 +285,7 @@ final class MemberChanges {
   }
 
   /** Applies the changes under several names that are meant for a namespace. */
-  ComponentSource applyToWorkload(
+  public ComponentSource applyToWorkload(
       String id,
       List<String> names,
       String namespace,

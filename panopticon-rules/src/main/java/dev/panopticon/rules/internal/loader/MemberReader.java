@@ -24,7 +24,7 @@ import java.util.function.Function;
  * @param compilers creates compilers that know the expressions of the templates
  * @param isLenient whether changes to what a template lacks are skipped
  */
-record MemberReader(
+public record MemberReader(
     MemberChanges changes,
     ParameterScopes parameters,
     Mapping defaults,
@@ -37,7 +37,7 @@ record MemberReader(
    * @param name the value of the family's label
    * @param written collects the queries that {@code where} limits
    */
-  LoadedComponent read(
+  public LoadedComponent read(
       LoadedComponent template,
       String id,
       String name,
@@ -55,7 +55,7 @@ record MemberReader(
   }
 
   /** Returns the member that has these keys and parameters. */
-  LoadedComponent read(
+  public LoadedComponent read(
       ComponentSource source,
       ParameterScope scope,
       Dependencies dependencies,
@@ -66,7 +66,9 @@ record MemberReader(
     return new LoadedComponent(reader.readMember(), source, scope, reader.checks());
   }
 
-  Context context(ParameterScope scope, Map<String, WrittenQuery> written, Problems problems) {
+  /** Returns a context for reading one member, with a budget of its own. */
+  public Context context(
+      ParameterScope scope, Map<String, WrittenQuery> written, Problems problems) {
     return new Context(
         problems,
         compilers.apply(problems),

@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Applies the overrides of a cluster file to its components. */
-final class Overrides {
-  static final int MAX_CHECKS = 20_000;
+public final class Overrides {
+  public static final int MAX_CHECKS = 20_000;
   private static final String CHECKS = "checks";
 
   private final Map<String, ComponentSource> components;
@@ -113,7 +113,8 @@ final class Overrides {
   }
 
   /** Returns a component with an override applied to it and to the files that it extends. */
-  static ComponentSource change(ComponentSource component, Mapping changes, Problems problems) {
+  public static ComponentSource change(
+      ComponentSource component, Mapping changes, Problems problems) {
     ComponentSource prepared = OverriddenForms.prepare(component, changes.section(CHECKS), true);
     Mapping keys = prepared.map();
     new Removals(problems).check(Level.COMPONENT, keys, changes);

@@ -23,10 +23,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads a check on failed requests, latency or steady traffic: its kind, limits and options. */
-final class RequestReader {
-  static final String REQUESTS = "requests";
+public final class RequestReader {
+  public static final String REQUESTS = "requests";
   static final String DURATIONS = "durations";
-  static final String STEADY = "steady";
+  public static final String STEADY = "steady";
   static final List<String> COUNTERS = List.of(REQUESTS, DURATIONS, STEADY);
 
   /** Requests a second from which traffic is steady: 60 are then missing after five minutes. */

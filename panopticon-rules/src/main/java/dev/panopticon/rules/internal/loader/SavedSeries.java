@@ -18,7 +18,7 @@ import java.util.function.DoublePredicate;
  * @param selector the only selector of the query
  * @param filter the comparison that the query makes
  */
-record SavedSeries(Query selector, DoublePredicate filter) {
+public record SavedSeries(Query selector, DoublePredicate filter) {
   private static final Set<String> KEEPING_LABELS =
       Set.of(
           "rate",
@@ -99,7 +99,7 @@ record SavedSeries(Query selector, DoublePredicate filter) {
   }
 
   /** Returns an answer to the selector without the samples that the comparison drops. */
-  Answer filter(Answer answer) {
+  public Answer filter(Answer answer) {
     return Answers.edited(answer, all -> all.filter(sample -> filter.test(sample.value())));
   }
 }

@@ -28,14 +28,14 @@ import java.util.stream.Stream;
  * The calls between services are too many to list, so the cluster derives them from each {@link
  * Position}.
  */
-final class Stacks {
-  static final String KEY = "stack";
+public final class Stacks {
+  public static final String KEY = "stack";
 
   private static final Pattern ENTRANCE =
       Pattern.compile("(.*-)?(front|frontend|storefront|gateway|web|www|ui|bff)(-.*)?");
 
   /** The family of a member, and whether it has found any calls. */
-  record Membership(Family family, boolean hasCalls) {}
+  public record Membership(Family family, boolean hasCalls) {}
 
   private record Part(
       Component component,
@@ -76,7 +76,7 @@ final class Stacks {
    *
    * @param families the family of each member, by the member's id
    */
-  static List<LoadedComponent> withGuesses(
+  public static List<LoadedComponent> withGuesses(
       List<LoadedComponent> all, Map<String, Membership> families) {
     if (all.stream().noneMatch(one -> one.source().map().has(KEY))) {
       return all;
@@ -92,7 +92,7 @@ final class Stacks {
   }
 
   /** Reads the stacks of a component, and reports their errors. */
-  static List<String> read(MappingReader component) {
+  public static List<String> read(MappingReader component) {
     List<String> names =
         component.someScalars(KEY).stream().map(name -> name.text().strip()).toList();
     if (!names.stream().allMatch(name -> name.matches("[\\p{L}\\p{N}_.-]+"))) {

@@ -9,7 +9,10 @@ import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.internal.promql.StoreLimits;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.rules.internal.inventory.Inventory;
+import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
+import dev.panopticon.rules.internal.promql.Queries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,17 +20,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The scrape targets of the members of a family. A dead service loses the series by which it was
  * found, but its {@code up} stays for as long as Prometheus tries to scrape it.
  *
- * @param all finds the values of the label by which a member selects its targets
- * @param down finds those of them with a target that does not answer
- * @param prefix what comes before the name of a member in such a value
+ * @param selector selects the targets of all members
+ * @param label the label by which a member selects its own
+ * @param prefix what comes before the name of a member in a value of that label
  * @param suffix what comes after it
  */
-record Targets(Lookup all, Lookup down, String prefix, String suffix) {
+public record Targets(String selector, String label, String prefix, String suffix) {
   /** The default retention of Prometheus. */
   private static final Duration LOOK_BACK = Duration.ofDays(15);
 
@@ -55,12 +59,12 @@ record Targets(Lookup all, Lookup down, String prefix, String suffix) {
             .collect(
                 Collectors.joining(
                     "", "up{" + Names.label(ofMember.unquotedLabel()) + "!=\"\"", "}"));
-    List<String> label = List.of(ofMember.unquotedLabel());
+
     String value = ofMember.unquotedValue();
     int name = value.indexOf(ParameterScope.NAME_REFERENCE);
     return new Targets(
-        new Lookup(Query.of(selector), label, Duration.ZERO, Duration.ZERO),
-        new Lookup(Query.of(selector + " == 0"), label, Duration.ZERO, Duration.ZERO),
+        selector,
+        ofMember.unquotedLabel(),
         value.substring(0, name),
         value.substring(name + ParameterScope.NAME_REFERENCE.length()));
   }
@@ -69,10 +73,30 @@ record Targets(Lookup all, Lookup down, String prefix, String suffix) {
     return matcher.unquotedValue().replace("\\", "").contains(ParameterScope.NAME_REFERENCE);
   }
 
-  /** Returns the names that members would have, for the result of one of the two lookups. */
-  Set<String> names(Lookups.Result result) {
-    return result.rows().stream()
-        .map(row -> row.get(0))
+  /** Returns whether the list of all targets of a site has these too. */
+  public boolean areAmong(List<LabelMatcher> where) {
+    List<String> own = Queries.matchers(Queries.selectors(selector).get(0));
+    return label.equals("job")
+        && Queries.plain(Query.of(selector)).isPresent()
+        && where.stream().map(LabelMatcher::toString).allMatch(own::contains);
+  }
+
+  /** Returns a query that lists only the worst target of each member. */
+  public Query worstOfEach() {
+    return Query.of("min by (%s) (%s)".formatted(Names.label(label), selector));
+  }
+
+  /** Returns those of a site's targets that may belong to a member. */
+  public List<Target> in(Inventory site) {
+    return Queries.plain(Query.of(selector)).stream()
+        .flatMap(own -> site.targets().stream().filter(one -> own.matches(one.labels())))
+        .toList();
+  }
+
+  /** Returns the names that the members with these targets would have. */
+  public Set<String> names(Stream<Target> targets) {
+    return targets
+        .map(one -> one.labels().value(label))
         .filter(value -> value.startsWith(prefix))
         .map(value -> value.substring(prefix.length()))
         .filter(value -> value.endsWith(suffix))
@@ -81,7 +105,7 @@ record Targets(Lookup all, Lookup down, String prefix, String suffix) {
   }
 
   /** Returns the queries that tell which of some names were members in the more distant past. */
-  static List<Query> distantPast(Lookup each, List<String> names) {
+  public static List<Query> distantPast(Lookup each, List<String> names) {
     List<Query> queries = new ArrayList<>();
     try {
       for (int from = 0; from < names.size(); from += StoreLimits.MAX_LISTED) {

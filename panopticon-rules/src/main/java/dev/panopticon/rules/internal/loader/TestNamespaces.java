@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** The namespaces in which nothing is worse than a warning. */
-record TestNamespaces(List<String> patterns) {
+public record TestNamespaces(List<String> patterns) {
 
   static final String KEY = "test-namespaces";
 
@@ -30,12 +30,13 @@ record TestNamespaces(List<String> patterns) {
     return new TestNamespaces(names.stream().map(name -> name.replace("*", ".*")).toList());
   }
 
-  boolean contain(String namespace) {
+  /** Returns whether a namespace is one of these. */
+  public boolean contain(String namespace) {
     return patterns.stream().anyMatch(namespace::matches);
   }
 
   /** Returns a check of a workload in such a namespace. */
-  static Check limited(Check check) {
+  public static Check limited(Check check) {
     return Check.builder(check.id(), check.question(), check.voters(), check.bands())
         .settingsOf(check)
         .atMost(Rating.WARNING)

@@ -24,7 +24,7 @@ import java.util.Set;
  *
  * @param clusterBy the cluster's {@code by}, which components inherit
  */
-record UpChecks(Optional<Node> clusterBy, Problems problems) {
+public record UpChecks(Optional<Node> clusterBy, Problems problems) {
   private static final String CHECKS = "checks";
 
   /** The only voters that {@code up} knows: it has no label but the target's own. */
@@ -86,7 +86,7 @@ record UpChecks(Optional<Node> clusterBy, Problems problems) {
   }
 
   /** Returns whether a check has an id that {@code jobs} may give it. */
-  static boolean isId(String check) {
+  public static boolean isId(String check) {
     return check.equals("up") || check.startsWith("up-");
   }
 

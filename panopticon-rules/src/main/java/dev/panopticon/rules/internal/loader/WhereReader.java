@@ -25,8 +25,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the key {@code where}, and limits queries to the series that have its labels. */
-record WhereReader(MappingReader fields, Context context) {
-  static final String KEY = "where";
+public record WhereReader(MappingReader fields, Context context) {
+  public static final String KEY = "where";
 
   private static final Pattern PARAMETER = Pattern.compile("\\$\\{([^}]*)}");
 

@@ -50,7 +50,7 @@ import java.util.stream.Stream;
  * @param named the selectors by which each written component names its workloads, by its id
  * @param ratedKinds the kinds of workloads whose pods a written check rates, whatever their names
  */
-record WorkloadRules(
+public record WorkloadRules(
     List<WorkloadTemplate> templates,
     Questions questions,
     TestNamespaces tests,
@@ -90,9 +90,7 @@ record WorkloadRules(
         (id, one) ->
             named.put(
                 id,
-                selectors(
-                        one,
-                        check -> check.meaning() == Meaning.PODS && !WorkloadMember.isAddition(one))
+                selectors(one, check -> check.meaning() == Meaning.PODS && !isAddition(one))
                     .toList()));
     named.values().removeIf(List::isEmpty);
     List<Selector> taken =
@@ -108,7 +106,7 @@ record WorkloadRules(
             .distinct()
             .toList();
     Set<String> ignored =
-        cluster.scalars(UnratedJobs.IGNORED).stream()
+        cluster.scalars(JobScope.IGNORED).stream()
             .map(one -> one.text().strip())
             .collect(Collectors.toSet());
     Questions questions =
@@ -154,7 +152,7 @@ record WorkloadRules(
    * Returns the template that lends its checks on scrapes and pods to a workload which none fits.
    * There is none if the files ignore its namespace.
    */
-  Optional<WorkloadTemplate> basic(WorkloadName name) {
+  public Optional<WorkloadTemplate> basic(WorkloadName name) {
     return templates.stream().anyMatch(one -> one.ignores(name))
         ? Optional.empty()
         : templates.stream()
@@ -168,7 +166,7 @@ record WorkloadRules(
    */
   private static boolean hasPack(LoadedComponent written) {
     Mapping keys = written.source().map();
-    return !keys.has(Family.EACH) && !WorkloadMember.isAddition(written) && keys.has("parameters");
+    return !keys.has(Family.EACH) && !isAddition(written) && keys.has("parameters");
   }
 
   /** Returns the first selector of the main queries of some checks. */
@@ -181,7 +179,7 @@ record WorkloadRules(
   }
 
   /** Returns the query for the backends of each proxy, limited to its own targets. */
-  static Map<String, Backend.Source> backends(Map<String, LoadedComponent> components) {
+  public static Map<String, Backend.Source> backends(Map<String, LoadedComponent> components) {
     Map<String, Backend.Source> queries = new LinkedHashMap<>();
     components.forEach(
         (id, proxy) -> {
@@ -204,23 +202,20 @@ record WorkloadRules(
   }
 
   /** Returns the template whose id the whole family has. */
-  WorkloadTemplate main() {
+  public WorkloadTemplate main() {
     return templates.stream()
         .filter(WorkloadTemplate::isPlain)
         .findFirst()
         .orElse(templates.get(0));
   }
 
-  WorkloadTemplate template(WorkloadChoice choice) {
-    return template(choice.template());
-  }
-
-  WorkloadTemplate template(String id) {
+  /** Returns the template with this id, which must exist. */
+  public WorkloadTemplate template(String id) {
     return templates.stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
   }
 
   /** Returns the ids of the written components that rate the pods of a workload. */
-  Set<String> naming(FoundWorkload found) {
+  public Set<String> naming(FoundWorkload found) {
     Set<String> ids = new TreeSet<>();
     for (Workload workload : found.wanted().keySet().stream().filter(Owners::isCounted).toList()) {
       Map<String, String> labels = new HashMap<>();
@@ -245,7 +240,7 @@ record WorkloadRules(
   }
 
   /** Returns those of all targets that a written component rates. */
-  static List<Target> targetsOf(LoadedComponent written, Inventory site) {
+  public static List<Target> targetsOf(LoadedComponent written, Inventory site) {
     return selectors(written, Signs::readsTargets)
         .flatMap(
             up ->
@@ -253,5 +248,12 @@ record WorkloadRules(
                     .flatMap(List::stream)
                     .filter(one -> up.matches(one.labels())))
         .toList();
+  }
+
+  /** Returns whether a written component only adds checks to the workload with its id. */
+  public static boolean isAddition(LoadedComponent written) {
+    return written.source().bases().isEmpty()
+        && Stream.of("jobs", "members", "component", Family.EACH)
+            .noneMatch(written.source().map()::has);
   }
 }

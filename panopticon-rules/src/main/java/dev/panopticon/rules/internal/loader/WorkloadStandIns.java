@@ -18,12 +18,12 @@ import java.util.TreeMap;
 /**
  * The values that a template for workloads is loaded with, in place of those that discovery finds.
  */
-final class WorkloadStandIns {
+public final class WorkloadStandIns {
 
-  static final String JOB = "JOB";
-  static final String NAMESPACE = "NAMESPACE";
-  static final List<String> WORKLOADS = List.of("WORKLOAD");
-  static final List<String> HOSTS = List.of("HOST");
+  public static final String JOB = "JOB";
+  public static final String NAMESPACE = "NAMESPACE";
+  public static final List<String> WORKLOADS = List.of("WORKLOAD");
+  public static final List<String> HOSTS = List.of("HOST");
 
   private WorkloadStandIns() {}
 
@@ -60,12 +60,12 @@ final class WorkloadStandIns {
   /**
    * Returns whether a value is written in the template itself, and not in a file that it extends.
    */
-  static boolean isWritten(Optional<Node> value, ComponentSource template) {
+  public static boolean isWritten(Optional<Node> value, ComponentSource template) {
     return value.filter(one -> one.place().source().equals(template.place().source())).isPresent();
   }
 
   /** Returns the parameters of its packs for the number of instances. */
-  static List<String> sizeParameters(ComponentSource source) {
+  public static List<String> sizeParameters(ComponentSource source) {
     return source.bases().stream()
         .map(base -> base.keys().text("voters"))
         .filter(source.map().section("parameters")::has)
@@ -74,7 +74,7 @@ final class WorkloadStandIns {
   }
 
   /** Returns maps, lists, strings and numbers as if they were written at a place. */
-  static Mapping keys(Map<?, ?> values, Place place) {
+  public static Mapping keys(Map<?, ?> values, Place place) {
     Map<String, Node.Entry> entries = new TreeMap<>();
     values.forEach(
         (key, value) ->

@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  * @param namespaces those that its {@code where} lists; empty for all
  * @param subjects what its checks read, by their ids
  */
-record WorkloadTemplate(
+public record WorkloadTemplate(
     LoadedComponent loaded,
     Kind kind,
     List<Sign> systems,
@@ -57,7 +57,7 @@ record WorkloadTemplate(
    * The kind of series that a check of a template reads. A workload gets only the checks for what
    * it has.
    */
-  enum Subject {
+  public enum Subject {
     REMOVAL,
     DEPLOYMENT,
     STATEFUL_SET,
@@ -130,7 +130,8 @@ record WorkloadTemplate(
         .toList();
   }
 
-  static boolean shareMetric(Sign sign, List<Sign> others) {
+  /** Returns whether a sign reads a metric that one of the others reads too. */
+  public static boolean shareMetric(Sign sign, List<Sign> others) {
     return sign.selectors().stream()
         .map(Queries::metric)
         .anyMatch(
@@ -263,20 +264,23 @@ record WorkloadTemplate(
         : Subject.OTHER;
   }
 
-  Subject subject(String check) {
+  /** Returns what one of its checks reads. */
+  public Subject subject(String check) {
     return subjects.getOrDefault(check, Subject.OTHER);
   }
 
-  List<String> checks(Subject subject) {
+  /** Returns the ids of the checks with this subject. */
+  public List<String> checks(Subject subject) {
     return subjects.keySet().stream().filter(check -> subject(check) == subject).toList();
   }
 
-  String id() {
+  /** Returns the id of its component. */
+  public String id() {
     return loaded.component().id();
   }
 
   /** Returns whether it suits any workload, even one that is not scraped. */
-  boolean isPlain() {
+  public boolean isPlain() {
     return systems.isEmpty() && counters.isEmpty();
   }
 
@@ -290,13 +294,13 @@ record WorkloadTemplate(
   }
 
   /** Returns whether it is meant for a workload, and can rate it. */
-  boolean fits(WorkloadName name, FoundWorkload.Metrics metrics) {
+  public boolean fits(WorkloadName name, FoundWorkload.Metrics metrics) {
     return (namespaces.isEmpty() || namespaces.contains(name.namespace()))
         && canRate(name, metrics);
   }
 
   /** Returns whether it can rate a workload, even one in a namespace that it does not list. */
-  boolean canRate(WorkloadName name, FoundWorkload.Metrics metrics) {
+  public boolean canRate(WorkloadName name, FoundWorkload.Metrics metrics) {
     return !ignores(name)
         && metrics.recent().containsAll(systems)
         && (isPlain() || !systems.isEmpty() || count(counters, metrics.recent()) > 0);
@@ -306,7 +310,7 @@ record WorkloadTemplate(
    * Orders the templates that fit, the best last: that of a system, and then the one that reads
    * most of what the workload has.
    */
-  static Comparator<WorkloadTemplate> byFit(FoundWorkload.Metrics metrics) {
+  public static Comparator<WorkloadTemplate> byFit(FoundWorkload.Metrics metrics) {
     return Comparator.comparing(
             (WorkloadTemplate one) -> one.kind != Kind.SERVICE && !one.systems.isEmpty())
         .thenComparing(one -> count(one.counters, metrics.current()))
@@ -319,7 +323,7 @@ record WorkloadTemplate(
   }
 
   /** Returns the names of its counters that a workload is known to lack, because it has others. */
-  Set<String> unused(FoundWorkload.Metrics metrics) {
+  public Set<String> unused(FoundWorkload.Metrics metrics) {
     Map<Boolean, Set<String>> byUse =
         counters.stream()
             .flatMap(sign -> sign.alternatives().stream())
@@ -334,7 +338,8 @@ record WorkloadTemplate(
         .collect(Collectors.toSet());
   }
 
-  static long count(List<Sign> signs, Set<Sign> found) {
+  /** Returns how many of the signs were found. */
+  public static long count(List<Sign> signs, Set<Sign> found) {
     return signs.stream().filter(found::contains).count();
   }
 }

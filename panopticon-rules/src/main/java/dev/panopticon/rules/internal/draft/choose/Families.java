@@ -4,7 +4,7 @@ import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.part.Draft;
-import dev.panopticon.rules.internal.draft.part.Family;
+import dev.panopticon.rules.internal.draft.part.FamilyPart;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Size;
 import dev.panopticon.rules.internal.draft.part.Value;
@@ -48,7 +48,7 @@ final class Families {
   private static Draft add(Draft draft, Members members, List<Part> adopted) {
     Pack pack = members.pack();
     return withoutReplacedChecks(
-        with(draft, new Family(template(draft, members, adopted), members, List.of()), adopted),
+        with(draft, new FamilyPart(template(draft, members, adopted), members, List.of()), adopted),
         pack,
         "the family of %s.yaml rates this".formatted(pack.name()));
   }
@@ -68,7 +68,7 @@ final class Families {
     return changed;
   }
 
-  private static Draft with(Draft draft, Family family, List<Part> removed) {
+  private static Draft with(Draft draft, FamilyPart family, List<Part> removed) {
     return draft
         .withParts(draft.parts().stream().filter(one -> !removed.contains(one)).toList())
         .withFamilies(Stream.concat(draft.families().stream(), Stream.of(family)).toList());
@@ -113,7 +113,7 @@ final class Families {
               "runbook",
               Value.sentence("First: `kubectl get pods -A | grep ${name}`, then read their logs."));
     }
-    return with(draft, new Family(template, members, parts), parts);
+    return with(draft, new FamilyPart(template, members, parts), parts);
   }
 
   /** The members of a family of jobs keep the other packs that they all have. */

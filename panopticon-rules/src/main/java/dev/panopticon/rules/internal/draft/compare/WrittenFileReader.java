@@ -8,6 +8,7 @@ import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Selector;
+import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.internal.draft.compare.WrittenPart.JobSelector;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.part.Edge;
@@ -19,10 +20,10 @@ import dev.panopticon.rules.internal.draft.site.Site;
 import dev.panopticon.rules.internal.draft.split.SharedJobs;
 import dev.panopticon.rules.internal.inventory.Job;
 import dev.panopticon.rules.internal.loader.InitHints;
+import dev.panopticon.rules.internal.loader.JobScope;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
-import dev.panopticon.rules.internal.loader.UnratedJobs;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
@@ -74,7 +75,8 @@ final class WrittenFileReader {
     return new WrittenFile(
         file.cluster(),
         file.components().stream()
-            .filter(one -> !file.workloads().orElse(Set.of()).contains(one.component().id()))
+            .filter(
+                one -> !Discoveries.workloads(file).orElse(Set.of()).contains(one.component().id()))
             .map(this::part)
             .toList(),
         Stream.concat(file.sources().stream().map(one -> one.id()), written.keys().stream())
@@ -83,10 +85,10 @@ final class WrittenFileReader {
         mentions(),
         parameters.keys().stream().collect(Collectors.toMap(name -> name, parameters::text)),
         file.where(),
-        new Coverage(List.of(), UnratedJobs.ignored(root), List.of(), Optional.empty()),
+        new Coverage(List.of(), JobScope.ignored(root), List.of(), Optional.empty()),
         root.has("host-label"),
         isOlder,
-        file.workloads().isPresent());
+        Discoveries.workloads(file).isPresent());
   }
 
   private Map<String, List<String>> mentions() {

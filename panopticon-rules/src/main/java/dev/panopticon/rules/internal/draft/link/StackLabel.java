@@ -4,7 +4,7 @@ import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.rules.internal.draft.part.Draft;
-import dev.panopticon.rules.internal.draft.part.Family;
+import dev.panopticon.rules.internal.draft.part.FamilyPart;
 import dev.panopticon.rules.internal.draft.part.Links;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Value;
@@ -197,7 +197,7 @@ final class StackLabel {
   }
 
   /** Returns a family whose members are each in the stack that their label names. */
-  Family place(Family family) {
+  FamilyPart place(FamilyPart family) {
     Part template = family.template();
     Members members = family.members();
     Set<String> namespaces = members.areJobs() ? Set.of() : members.namespaces();

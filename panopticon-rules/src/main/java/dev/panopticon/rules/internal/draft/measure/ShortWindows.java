@@ -4,7 +4,7 @@ import dev.panopticon.core.internal.promql.MatcherInserter;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.part.Draft;
-import dev.panopticon.rules.internal.draft.part.Family;
+import dev.panopticon.rules.internal.draft.part.FamilyPart;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Value;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
@@ -47,8 +47,8 @@ final class ShortWindows {
 
   /** Returns the components with the parameters set wherever the interval can be measured. */
   static Draft measure(ServerQueries server, Draft draft) throws RefusalException {
-    List<Family> families = new ArrayList<>();
-    for (Family family : draft.families()) {
+    List<FamilyPart> families = new ArrayList<>();
+    for (FamilyPart family : draft.families()) {
       families.add(withWindow(server, family));
     }
     List<Job> jobs =
@@ -103,7 +103,8 @@ final class ShortWindows {
   }
 
   /** The series of a family may have no target, so their samples are counted. */
-  private static Family withWindow(ServerQueries server, Family family) throws RefusalException {
+  private static FamilyPart withWindow(ServerQueries server, FamilyPart family)
+      throws RefusalException {
     Pack pack = family.members().pack();
     Optional<String> parameter = pack.parameterEndingIn("_window");
     List<Sample> most =

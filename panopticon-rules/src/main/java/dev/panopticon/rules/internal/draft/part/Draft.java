@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public record Draft(
     Site site,
     List<Part> parts,
-    List<Family> families,
+    List<FamilyPart> families,
     Optional<Following> following,
     Remarks remarks) {
 
@@ -53,7 +53,7 @@ public record Draft(
             families.stream()
                 .map(
                     one ->
-                        new Family(
+                        new FamilyPart(
                             one.template(),
                             one.members(),
                             one.replaced().stream().map(change).toList()))
@@ -80,7 +80,7 @@ public record Draft(
   }
 
   /** Returns the family of a service graph or mesh. */
-  public Optional<Family> familyOfCalls() {
+  public Optional<FamilyPart> familyOfCalls() {
     return families.stream().filter(one -> one.members().areCalled()).findFirst();
   }
 
@@ -130,7 +130,7 @@ public record Draft(
   }
 
   /** Returns a copy with other families. */
-  public Draft withFamilies(List<Family> other) {
+  public Draft withFamilies(List<FamilyPart> other) {
     return new Draft(site, parts, other, following, remarks);
   }
 

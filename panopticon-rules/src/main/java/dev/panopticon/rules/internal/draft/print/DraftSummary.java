@@ -5,7 +5,7 @@ import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.rules.internal.counter.ServiceCounter;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.part.Draft;
-import dev.panopticon.rules.internal.draft.part.Family;
+import dev.panopticon.rules.internal.draft.part.FamilyPart;
 import dev.panopticon.rules.internal.draft.part.MissingTargets;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.site.Site;
@@ -43,7 +43,7 @@ public final class DraftSummary {
 
   private List<String> lines() {
     List<String> lines = jobLines();
-    for (Family family : draft.families()) {
+    for (FamilyPart family : draft.families()) {
       lines.add(
           "%s: %d found by %s; new ones are added automatically"
               .formatted(
@@ -129,7 +129,7 @@ public final class DraftSummary {
   private List<String> packs(Job job, Function<Part, String> details) {
     List<String> names = new ArrayList<>();
     for (Part one :
-        Stream.concat(draft.families().stream().map(Family::template), draft.parts().stream())
+        Stream.concat(draft.families().stream().map(FamilyPart::template), draft.parts().stream())
             .filter(any -> any.rates(job, site))
             .toList()) {
       if (one.kind() != Kind.UNKNOWN

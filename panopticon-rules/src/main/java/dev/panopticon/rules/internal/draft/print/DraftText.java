@@ -6,14 +6,14 @@ import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Edge;
-import dev.panopticon.rules.internal.draft.part.Family;
+import dev.panopticon.rules.internal.draft.part.FamilyPart;
 import dev.panopticon.rules.internal.draft.part.Following;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Size;
 import dev.panopticon.rules.internal.draft.part.Templates;
 import dev.panopticon.rules.internal.draft.part.Value;
 import dev.panopticon.rules.internal.draft.site.Site;
-import dev.panopticon.rules.internal.loader.UnratedJobs;
+import dev.panopticon.rules.internal.loader.JobScope;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -160,7 +160,7 @@ public final class DraftText {
       text.append('\n').append(DOWNGRADE);
     }
     text.append('\n').append(IGNORED);
-    line(0, UnratedJobs.IGNORED, Value.list(site.matches().leftOut()));
+    line(0, JobScope.IGNORED, Value.list(site.matches().leftOut()));
     line(0, UNRATED);
     draft.following().ifPresent(any -> text.append('\n').append(TESTS));
     mayBeDown(draft);
@@ -173,7 +173,7 @@ public final class DraftText {
 
     isCompact = draft.parts().size() > MAX_SPACIOUS || draft.following().isPresent();
     text.append(isCompact ? "components:\n" : "components:");
-    for (Family family : draft.families()) {
+    for (FamilyPart family : draft.families()) {
       text.append('\n');
       line(1, FAMILY);
       component(family.template(), Set.of());

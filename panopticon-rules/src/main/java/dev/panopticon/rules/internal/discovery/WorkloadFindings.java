@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.rules.internal.counter.Protocol;
 import dev.panopticon.rules.internal.inventory.Census;
@@ -6,7 +6,11 @@ import dev.panopticon.rules.internal.inventory.FoundWorkload;
 import dev.panopticon.rules.internal.inventory.Owners;
 import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.loader.Family;
+import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.WorkloadRules;
+import dev.panopticon.rules.internal.loader.WorkloadTemplate;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,7 +60,7 @@ record WorkloadFindings(
             id ->
                 templates.contains(id)
                     || Optional.ofNullable(rules.written().get(id))
-                        .filter(one -> !WorkloadMember.isAddition(one))
+                        .filter(one -> !WorkloadRules.isAddition(one))
                         .isPresent(),
             before);
     // Without basic checks, such pods stay with the workload of their job, or nothing would rate

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.HoldTimes;
@@ -13,9 +13,25 @@ import dev.panopticon.rules.internal.inventory.Decision;
 import dev.panopticon.rules.internal.inventory.Owners;
 import dev.panopticon.rules.internal.inventory.Sign;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.loader.BackendChecks;
+import dev.panopticon.rules.internal.loader.Components;
+import dev.panopticon.rules.internal.loader.Dependencies;
+import dev.panopticon.rules.internal.loader.Family;
+import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
+import dev.panopticon.rules.internal.loader.MemberChanges;
+import dev.panopticon.rules.internal.loader.MemberReader;
+import dev.panopticon.rules.internal.loader.Overrides;
+import dev.panopticon.rules.internal.loader.RequestReader;
+import dev.panopticon.rules.internal.loader.Stacks;
+import dev.panopticon.rules.internal.loader.TestNamespaces;
+import dev.panopticon.rules.internal.loader.UpChecks;
+import dev.panopticon.rules.internal.loader.WhereReader;
+import dev.panopticon.rules.internal.loader.WorkloadRules;
+import dev.panopticon.rules.internal.loader.WorkloadStandIns;
+import dev.panopticon.rules.internal.loader.WorkloadTemplate;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
@@ -70,13 +86,6 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
     return Stream.of(choice.name().id(), choice.name().longId(), id).distinct().toList();
   }
 
-  /** Returns whether a written component only adds checks to the workload with its id. */
-  static boolean isAddition(LoadedComponent written) {
-    return written.source().bases().isEmpty()
-        && Stream.of("jobs", "members", "component", Family.EACH)
-            .noneMatch(written.source().map()::has);
-  }
-
   /**
    * Returns its component, or the first error in the rules for it.
    *
@@ -108,7 +117,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
   private List<String> replaceable(FamilyRules rules) {
     WorkloadRules workloads = rules.workloads().orElseThrow();
     WorkloadName name = choice.name();
-    String system = workloads.template(choice).loaded().component().about().title();
+    String system = workloads.template(choice.template()).loaded().component().about().title();
     List<String> all = new ArrayList<>();
     WorkloadMember unused =
         with(
@@ -120,7 +129,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
     Stream.concat(Stream.of(name.name()), choice.workloads().stream().map(Workload::name))
         .filter(PodNames::mayBeCut)
         .forEach(telling::add);
-    if (isNamedAfterSystem(workloads.template(choice))) {
+    if (isNamedAfterSystem(workloads.template(choice.template()))) {
       Stream.of(name.name(), name.namespace())
           .filter(one -> mentions(one, system))
           .forEach(telling::add);
@@ -154,7 +163,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
   private Member read(FamilyRules rules) {
     return Member.attempt(
         (written, problems) -> {
-          WorkloadTemplate template = rules.workloads().orElseThrow().template(choice);
+          WorkloadTemplate template = rules.workloads().orElseThrow().template(choice.template());
           MemberReader reader = rules.reader();
           LoadedComponent loaded =
               readWith(template, choice.job(), choice.isBasic(), rules, written, problems);

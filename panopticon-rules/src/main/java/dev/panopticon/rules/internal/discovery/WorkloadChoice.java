@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Workload;
@@ -10,6 +10,9 @@ import dev.panopticon.rules.internal.inventory.Scrape;
 import dev.panopticon.rules.internal.inventory.Sign;
 import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.loader.WorkloadRules;
+import dev.panopticon.rules.internal.loader.WorkloadStandIns;
+import dev.panopticon.rules.internal.loader.WorkloadTemplate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

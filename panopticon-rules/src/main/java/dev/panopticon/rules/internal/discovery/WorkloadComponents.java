@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.Bands;
@@ -27,7 +27,10 @@ import dev.panopticon.rules.internal.inventory.Linker;
 import dev.panopticon.rules.internal.inventory.Owners;
 import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.loader.Components;
+import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.WorkloadRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -101,7 +104,7 @@ final class WorkloadComponents {
         .forEach(
             name ->
                 written.computeIfPresent(
-                    name.id(), (id, one) -> WorkloadMember.isAddition(one) ? null : one));
+                    name.id(), (id, one) -> WorkloadRules.isAddition(one) ? null : one));
     Map<WorkloadMember, Optional<MemberValues.Template>> templates = new HashMap<>();
     for (WorkloadMember member : findings.members()) {
       Member read =
@@ -296,7 +299,7 @@ final class WorkloadComponents {
         .filter(
             one ->
                 findings.protocols().getOrDefault(one.choice().name(), Set.of()).contains(protocol))
-        .filter(one -> workloads.template(one.choice()).kind() == Kind.SERVICE)
+        .filter(one -> workloads.template(one.choice().template()).kind() == Kind.SERVICE)
         .map(WorkloadMember::id)
         .filter(
             id -> {

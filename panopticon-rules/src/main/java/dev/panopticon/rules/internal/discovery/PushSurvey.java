@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.internal.plan.PlannedQueries;

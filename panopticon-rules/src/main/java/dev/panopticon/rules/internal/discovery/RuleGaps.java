@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Component;
@@ -25,7 +25,10 @@ import dev.panopticon.rules.internal.inventory.OtherControllers;
 import dev.panopticon.rules.internal.inventory.Sign;
 import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.loader.FamilyRules;
+import dev.panopticon.rules.internal.loader.JobScope;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.WorkloadRules;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,7 +49,7 @@ import java.util.stream.Stream;
  */
 record RuleGaps(
     FamilyRules rules,
-    UnratedJobs.Scope scope,
+    JobScope scope,
     List<Component> components,
     Set<String> members,
     Optional<WorkloadComponents> workloads) {
@@ -235,8 +238,7 @@ record RuleGaps(
                         one.checks().stream()
                             .filter(check -> !members.contains(one.id()) || check.isUp())));
     Coverage coverage =
-        new Coverage(
-            UnratedJobs.targets(scope.where()), scope.ignored(), List.of(), Optional.empty());
+        new Coverage(JobScope.targets(scope.where()), scope.ignored(), List.of(), Optional.empty());
     Query query = coverage.targets().get(0).queries().get(0);
     Map<String, List<Target>> byName = new TreeMap<>();
     for (Target target : candidates) {

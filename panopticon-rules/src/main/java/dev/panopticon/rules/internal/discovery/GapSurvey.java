@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.sample.Answer;
@@ -9,7 +9,9 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.counter.CounterSearch;
 import dev.panopticon.rules.internal.inventory.OtherControllers;
 import dev.panopticon.rules.internal.inventory.Target;
+import dev.panopticon.rules.internal.inventory.TargetCensus;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.loader.JobScope;
 import dev.panopticon.rules.internal.promql.Answers;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,12 +40,18 @@ final class GapSurvey {
   private Map<WorkloadName, Query> unready = Map.of();
 
   /** Returns the checks for one more round. */
-  synchronized BasicRating refresh(RuleGaps rules, SampleSource source) {
+  synchronized BasicRating refresh(RuleGaps rules, TargetCensus census, SampleSource source) {
     boolean isSearchDue = pushes.isDue(lastRound);
-    Snapshot snapshot = listTargets(rules.scope(), isSearchDue, source);
+    Snapshot snapshot = census.snapshot();
+    List<Query> listings = listings(rules.scope());
+    targets.keySet().retainAll(TargetCensus.queries(rules.scope().where()));
+    listings.stream()
+        .filter(census::isComplete)
+        .forEach(query -> targets.put(query, census.inventory(query).targets()));
     lastRound = snapshot.at();
     boolean isAnswered =
-        snapshot.answers().values().stream()
+        listings.stream()
+            .map(snapshot::answer)
             .map(Answers::asEmpty)
             .anyMatch(Answer.Samples.class::isInstance);
     Set<Target> current = new HashSet<>();
@@ -83,7 +91,7 @@ final class GapSurvey {
     return rating(rules);
   }
 
-  private static boolean pages(RuleGaps.Gap gap, UnratedJobs.Scope scope) {
+  private static boolean pages(RuleGaps.Gap gap, JobScope scope) {
     return scope.isPaging() && gap.pageLabels().isPresent();
   }
 
@@ -121,21 +129,13 @@ final class GapSurvey {
   }
 
   /** Beside scraped targets, those that push are listed only when the next search needs them. */
-  private Snapshot listTargets(UnratedJobs.Scope scope, boolean isSearchDue, SampleSource source) {
-    List<Query> both = scope.queries();
-    targets.keySet().retainAll(both);
+  synchronized List<Query> listings(JobScope scope) {
+    List<Query> both = TargetCensus.queries(scope.where());
     boolean hasScraped = !targets.getOrDefault(both.get(0), List.of()).isEmpty();
-    List<Query> queries = hasScraped && !isSearchDue ? both.subList(0, 1) : both;
-    Snapshot snapshot = source.fetch(queries);
-    for (Query query : queries) {
-      if (snapshot.answer(query) instanceof Answer.Samples all && !all.isPartial()) {
-        targets.put(query, all.samples().stream().map(Target::of).toList());
-      }
-    }
-    return snapshot;
+    return hasScraped && !pushes.isDue(lastRound) ? both.subList(0, 1) : both;
   }
 
-  private BasicChecks checks(RuleGaps.Gap gap, UnratedJobs.Scope scope) {
+  private BasicChecks checks(RuleGaps.Gap gap, JobScope scope) {
     CounterSearch.Service service = gap.service();
     return new BasicChecks(
         service.name(),

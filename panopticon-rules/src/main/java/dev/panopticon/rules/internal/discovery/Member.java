@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.Check;
@@ -6,9 +6,13 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.rules.internal.loader.Components;
+import dev.panopticon.rules.internal.loader.Dependencies;
+import dev.panopticon.rules.internal.loader.Family;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
+import dev.panopticon.rules.internal.loader.MemberReader;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;

@@ -1,7 +1,9 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.rules.internal.inventory.FoundWorkload;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.loader.Includes;
+import dev.panopticon.rules.internal.loader.TestNamespaces;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
@@ -13,7 +13,12 @@ import dev.panopticon.rules.internal.inventory.Census;
 import dev.panopticon.rules.internal.inventory.Inventory;
 import dev.panopticon.rules.internal.inventory.Job;
 import dev.panopticon.rules.internal.inventory.Target;
+import dev.panopticon.rules.internal.inventory.TargetCensus;
+import dev.panopticon.rules.internal.loader.BackendChecks;
+import dev.panopticon.rules.internal.loader.JobScope;
+import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.WorkloadRules;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,9 +50,9 @@ final class Ownerships {
     this.rules = rules;
     this.workloads = workloads;
     this.coverage =
-        new Coverage(List.of(), UnratedJobs.ignored(rules.root()), List.of(), Optional.empty());
+        new Coverage(List.of(), JobScope.ignored(rules.root()), List.of(), Optional.empty());
     rules.components().forEach(one -> components.put(one.component().id(), one));
-    Set<String> discovered = rules.workloads().orElse(Set.of());
+    Set<String> discovered = Discoveries.workloads(rules).orElse(Set.of());
     for (Component one : found.components()) {
       if (!discovered.contains(one.id())) {
         read.put(
@@ -59,8 +64,7 @@ final class Ownerships {
   }
 
   List<Ownership> all(SampleSource source) {
-    List<Query> presence =
-        UnratedJobs.targets(rules.where()).stream().flatMap(one -> one.queries().stream()).toList();
+    List<Query> presence = TargetCensus.queries(rules.where());
     Census census = Census.withoutWorkloads(presence, WorkloadRules.backends(components), source);
     Inventory site = census.inventory();
     return Stream.of(

@@ -1,12 +1,16 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Cycles;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.rules.internal.loader.Components;
+import dev.panopticon.rules.internal.loader.Family;
+import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
+import dev.panopticon.rules.internal.loader.Stacks;
 import dev.panopticon.rules.problem.Suggestion;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,7 +56,7 @@ final class Expansion {
       Map<String, FamilyFindings> findings,
       Optional<WorkloadComponents> workloads,
       Optional<Expansion> previous) {
-    this.rules = workloads.map(written::with).orElse(written);
+    this.rules = workloads.map(found -> written.with(found.components())).orElse(written);
     this.workloads = workloads;
     this.workloadIds = Set.copyOf(workloads.map(WorkloadComponents::memberIds).orElse(List.of()));
     this.findings = findings;
@@ -158,7 +162,9 @@ final class Expansion {
 
   private Component unknown(Component component, Family family, String problem) {
     Component base =
-        Component.builder(family.id()).check(family.check(found(family), problem)).build();
+        Component.builder(family.id())
+            .check(new FamilyComponent(family, found(family)).check(problem))
+            .build();
     return Components.copy(component, component.checks(), component.dependencies())
         .extend(base)
         .build();
@@ -285,7 +291,8 @@ final class Expansion {
   private Component finish(String id, Component component) {
     Family family = rules.families().get(id);
     if (family != null) {
-      return family.component(found(family), Text.limit(problems(id), MAX_PROBLEMS));
+      return new FamilyComponent(family, found(family))
+          .component(Text.limit(problems(id), MAX_PROBLEMS));
     }
     List<Dependency> all =
         edges(id).entrySet().stream()

@@ -1,10 +1,10 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.internal.plan.PlannedQueries;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.rules.internal.loader.BasicChecks.Aspect;
+import dev.panopticon.rules.internal.discovery.BasicChecks.Aspect;
 import dev.panopticon.rules.internal.promql.Answers;
 import java.time.Duration;
 import java.time.Instant;

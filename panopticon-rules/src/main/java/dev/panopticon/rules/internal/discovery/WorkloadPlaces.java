@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Kind;
@@ -15,7 +15,10 @@ import dev.panopticon.rules.internal.inventory.Scrape;
 import dev.panopticon.rules.internal.inventory.StackChoice;
 import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.WorkloadRules;
+import dev.panopticon.rules.internal.loader.WorkloadTemplate;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -88,7 +91,7 @@ final class WorkloadPlaces {
         .filter(
             one ->
                 !one.isBasic()
-                    && !workloads.template(one).systems().isEmpty()
+                    && !workloads.template(one.template()).systems().isEmpty()
                     && kind(one) == Kind.SERVICE)
         .collect(Collectors.groupingBy(one -> List.of(one.name().namespace(), one.template())))
         .values()
@@ -117,7 +120,7 @@ final class WorkloadPlaces {
    * belongs to a written component.
    */
   private Kind kind(WorkloadChoice choice) {
-    WorkloadTemplate template = workloads.template(choice);
+    WorkloadTemplate template = workloads.template(choice.template());
     if (!template.isPlain() && !choice.isBasic()) {
       return template.kind();
     }

@@ -1,6 +1,8 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.rules.internal.loader.Family;
+import dev.panopticon.rules.internal.loader.Lookup;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,18 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Combination;
+import dev.panopticon.rules.internal.loader.BackendChecks;
+import dev.panopticon.rules.internal.loader.Components;
+import dev.panopticon.rules.internal.loader.Dependencies;
+import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.MemberReader;
+import dev.panopticon.rules.internal.loader.Stacks;
+import dev.panopticon.rules.internal.loader.TestNamespaces;
+import dev.panopticon.rules.internal.loader.WorkloadStandIns;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.problem.Problems;

@@ -1,11 +1,11 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.internal.text.Text;
-import dev.panopticon.rules.internal.loader.BasicChecks.Aspect;
+import dev.panopticon.rules.internal.discovery.BasicChecks.Aspect;
 import dev.panopticon.rules.internal.words.Ids;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Meaning;
@@ -13,6 +13,8 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.rules.internal.inventory.Backend;
 import dev.panopticon.rules.internal.inventory.Linker;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.loader.Components;
+import dev.panopticon.rules.internal.loader.TestNamespaces;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.text.Text;
@@ -11,6 +11,8 @@ import dev.panopticon.rules.internal.inventory.Linker;
 import dev.panopticon.rules.internal.inventory.Questions;
 import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.loader.FamilyRules;
+import dev.panopticon.rules.internal.loader.WorkloadRules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

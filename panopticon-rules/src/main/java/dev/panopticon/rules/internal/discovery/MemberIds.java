@@ -1,7 +1,9 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.rules.internal.loader.FamilyRules;
+import dev.panopticon.rules.internal.loader.Includes;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import java.util.ArrayList;
 import java.util.Comparator;

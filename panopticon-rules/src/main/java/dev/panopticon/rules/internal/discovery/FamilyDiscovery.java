@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
@@ -6,6 +6,15 @@ import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.rules.internal.counter.Protocol;
+import dev.panopticon.rules.internal.inventory.Inventory;
+import dev.panopticon.rules.internal.inventory.Target;
+import dev.panopticon.rules.internal.inventory.TargetCensus;
+import dev.panopticon.rules.internal.loader.Family;
+import dev.panopticon.rules.internal.loader.FamilyRules;
+import dev.panopticon.rules.internal.loader.JobScope;
+import dev.panopticon.rules.internal.loader.Lookup;
+import dev.panopticon.rules.internal.loader.Overrides;
+import dev.panopticon.rules.internal.loader.Targets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,13 +23,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The discovery of a cluster that was loaded from rule files. {@link Lookups} queries the source,
- * {@link FamilyFindings} judges the answers, and {@link Expansion} builds the components if the
- * findings have changed.
+ * The discovery of a cluster that was loaded from rule files. Each round takes one {@link
+ * TargetCensus}. {@link Lookups} adds the past, {@link FamilyFindings} judges the answers, and
+ * {@link Expansion} builds the components if the findings have changed.
  */
 final class FamilyDiscovery implements Discovery {
   private final FamilyRules rules;
@@ -85,8 +95,12 @@ final class FamilyDiscovery implements Discovery {
         previous instanceof FamilyDiscovery known && known.lookups.isPresent() ? known : this;
     Optional<FamilyDiscovery> ofSameRules = Optional.of(last).filter(one -> one.rules == rules);
     Lookups asker = ofSameRules.flatMap(one -> one.lookups).orElseGet(Lookups::new);
+    GapSurvey running = last.lookups.isPresent() ? last.survey : new GapSurvey();
+    TargetCensus census = new TargetCensus(firstQueries(running::listings), source);
     Map<Lookup, Lookups.Result> results =
-        rules.families().isEmpty() ? Map.of() : asker.run(rules.lookups(), rules.calls(), source);
+        rules.families().isEmpty()
+            ? Map.of()
+            : asker.run(rules.lookups(), rules.calls(), census.snapshot(), source);
     Map<String, FamilyFindings> found = new LinkedHashMap<>();
     int room = Overrides.MAX_CHECKS;
     for (Family family : rules.families().values()) {
@@ -100,25 +114,26 @@ final class FamilyDiscovery implements Discovery {
       Map<String, Map<String, String>> kept =
           family
               .targets()
-              .map(targets -> withTargets(family, targets, known, results, asker, source))
+              .map(targets -> withTargets(family, targets, known, results, asker, census, source))
               .orElse(Map.of());
       FamilyFindings now = FamilyFindings.of(family, max, results, kept, before);
       found.put(family.id(), now);
       room -= size * now.members().size();
     }
     Optional<WorkloadDiscovery> followed =
-        workloads.map(own -> own.refresh(source, last.workloads.orElse(own)));
+        workloads.map(own -> own.refresh(census, source, last.workloads.orElse(own)));
     FamilyDiscovery next =
         ofSameRules.isPresent()
                 && found.equals(last.findings)
                 && followed.orElse(null) == last.workloads.orElse(null)
             ? last
             : new FamilyDiscovery(rules, found, ofSameRules, Optional.of(asker), followed);
-    return next.withBasicChecks(last.lookups.isPresent() ? last.survey : new GapSurvey(), source);
+    return next.withBasicChecks(running, census, source);
   }
 
-  private FamilyDiscovery withBasicChecks(GapSurvey running, SampleSource source) {
-    UnratedJobs.Scope scope = rules.basicallyRated().orElse(null);
+  private FamilyDiscovery withBasicChecks(
+      GapSurvey running, TargetCensus census, SampleSource source) {
+    JobScope scope = rules.basicallyRated().orElse(null);
     if (scope == null) {
       return this;
     }
@@ -126,6 +141,7 @@ final class FamilyDiscovery implements Discovery {
     BasicRating found =
         running.refresh(
             new RuleGaps(rules, scope, expanded, ids, workloads.map(WorkloadDiscovery::components)),
+            census,
             source);
     return running.equals(survey) && found.equals(basicChecks)
         ? this
@@ -143,20 +159,24 @@ final class FamilyDiscovery implements Discovery {
       Map<String, Map<String, String>> known,
       Map<Lookup, Lookups.Result> results,
       Lookups asker,
+      TargetCensus census,
       SampleSource source) {
-    Lookups.Result all = Objects.requireNonNull(results.get(targets.all()));
+    Optional<Query> ofSite = sharedListing(targets);
+    Query listing = ofSite.orElseGet(targets::worstOfEach);
+    Inventory site = census.inventory(listing);
+    List<Target> all = ofSite.isPresent() ? targets.in(site) : site.targets();
+    boolean isListed = census.failure(listing).isEmpty();
     Lookups.Result each = Objects.requireNonNull(results.get(family.each()));
     Map<String, Map<String, String>> kept = new HashMap<>(known);
-    if (all.failure().isEmpty()) {
-      kept.keySet().retainAll(targets.names(all));
+    if (isListed) {
+      kept.keySet().retainAll(targets.names(all.stream()));
     }
-    Lookups.Result down = Objects.requireNonNull(results.get(targets.down()));
-    Set<String> strangers = targets.names(down);
-    Set<String> up = targets.names(all);
+    Set<String> strangers = targets.names(all.stream().filter(one -> !one.isUp()));
+    Set<String> up = targets.names(all.stream());
     up.removeAll(strangers);
     strangers.removeAll(kept.keySet());
     each.rows().forEach(row -> strangers.remove(row.get(0)));
-    if (!each.isAsWritten() && each.failure().isEmpty() && down.failure().isEmpty()) {
+    if (!each.isAsWritten() && each.failure().isEmpty() && isListed) {
       Lookups.Result past = asker.search(family, strangers, up, each.at(), source);
       Map<String, Map<String, String>> former = FamilyFindings.members(family, past.rows());
       former.keySet().retainAll(strangers);
@@ -172,11 +192,22 @@ final class FamilyDiscovery implements Discovery {
     return kept;
   }
 
+  private Optional<Query> sharedListing(Targets targets) {
+    return rules.listedSite().filter(targets::areAmong).map(TargetCensus::scraped);
+  }
+
   @Override
   public Set<Query> firstQueries() {
+    return firstQueries(scope -> TargetCensus.queries(scope.where()));
+  }
+
+  private Set<Query> firstQueries(Function<JobScope, List<Query>> listings) {
     return Stream.of(
             rules.lookups().stream().map(Lookup::current),
-            rules.basicallyRated().stream().flatMap(scope -> scope.queries().stream()),
+            rules.families().values().stream()
+                .flatMap(family -> family.targets().stream())
+                .map(targets -> sharedListing(targets).orElseGet(targets::worstOfEach)),
+            rules.basicallyRated().map(listings).orElse(List.of()).stream(),
             workloads.stream().flatMap(one -> one.questions().frequent().stream()))
         .flatMap(queries -> queries)
         .collect(Collectors.toCollection(LinkedHashSet::new));

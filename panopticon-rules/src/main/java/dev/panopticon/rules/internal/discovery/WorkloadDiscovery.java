@@ -1,10 +1,11 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.inventory.Census;
 import dev.panopticon.rules.internal.inventory.Questions;
+import dev.panopticon.rules.internal.inventory.TargetCensus;
 import dev.panopticon.rules.internal.inventory.WorkloadCensus;
+import dev.panopticon.rules.internal.loader.FamilyRules;
 import java.util.Optional;
 
 /**
@@ -42,13 +43,12 @@ record WorkloadDiscovery(
    * may belong to earlier rules.
    */
   @SuppressWarnings("ReferenceEquality") // each load of the files has its own rules
-  WorkloadDiscovery refresh(SampleSource source, WorkloadDiscovery previous) {
-    Snapshot first = source.fetch(questions().frequent());
+  WorkloadDiscovery refresh(TargetCensus first, SampleSource source, WorkloadDiscovery previous) {
     Optional<WorkloadCensus> running =
         previous.census.filter(
             one ->
                 previous.questions().where().equals(questions().where())
-                    && !one.isAheadOf(first.at()));
+                    && !one.isAheadOf(first.snapshot().at()));
     WorkloadCensus memory = running.orElseGet(WorkloadCensus::new);
     Census now = memory.take(questions(), first, source);
     WorkloadFindings findings =

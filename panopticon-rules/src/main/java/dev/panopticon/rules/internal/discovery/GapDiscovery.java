@@ -1,9 +1,10 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.rules.internal.inventory.TargetCensus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +29,8 @@ record GapDiscovery(RuleGaps rules, Optional<GapSurvey> survey, BasicRating rati
     GapDiscovery last =
         previous instanceof GapDiscovery known && known.survey.isPresent() ? known : this;
     GapSurvey running = last.survey.orElseGet(GapSurvey::new);
-    BasicRating found = running.refresh(rules, source);
+    BasicRating found =
+        running.refresh(rules, new TargetCensus(running.listings(rules.scope()), source), source);
     return last.survey.isPresent() && last.rules == rules && found.equals(last.rating)
         ? last
         : new GapDiscovery(rules, Optional.of(running), found);
@@ -36,7 +38,7 @@ record GapDiscovery(RuleGaps rules, Optional<GapSurvey> survey, BasicRating rati
 
   @Override
   public Set<Query> queries() {
-    return Set.copyOf(rules.scope().queries());
+    return Set.copyOf(TargetCensus.queries(rules.scope().where()));
   }
 
   @Override

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import static dev.panopticon.rules.internal.expression.Expression.comparison;
 
@@ -10,7 +10,6 @@ import dev.panopticon.core.check.Condition.Test;
 import dev.panopticon.core.check.Condition.Truth;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Question.Input;
-import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
@@ -26,35 +25,22 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.expression.CompiledTest.Chain;
 import dev.panopticon.rules.internal.expression.Expression.Numeric;
 import dev.panopticon.rules.internal.expression.Expression.Numeric.Constant;
-import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
-import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
-import dev.panopticon.rules.internal.mapping.MappingReader;
+import dev.panopticon.rules.internal.loader.JobScope;
 import dev.panopticon.rules.internal.promql.Queries;
-import dev.panopticon.rules.internal.yaml.Node;
-import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Finds the jobs that no component rates. A job counts as rated if a query of a check selects it by
  * the label {@code job}, if a check reads its {@code up}, or if a member of a family has its name.
  */
 public final class UnratedJobs {
-  private static final String KEY = "warn-unrated-jobs";
-
-  /** The key for the jobs that need no rules. With it, a status names all other unrated jobs. */
-  public static final String IGNORED = "ignored-jobs";
-
-  /** Each job that has a sample votes. */
-  static final Voters VOTERS = new Voters(List.of("job"), 0, List.of(), Optional.empty(), true);
 
   private static final About ABOUT =
       new About(
@@ -82,41 +68,6 @@ public final class UnratedJobs {
   /** The selectors of {@code up} that name no job. */
   private final Set<String> targets = new TreeSet<>();
 
-  /**
-   * The matchers of a cluster, and the jobs that it ignores.
-   *
-   * @param isOnlyFailing whether the other jobs get {@link BasicChecks}, instead of being a warning
-   *     at once
-   * @param isPaging whether those checks are critical for a new job that has worked
-   */
-  record Scope(
-      List<LabelMatcher> where, Set<String> ignored, boolean isOnlyFailing, boolean isPaging) {
-    /** Returns the query for the scraped targets, and then that for the pushing ones. */
-    List<Query> queries() {
-      return targets(where).stream().flatMap(one -> one.queries().stream()).toList();
-    }
-
-    /**
-     * Returns a copy that takes the jobs of a disabled component for ignored, unless any unrated
-     * job warns.
-     */
-    Scope without(ComponentSource disabled, ParameterScope parameters) {
-      Set<String> all = new HashSet<>(ignored);
-      disabled.map().get("jobs").stream()
-          .flatMap(Node::scalars)
-          .forEach(job -> all.add(job.text()));
-      parameters
-          .values()
-          .forEach(
-              (name, value) -> {
-                if (name.endsWith("_job")) {
-                  all.add(String.valueOf(value));
-                }
-              });
-      return isOnlyFailing ? new Scope(where, all, true, isPaging) : this;
-    }
-  }
-
   private UnratedJobs() {}
 
   /**
@@ -131,47 +82,6 @@ public final class UnratedJobs {
       rated.add(cluster.components(), cluster.discovery().map(Discovery::members).orElse(Map.of()));
     }
     return rated.others(where);
-  }
-
-  /** Returns the jobs that a cluster file warns of, if it does. */
-  static Optional<Scope> scope(Mapping root, MappingReader fields, List<LabelMatcher> where) {
-    boolean isPaging = root.text(KEY).strip().equals("paging");
-    boolean isOnlyFailing = isPaging || root.text(KEY).strip().equals("failing");
-    return Optional.of(new Scope(where, ignored(root), isOnlyFailing, isPaging))
-        .filter(any -> isOnlyFailing || fields.flag(KEY, false));
-  }
-
-  /** Returns a cluster without families that has these components, and warns as its file says. */
-  static Cluster complete(Cluster cluster, List<Component> components, FamilyRules rules) {
-    Scope scope = rules.unratedWithin().orElse(null);
-    if (scope == null) {
-      return cluster.withComponents(components);
-    }
-    return scope.isOnlyFailing()
-        ? cluster.withDiscovery(
-            new GapDiscovery(
-                new RuleGaps(rules, scope, components, Set.of(), Optional.empty()),
-                Optional.empty(),
-                BasicRating.NONE))
-        : cluster.withComponents(withCheck(components, Map.of(), scope));
-  }
-
-  /** Returns the jobs that a cluster file leaves out on purpose. */
-  public static Set<String> ignored(Mapping root) {
-    return root.get(IGNORED).stream()
-        .flatMap(Node::scalars)
-        .map(one -> one.text().strip())
-        .collect(Collectors.toSet());
-  }
-
-  /** Returns checks that read all targets, except for the sidecars of the Prometheus operator. */
-  static List<Check> targets(List<LabelMatcher> where) {
-    return PRESENCE.stream()
-        .map(
-            metric ->
-                MatcherInserter.insert(where, metric + "{job!=\"\",endpoint!=\"reloader-web\"}"))
-        .map(query -> check(List.of(Query.of(query))).build())
-        .toList();
   }
 
   private void add(List<Component> components, Map<String, List<String>> members) {
@@ -281,12 +191,12 @@ public final class UnratedJobs {
       isRated = new Condition("a component", "", new Chain(lacking, Truth.FAILS), List.of());
     }
     return Check.builder(
-        "jobs", question, VOTERS, Bands.healthy(isRated).withOtherwise(Rating.WARNING));
+        "jobs", question, JobScope.VOTERS, Bands.healthy(isRated).withOtherwise(Rating.WARNING));
   }
 
   /** Returns the components and a further one, which is a warning while a job is unrated. */
   static List<Component> withCheck(
-      List<Component> components, Map<String, List<String>> members, Scope scope) {
+      List<Component> components, Map<String, List<String>> members, JobScope scope) {
     UnratedJobs rated = new UnratedJobs();
     rated.add(components, members);
     rated.names.addAll(scope.ignored());

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.internal.plan.PlannedQueries;
 import dev.panopticon.core.internal.plan.QueryAges;
@@ -7,6 +7,9 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.rules.internal.loader.Family;
+import dev.panopticon.rules.internal.loader.Lookup;
+import dev.panopticon.rules.internal.loader.Targets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -67,12 +70,12 @@ final class Lookups {
   }
 
   /**
-   * Runs the lookups with one fetch, or with two if the past must be read.
+   * Returns the results of the lookups, and reads their past if that is due.
    *
    * @param ofCalls those that can do without their past, because no rating depends on it
    */
-  Map<Lookup, Result> run(Collection<Lookup> lookups, Set<Lookup> ofCalls, SampleSource source) {
-    Snapshot now = source.fetch(lookups.stream().map(Lookup::current).distinct().toList());
+  Map<Lookup, Result> run(
+      Collection<Lookup> lookups, Set<Lookup> ofCalls, Snapshot now, SampleSource source) {
     Map<Lookup, Query> further = new HashMap<>();
     QueryAges ages = new QueryAges();
     for (Lookup lookup : lookups) {

@@ -10,15 +10,15 @@ import java.util.List;
  * @param members the members that it has now
  * @param replaced the parts that its members would be without it
  */
-public record Family(Part template, Members members, List<Part> replaced) {
+public record FamilyPart(Part template, Members members, List<Part> replaced) {
 
   /** Copies the collections. */
-  public Family {
+  public FamilyPart {
     replaced = List.copyOf(replaced);
   }
 
   /** Returns a copy with another template. */
-  public Family withTemplate(Part other) {
-    return new Family(other, members, replaced);
+  public FamilyPart withTemplate(Part other) {
+    return new FamilyPart(other, members, replaced);
   }
 }

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.loader;
+package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.Bands;
@@ -16,6 +16,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.counter.ServiceCounter;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.loader.JobScope;
 import dev.panopticon.rules.internal.words.Ids;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -179,7 +180,7 @@ record BasicChecks(
     return Check.builder(
             id,
             anyTarget,
-            UnratedJobs.VOTERS,
+            JobScope.VOTERS,
             Bands.healthy(Condition.equalTo(1)).withOtherwise(failed))
         .about(about(subject))
         .holdTimes(holding(START));
@@ -197,7 +198,7 @@ record BasicChecks(
 
   private Check.Builder ofRequests(String id, Requests counter, Rating failed) {
     RequestCheck check =
-        RequestCheck.builder(id, UnratedJobs.VOTERS)
+        RequestCheck.builder(id, JobScope.VOTERS)
             .counter(MatcherInserter.insert(matchers, counter.all()));
     if (counter.isFailedByLabel()) {
       check.failedIf(counter.failed());

@@ -1,0 +1,111 @@
+package dev.panopticon.rules.internal.discovery;
+
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.rules.internal.loader.ClusterLoader;
+import dev.panopticon.rules.internal.loader.FamilyRules;
+import dev.panopticon.rules.internal.loader.JobScope;
+import dev.panopticon.rules.internal.loader.LoadedCluster;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
+import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
+import dev.panopticon.rules.problem.Problems;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Gives loaded rules their discovery, and reads what it has found. */
+public final class Discoveries {
+
+  private Discoveries() {}
+
+  /** Returns a loader whose clusters discover what their files ask for. */
+  public static ClusterLoader loader(Problems problems) {
+    return new ClusterLoader(problems, Discoveries::complete);
+  }
+
+  private static Cluster complete(Cluster cluster, List<Component> components, FamilyRules rules) {
+    if (!rules.templates().isEmpty()) {
+      return cluster.withDiscovery(FamilyDiscovery.of(rules));
+    }
+    JobScope scope = rules.unratedWithin().orElse(null);
+    if (scope == null) {
+      return cluster.withComponents(components);
+    }
+    return scope.isOnlyFailing()
+        ? cluster.withDiscovery(
+            new GapDiscovery(
+                new RuleGaps(rules, scope, components, Set.of(), Optional.empty()),
+                Optional.empty(),
+                BasicRating.NONE))
+        : cluster.withComponents(UnratedJobs.withCheck(components, Map.of(), scope));
+  }
+
+  /**
+   * Returns a cluster with the members that a source has, in place of the templates of their
+   * families. A cluster without families is returned as it is.
+   */
+  public static LoadedCluster discover(LoadedCluster rules, SampleSource source) {
+    return rules.cluster().discovery().isEmpty()
+        ? rules
+        : withMembersOf(rules, rules.cluster().discover(source));
+  }
+
+  /**
+   * Returns the ids of the discovered workloads, or empty if the files have no templates for them.
+   */
+  public static Optional<Set<String>> workloads(LoadedCluster rules) {
+    return rules.cluster().discovery().orElse(null) instanceof FamilyDiscovery discovery
+        ? discovery.expansion().workloadIds()
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the names in the files that no discovered workload has. They may be retired, or
+   * misspelt.
+   */
+  public static Set<String> unknownWorkloads(LoadedCluster rules) {
+    return rules.cluster().discovery().orElse(null) instanceof FamilyDiscovery discovery
+            && discovery.problems().isEmpty()
+        ? discovery.expansion().unknownNames()
+        : Set.of();
+  }
+
+  /**
+   * Returns the owner of each workload, job, backend and call of a source.
+   *
+   * @param found the cluster whose members these rules have, with its basic checks
+   */
+  public static List<Ownership> ownerships(
+      LoadedCluster rules, Cluster found, SampleSource source) {
+    Optional<WorkloadOwnerships> workloads =
+        rules.cluster().discovery().orElse(null) instanceof FamilyDiscovery discovery
+            ? discovery.expansion().ownerships()
+            : Optional.empty();
+    return new Ownerships(rules, found, workloads).all(source);
+  }
+
+  /** Returns these rules with the members that a discovery has already found. */
+  public static LoadedCluster withMembersOf(LoadedCluster rules, Cluster found) {
+    if (!(found.discovery().orElse(null) instanceof FamilyDiscovery discovery)) {
+      return rules;
+    }
+    List<LoadedComponent> rated = discovery.expansion().loaded();
+    Map<String, ComponentSource> all = new LinkedHashMap<>();
+    rated.forEach(one -> all.put(one.component().id(), one.source()));
+    Set<String> enabled =
+        rules.components().stream().map(one -> one.component().id()).collect(Collectors.toSet());
+    rules.sources().stream()
+        .filter(one -> !enabled.contains(one.id()))
+        .forEach(one -> all.putIfAbsent(one.id(), one));
+    Map<String, WrittenQuery> queries = new HashMap<>(rules.written());
+    queries.putAll(discovery.expansion().written());
+    return new LoadedCluster(
+        found, rules.root(), rules.parameters(), rated, all.values(), queries, rules.where());
+  }
+}
