@@ -218,9 +218,10 @@ final class Failures {
                         && one.isAt(place))
             .filter(one -> round.isWithin(Times.MAX_PAUSE, one.changedAt) || blame.isSymptom(place))
             .filter(one -> !blame.areNodesBack(one.place))
-            .filter(one -> hasSameCause(place, Objects.requireNonNull(one.incident)))
+            // What already comes and goes still does so when another cause is guessed.
+            .filter(one -> one.returns > 0 || hasSameCause(place, one))
             .reduce((first, later) -> later);
-    if (earlier.filter(TrackedFailure::hasAlert).isPresent()) {
+    if (earlier.filter(one -> one.hasAlert() && hasSameCause(place, one)).isPresent()) {
       change(earlier.get(), State.FAILING);
       return;
     }
@@ -259,7 +260,8 @@ final class Failures {
   }
 
   /** A symptom that returns for another reason does not continue its old incident. */
-  private boolean hasSameCause(Place place, TrackedIncident incident) {
+  private boolean hasSameCause(Place place, TrackedFailure earlier) {
+    TrackedIncident incident = Objects.requireNonNull(earlier.incident);
     return incident.cause.equals(blame.causeId(place))
         || incident.failures.stream().anyMatch(one -> blame.roots(place).contains(one.component()));
   }

@@ -132,9 +132,15 @@ public final class SimulatedPage {
     Acknowledgement added =
         new Acknowledgement(
             0, faults.components(), OPERATOR, "", clock.instant(), Optional.of(until), false);
-    return succeeds(() -> archive.acknowledgements().add(added, faults, OPERATOR))
-        ? faults.components()
-        : List.of();
+    if (!succeeds(() -> archive.acknowledgements().add(added, faults, OPERATOR))) {
+      return List.of();
+    }
+    try {
+      relay.updateSilences(); // the page does not wait for the next round
+    } catch (InterruptedException interrupted) {
+      throw new AssertionError(interrupted);
+    }
+    return faults.components();
   }
 
   public boolean takeBackAcknowledgements() {
