@@ -170,7 +170,10 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
     return wasAway;
   }
 
-  /** Returns the causes that have just been repaired, and that a new fault belongs to. */
+  /**
+   * Returns the causes that have just been repaired, and that a new fault belongs to. An outage
+   * belongs only to a cause that was already blamed for its component.
+   */
   List<Fault.Cause> causes(Component component, CheckStatus check, ClusterStatus status) {
     if (!countsRequests(check.measured())) {
       return List.of();
@@ -182,6 +185,8 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
           fault.causes().isEmpty() ? List.of(asCause(fault)) : fault.causes()) {
         if (cause.wasInEffect()
             && cause.rating() == Rating.CRITICAL
+            && (fault.component().equals(component.id())
+                || check.measured().rating() != Rating.CRITICAL)
             && cluster
                 .component(cause.component())
                 .filter(used -> mayHurt(used, component, one -> one.id().equals(cause.check())))

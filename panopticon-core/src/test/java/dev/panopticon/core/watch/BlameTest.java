@@ -110,7 +110,7 @@ class BlameTest {
           it ends after the range        | app: db maybe; db | 15 > 60 db/up critical, app/errors critical > 330 db/up healthy | 15 db critical > 75 db critical recovering > 375 app critical
           or if the fault gets worse     | app: db maybe; db | 15 > 60 db/up critical, app/errors warning > 60 db/up healthy > 15 app/errors critical | 15 db critical > 75 db critical recovering > 135 app critical
           but not just after the repair  | app: db maybe; db | 15 > 60 db/up critical, app/errors warning > 30 db/up healthy > 15 app/errors critical | 15 db critical > 75 db critical recovering
-          requests that waited fail late | app for 15: db maybe; db | 15 > 60 db/up critical, app/errors idle > 45 db/up healthy, app/errors critical > 15 app/errors healthy | 15 db critical > 75 db critical recovering > 120 none
+          requests that waited fail late | app for 15: db maybe; db | 15 > 60 db/up critical, app/errors idle > 45 db/up healthy, app/errors critical > 15 app/errors healthy | 15 db critical > 75 none
           or a round later               | app for 15: db maybe; db | 15 > 60 db/up critical, app/errors idle > 15 db/up healthy > 45 app/errors critical > 15 app/errors healthy | 15 db critical > 75 none
           if they go on, it is an outage | app for 15: db maybe; db | 15 > 60 db/up critical, app/errors idle > 15 db/up healthy > 60 app/errors critical | 15 db critical > 75 none > 135 app critical
           another repair is no excuse | app for 15; db | 15 > 60 db/up critical > 45 db/up healthy, app/errors critical | 15 db critical > 75 none > 90 app critical
