@@ -229,8 +229,8 @@ public final class RequestCheck {
    * Sets the amount from which a fault is critical. For {@link #failures}, fewer failures in half
    * an hour are only a warning while other requests succeed. For {@link #steady}, a service with
    * this many requests a second in its quietest hours is critical below a quarter of them. For
-   * {@link #latency}, a mean that rises tenfold within minutes is critical from this many seconds,
-   * or from ten times the healthy limit if that is more. The default of 0 switches these rules off.
+   * {@link #latency}, a mean that has risen tenfold is critical from this many seconds, or from ten
+   * times the healthy limit if that is more. The default of 0 switches these rules off.
    */
   public RequestCheck criticalFrom(double amount) {
     if (!(amount >= 0)) {

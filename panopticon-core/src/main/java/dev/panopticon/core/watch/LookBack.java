@@ -84,7 +84,14 @@ public final class LookBack {
     LookBack lookBack = new LookBack(status);
     return lookBack
         .replay(past, isLate)
-        .map(last -> lookBack.rated(last, appliesHoldTimes).withFaults(last.state().faults()))
+        .map(
+            last ->
+                lookBack
+                    .rated(
+                        last,
+                        new Stalls().find(last.status(), past::snapshots, isLate),
+                        appliesHoldTimes)
+                    .withFaults(last.state().faults()))
         .map(Disappearances::blamed)
         .map(timed -> new ChangeFinder().addTo(timed, past::snapshots, isLate))
         .orElse(status);
@@ -201,7 +208,8 @@ public final class LookBack {
    * Returns the status with the ratings that need the past: those of stalls, and optionally of hold
    * times.
    */
-  private ClusterStatus rated(Round last, boolean appliesHoldTimes) {
+  private ClusterStatus rated(
+      Round last, Map<Subject, Set<String>> stalls, boolean appliesHoldTimes) {
     Map<Subject, CheckStatus> tracked = bySubject(last.status());
     Map<Subject, CheckStatus> checks = bySubject(status);
     boolean isChanged = false;
@@ -211,6 +219,17 @@ public final class LookBack {
       CheckStatus inEffect = tracked.get(subject);
       if (measured == null || inEffect == null) {
         continue;
+      }
+      Set<String> stalled = stalls.getOrDefault(subject, Set.of());
+      if (!stalled.isEmpty()) {
+        checks.put(
+            subject,
+            inEffect
+                .measured()
+                .after(
+                    voter -> stalled.contains(voter.voter()) ? Rating.CRITICAL : voter.rating()));
+        isChanged = true;
+        continue; // its warning has already lasted for the hold time
       }
       if (inEffect.measured().rating().isWorseThan(measured.rating())
           && measured.voters().stream().anyMatch(VoterStatus::isStalled)) {

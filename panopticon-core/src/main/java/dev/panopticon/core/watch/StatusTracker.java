@@ -10,7 +10,9 @@ import dev.panopticon.core.sample.Snapshot;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -26,6 +28,7 @@ import java.util.function.UnaryOperator;
 public final class StatusTracker {
   private final Object lock = new Object();
   private final ChangeFinder changes = new ChangeFinder();
+  private final Stalls stalls = new Stalls();
   private volatile TrackerState state;
 
   private StatusTracker(TrackerState state) {
@@ -88,22 +91,32 @@ public final class StatusTracker {
 
   /**
    * Returns a round of this tracker in which the causes say what changed before they began, such as
-   * a new version. No rating changes. This blocks while it reads the {@linkplain
-   * SampleSource#history history} of the source, once for each new cause. A watch does this itself.
+   * a new version. No rating of this round changes, but the next round knows whether a very slow
+   * service is usually quick. This blocks while it reads the {@linkplain SampleSource#history
+   * history} of the source, once for each new cause. A watch does this itself.
    *
    * @param isLate returns true if further lookups must wait for the next round
    */
   public Round lookUpChanges(Round round, SampleSource source, BooleanSupplier isLate) {
     synchronized (changes) {
       ClusterStatus status = changes.addTo(round.status(), source::history, isLate);
-      if (status.equals(round.status())) {
+      Map<Subject, Set<String>> stalled = stalls.find(status, source::history, isLate);
+      if (status.equals(round.status()) && stalled.isEmpty()) {
         return round;
       }
       // A change can move the blame, and with it the incidents that the next round continues.
       Round revised =
-          new Round(status, round.state(), round.transitions(), round.remarks())
+          new Round(
+                  status,
+                  Stalls.remember(stalled, round.state()),
+                  round.transitions(),
+                  round.remarks())
               .continuing(round.earlierIncidents());
-      change(now -> now.at().equals(round.state().at()) ? withRevised(now, round, revised) : now);
+      change(
+          now ->
+              now.at().equals(round.state().at())
+                  ? withRevised(Stalls.remember(stalled, now), round, revised)
+                  : now);
       return revised;
     }
   }

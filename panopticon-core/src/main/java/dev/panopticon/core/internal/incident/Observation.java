@@ -126,7 +126,7 @@ final class Observation {
         isHidden || own == Rating.UNKNOWN);
   }
 
-  /** A process that starts during a stall rates it as a warning, which shows no improvement. */
+  /** A stall is a warning until its past has been read, which shows no improvement. */
   private static boolean hasStallWithoutPast(CheckStatus measured, String target) {
     return measured.rating() == Rating.WARNING
         && measured.voters().stream()

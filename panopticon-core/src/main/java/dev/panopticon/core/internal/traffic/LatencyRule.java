@@ -6,6 +6,8 @@ import dev.panopticon.core.internal.text.Numbers;
 import dev.panopticon.core.rating.Rating;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,6 +36,8 @@ public record LatencyRule(Duration window, Limits limits, double outliers, doubl
   /** A stalled service takes this many times as long as its limit allows, and as it did before. */
   private static final int STALLED = 10;
 
+  private static final double NEARLY_ALWAYS = 0.9;
+
   @Override
   public Rating rate(Numbers numbers) {
     return isStalled(numbers) && wasQuick(numbers) ? Rating.CRITICAL : byLimits(numbers);
@@ -45,8 +49,26 @@ public record LatencyRule(Duration window, Limits limits, double outliers, doubl
     double requests = recent.requests(numbers);
     return criticalFrom > 0
         && requests > 0
-        && recent.seconds(numbers) >= Math.max(criticalFrom, STALLED * limits.healthy()) * requests
+        && recent.seconds(numbers) >= stalledFrom() * requests
         && numbers.get(recent.name(QUICK)) < requests / 2;
+  }
+
+  /** Returns the mean in seconds from which users give up. */
+  public double stalledFrom() {
+    return Math.max(criticalFrom, STALLED * limits.healthy());
+  }
+
+  /**
+   * Returns whether a mean is a stall, because the service was nearly always quick before it became
+   * slow.
+   *
+   * @param earlier the means at regular times up to now, oldest first
+   */
+  public boolean isStallAfter(List<Double> earlier, double mean) {
+    List<Boolean> wasQuick = earlier.stream().map(one -> STALLED * one <= mean).toList();
+    int quick = Collections.frequency(wasQuick, true);
+    int beforeTheRise = wasQuick.lastIndexOf(true) + 1;
+    return mean >= stalledFrom() && quick >= 2 && quick >= NEARLY_ALWAYS * beforeTheRise;
   }
 
   /** Compares with the minutes before the short window. Reports and long polls are always slow. */
