@@ -92,7 +92,7 @@ backends:
       unit: seconds
       # HAProxy only has a moving average, which stays high long after a repair. Each request moves it by a 512th of the
       # difference, so its slope gives the mean of the latest requests. The first 512 requests are only added up.
-      query: >-
+      query: &latest >-
         avg_over_time(haproxy_backend_response_time_average_seconds{job="${haproxy_job}"}[${short_window}])
         * (haproxy_backend_http_requests_total{job="${haproxy_job}"} > bool 512)
         + 512 * deriv(haproxy_backend_response_time_average_seconds{job="${haproxy_job}"}[${short_window}])
@@ -102,3 +102,18 @@ backends:
       else: warning
       combine: worst
       for: 2m
+    stalls:
+      title: Stalled requests at HAProxy
+      fault: answers slowly
+      symptom: true
+      unit: seconds
+      queries:
+        latest: *latest
+        average: haproxy_backend_response_time_average_seconds{job="${haproxy_job}"}
+      by: proxy
+      fold: max
+      absent: 0
+      value: min(latest, 3 * average)   # a slope alone is too uncertain for a page
+      healthy: value < 10 # ours: users do not wait longer
+      combine: worst
+      for: 1m

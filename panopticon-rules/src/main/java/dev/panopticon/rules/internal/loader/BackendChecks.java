@@ -131,6 +131,13 @@ public record BackendChecks(
     MappingReader changes = context.reader(backends.section("checks"));
     Place place = behind.key().place();
     Mapping limited = Mapping.empty(place).with(Scalar.of(WhereReader.KEY, place), behind.value());
+    Mapping around =
+        WhereReader.inherit(
+            proxy.source().map().overriddenBy(limited),
+            Optional.ofNullable(cluster.entries().get(WhereReader.KEY)));
+    Mapping inherited =
+        WhereReader.inherit(
+            Mapping.empty(place), Optional.ofNullable(around.entries().get(WhereReader.KEY)));
     Component own = service.component();
     List<Check> checks = new ArrayList<>(own.checks());
     Set<String> added = new HashSet<>();
@@ -138,11 +145,13 @@ public record BackendChecks(
     proxy.checks().forEach(one -> originals.put(one.check().id(), one.map().without("runbook")));
     for (String name : backends.section("checks").keys()) {
       String id = Position.Proxy.copyId(behind.name(), name);
-      if ((originals.containsKey(name) || changes.section(name).has("query"))
+      if ((originals.containsKey(name)
+              || changes.section(name).has("query")
+              || changes.section(name).has("queries"))
           && checks.stream().noneMatch(one -> one.id().equals(id))) {
         Mapping keys =
             originals
-                .getOrDefault(name, Mapping.empty(place))
+                .getOrDefault(name, inherited)
                 .overriddenBy(changes.section(name))
                 .overriddenBy(limited);
         new CheckReader(
@@ -155,10 +164,7 @@ public record BackendChecks(
         added.add(id);
       }
     }
-    Mapping around =
-        WhereReader.inherit(
-            proxy.source().map().overriddenBy(limited),
-            Optional.ofNullable(cluster.entries().get(WhereReader.KEY)));
+
     WhereReader where = new WhereReader(context.reader(around), ofProxy);
     where.read(); // reports wrong labels even if no query gets them
     List<Query> unreached =
@@ -220,6 +226,14 @@ public record BackendChecks(
             .orElse(null);
     if (rule == null) {
       return keys;
+    }
+    if (isPlainLatency
+        && !keys.has("else")
+        && !keys.has("warning")
+        && keys.has("queries")
+        && rule instanceof LatencyRule latency
+        && latency.criticalFrom() > 0) {
+      return set(keys, "healthy", "value < " + latency.stalledFrom()); // it reports only outages
     }
     Limits limits = rule.limits();
     Mapping changed = set(keys.without("warning"), "else", limits.otherwise().word());
