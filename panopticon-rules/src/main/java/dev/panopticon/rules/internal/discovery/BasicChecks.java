@@ -70,11 +70,20 @@ record BasicChecks(
     }
   }
 
-  /** The PromQL for all requests, and the matchers or the counter of the failed ones. */
-  record Requests(String metric, String all, String failed, boolean isFailedByLabel) {
+  /**
+   * The PromQL for all requests, and the matchers or the counter of the failed ones.
+   *
+   * @param isOfUsers false if it counts other work, which may be that of a batch job
+   */
+  record Requests(
+      String metric, String all, String failed, boolean isFailedByLabel, boolean isOfUsers) {
     static Requests of(ServiceCounter counter) {
       return new Requests(
-          counter.metric().name(), counter.requests(), counter.failed(), counter.isFailedByLabel());
+          counter.metric().name(),
+          counter.requests(),
+          counter.failed(),
+          counter.isFailedByLabel(),
+          counter.fit() == ServiceCounter.Fit.REQUESTS);
     }
 
     /** Returns a query that has a sample while most requests succeed. */
@@ -104,8 +113,8 @@ record BasicChecks(
   }
 
   /**
-   * Returns queries that have a sample while it works. There are none for pushes and pods, whose
-   * end may be that of a batch job.
+   * Returns queries that have a sample while it works. The end of pods, or of the pushes of a job
+   * that serves no requests, may be that of a batch job, so there are none for those.
    */
   Map<Aspect, String> signsOfWork() {
     Map<Aspect, String> signs = new EnumMap<>(Aspect.class);
@@ -113,6 +122,9 @@ record BasicChecks(
     connection.ifPresent(
         metric -> signs.put(Aspect.CONNECTION, "max(%s{%s}) == 1".formatted(metric, matchers)));
     requests.ifPresent(counter -> signs.put(Aspect.REQUESTS, counter.mostlySucceed(matchers)));
+    requests
+        .filter(counter -> counter.isOfUsers() && pushes.isPresent())
+        .ifPresent(counter -> signs.put(Aspect.PUSHES, counter.mostlySucceed(matchers)));
     return signs;
   }
 
@@ -148,7 +160,8 @@ record BasicChecks(
             case PUSHES ->
                 pushes.map(
                     presence ->
-                        ofPushes(own, presence).fault(start + "has stopped pushing its metrics"));
+                        ofPushes(own, presence, failed)
+                            .fault(start + "has stopped pushing its metrics"));
             case REQUESTS ->
                 requests.map(
                     counter ->
@@ -186,12 +199,12 @@ record BasicChecks(
         .holdTimes(holding(START));
   }
 
-  private Check.Builder ofPushes(String id, String presence) {
+  private Check.Builder ofPushes(String id, String presence, Rating failed) {
     return Check.builder(
             id,
             Question.of(Query.of(presence + " or vector(0)")),
             Voters.wholeCluster(),
-            Bands.healthy(Condition.equalTo(1)).withOtherwise(Rating.WARNING))
+            Bands.healthy(Condition.equalTo(1)).withOtherwise(failed))
         .about(about("Pushes"))
         .holdTimes(holding(Duration.ofMinutes(2)));
   }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -306,11 +307,20 @@ class NothingFallsOutIT {
     try (SiteServer server = new SiteServer(site, folder)) {
       String written = server.init(at.apply(9));
       Map<Instant, List<String>> replayed = new LinkedHashMap<>();
+      Set<String> paged = new HashSet<>();
       server.replay(
           written,
           start,
           at.apply(150),
-          round -> replayed.put(round.status().at(), failingChecks(round.status())));
+          round -> {
+            replayed.put(round.status().at(), failingChecks(round.status()));
+            round.status().faults().stream()
+                .filter(fault -> fault.rating() == Rating.CRITICAL)
+                .forEach(fault -> paged.add(fault.check()));
+          });
+      assertThat(paged)
+          .contains("job-otlp-pushes", "job-written-pushes")
+          .doesNotContain("job-gateway-pushes");
       for (int minute : expected.keySet()) {
         assertThat(failingChecks(server.status(written, at.apply(minute))))
             .as("in minute %d", minute)
