@@ -11,7 +11,7 @@ route:
       routes:
         # The chat has all severities in one group, so a warning that turns critical is not reported as resolved.
         - { receiver: chat, continue: true }
-        - { matchers: ['component="source"'], receiver: pagerduty }
+        - { matchers: ['component="source"', 'severity!="warning"'], receiver: pagerduty }
         - matchers: ['severity="critical"']
           receiver: pagerduty
           routes:

@@ -21,7 +21,7 @@ class CoreArchitectureTest {
   /** What runs threads and reads the time for a host application; the rest of watch is pure. */
   private static final String WATCHING =
       ".*\\.watch\\.(ProblemHandler|WatchClock|WatchLoop|Watch|WorkerThread"
-          + "|PooledWorker|SharedThreads)(\\$.*)?";
+          + "|JointDiscovery|PooledWorker|SharedThreads)(\\$.*)?";
 
   /** Each line has a package, followed by those that it may use. */
   private static final List<List<String>> MAP =

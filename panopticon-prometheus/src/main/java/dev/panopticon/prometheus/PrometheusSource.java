@@ -378,6 +378,13 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
         .explain(each, steps::isReadNow);
   }
 
+  @Override
+  public Answer probe(Query query) {
+    return new PrometheusSource(servers.stream().map(Upstream::withOwnBreaker).toList(), options)
+        .fetchOnly(List.of(query))
+        .answer(query);
+  }
+
   /**
    * Sends only these queries. It skips replica detection, which would read every {@code up} series.
    */

@@ -2,11 +2,14 @@ package dev.panopticon.rules;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.rules.internal.loader.FleetFile;
+import dev.panopticon.rules.internal.loader.JobScope;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.lint.Lint;
 import dev.panopticon.rules.live.LiveCheck;
@@ -31,6 +34,8 @@ final class RuleWarnings {
 
   private final Cluster cluster;
   private final List<Problem> ofFiles;
+  private final Optional<FleetFile> fleet;
+  private final List<LabelMatcher> site;
   private final AtomicBoolean hasAsked = new AtomicBoolean();
 
   /** The parsed files are large and rarely needed, so they are read again if memory was short. */
@@ -42,7 +47,25 @@ final class RuleWarnings {
     this.parsed = new SoftReference<>(loaded);
     this.reader = reader;
     this.ofFiles = Lint.hidingFaults(loaded, LocalDate.now(ZoneId.systemDefault()));
-    this.cluster = loaded.cluster().withReviewer(this::askOnce);
+    this.fleet = loaded.fleet();
+    this.site = loaded.root().has(JobScope.IGNORED) && fleet.isEmpty() ? loaded.where() : List.of();
+    this.cluster =
+        fleet.isEmpty()
+            ? loaded.cluster().withReviewer(this::askOnce)
+            : Fleet.unknown(
+                loaded.cluster(),
+                "this file has many clusters; select one with the parameter 'cluster' (--set cluster=NAME), or rate all with the class Fleet");
+  }
+
+  Optional<FleetFile> fleet() {
+    return fleet;
+  }
+
+  /**
+   * Returns the {@code where} of a single cluster whose file asks to be told what it leaves out.
+   */
+  List<LabelMatcher> site() {
+    return site;
   }
 
   /** Returns the cluster. The first watch that rates it logs the warnings that need a server. */
@@ -57,6 +80,7 @@ final class RuleWarnings {
   List<Problem> ofSource(ClusterStatus status, SampleSource source) {
     return Optional.ofNullable(parsed.get())
         .or(reader)
+        .filter(rules -> rules.fleet().isEmpty())
         .map(
             rules ->
                 LiveCheck.hidingFaults(

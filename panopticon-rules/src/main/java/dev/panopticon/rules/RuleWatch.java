@@ -13,13 +13,16 @@ import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.rules.problem.Problems;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +55,10 @@ public final class RuleWatch implements AutoCloseable {
   /** A changed set that takes effect if it is still the same one period later. */
   private @Nullable Loaded pending;
 
-  private volatile State state;
+  private final AtomicReference<State> state;
+
+  /** Chooses the cluster, of which the file of a fleet has many. */
+  private final Function<RuleWarnings, Cluster> choice;
 
   /** The result of reloading the rule files after a change. */
   public sealed interface Reload {
@@ -96,9 +102,45 @@ public final class RuleWatch implements AutoCloseable {
     listener = builder.listener;
     Loaded first = load();
     state =
-        new State(
-            first,
-            first.rules().orElseThrow(() -> new RuleFilesException(first.problems())).logged());
+        new AtomicReference<>(
+            new State(
+                first,
+                first
+                    .rules()
+                    .orElseThrow(() -> new RuleFilesException(first.problems()))
+                    .logged()));
+    choice = RuleWarnings::cluster;
+  }
+
+  /**
+   * Creates a view of one cluster of a fleet. It follows the reloads of the file, and has no
+   * thread.
+   */
+  RuleWatch(RuleWatch file, Map<String, String> selection, Function<RuleWarnings, Cluster> choice) {
+    Map<String, Object> values = new HashMap<>(file.parameters);
+    values.putAll(selection);
+    this.clusterFile = file.clusterFile;
+    this.parameters = values;
+    this.period = file.period;
+    this.listener = file.listener;
+    this.state = file.state;
+    this.choice = choice;
+  }
+
+  private State state() {
+    return Objects.requireNonNull(state.get());
+  }
+
+  RuleWarnings rules() {
+    return state().good();
+  }
+
+  /**
+   * Returns whether the file has the key {@code fleet}. Its {@link #cluster()} is then always
+   * unknown, and a {@link Fleet} finds the clusters to rate.
+   */
+  public boolean isFleet() {
+    return rules().fleet().isPresent();
   }
 
   /** Returns a builder for watching the given cluster file and the files it includes. */
@@ -108,7 +150,7 @@ public final class RuleWatch implements AutoCloseable {
 
   /** Returns the cluster from the most recent valid version of the files. Never blocks. */
   public Cluster cluster() {
-    return state.good().cluster();
+    return choice.apply(rules());
   }
 
   /**
@@ -116,7 +158,7 @@ public final class RuleWatch implements AutoCloseable {
    * Never blocks.
    */
   public List<Problem> problems() {
-    return state.last().problems();
+    return state().last().problems();
   }
 
   /**
@@ -124,7 +166,7 @@ public final class RuleWatch implements AutoCloseable {
    * as a limit in the wrong unit. Never blocks.
    */
   public List<Problem> warnings() {
-    return state.good().ofFiles();
+    return rules().ofFiles();
   }
 
   /**
@@ -136,7 +178,7 @@ public final class RuleWatch implements AutoCloseable {
    * @param source the Prometheus server that the status is from
    */
   public List<Problem> warnings(ClusterStatus status, SampleSource source) {
-    return state.good().ofSource(status, source);
+    return rules().ofSource(status, source);
   }
 
   /**
@@ -165,7 +207,7 @@ public final class RuleWatch implements AutoCloseable {
   void poll() {
     Loaded waiting = pending;
     if (waiting == null) {
-      pending = state.last().isCurrent(clusterFile) ? null : load();
+      pending = state().last().isCurrent(clusterFile) ? null : load();
     } else if (!waiting.isCurrent(clusterFile)) {
       pending = load();
     } else {
@@ -175,11 +217,11 @@ public final class RuleWatch implements AutoCloseable {
   }
 
   private void apply(Loaded loaded) {
-    boolean isAsBefore = loaded.seen().equals(state.last().seen());
+    boolean isAsBefore = loaded.seen().equals(state().last().seen());
     if (isAsBefore || closed.getCount() == 0) {
       return;
     }
-    state = new State(loaded, loaded.rules().map(RuleWarnings::logged).orElse(state.good()));
+    state.set(new State(loaded, loaded.rules().map(RuleWarnings::logged).orElse(rules())));
     RuleWarnings.log("the changed rule files are not in effect: ", loaded.problems());
     listener.accept(
         loaded

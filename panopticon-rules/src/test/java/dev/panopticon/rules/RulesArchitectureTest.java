@@ -176,7 +176,17 @@ class RulesArchitectureTest {
             "promql",
             "parameter")
         .whereLayer("entry")
-        .mayOnlyAccessLayers("problem", "source", "loader", "discovery", "lint", "explain", "live")
+        .mayOnlyAccessLayers(
+            "words",
+            "yaml",
+            "inventory",
+            "problem",
+            "source",
+            "loader",
+            "discovery",
+            "lint",
+            "explain",
+            "live")
         .whereLayer("trial")
         .mayOnlyAccessLayers(
             "problem",

@@ -66,6 +66,7 @@ public final class Cluster {
     String hostLabel = "instance";
     Duration together = Duration.ofMinutes(10);
     boolean downgradesUnneeded;
+    boolean pages = true;
     Map<String, String> labels = Map.of();
     Set<String> disabled = Set.of();
     Coverage coverage = Coverage.NONE;
@@ -81,6 +82,7 @@ public final class Cluster {
       hostLabel = other.hostLabel;
       together = other.together;
       downgradesUnneeded = other.downgradesUnneeded;
+      pages = other.pages;
       labels = other.labels;
       disabled = other.disabled;
       coverage = other.coverage;
@@ -89,7 +91,7 @@ public final class Cluster {
 
     List<Object> values() {
       return List.of(
-          id, about, hostLabel, together, downgradesUnneeded, labels, disabled, coverage);
+          id, about, hostLabel, together, downgradesUnneeded, pages, labels, disabled, coverage);
     }
   }
 
@@ -343,6 +345,21 @@ public final class Cluster {
     return isUnchanged && settings.values().equals(previous.settings.values())
         ? previous
         : withDiscovery(found);
+  }
+
+  /** Returns whether {@link #discover(SampleSource)} sends any query. */
+  public boolean discovers() {
+    return discovery.isPresent();
+  }
+
+  /** Returns a copy whose alerts are at most warnings. Its ratings stay as they are. */
+  public Cluster withoutPages() {
+    return with(copy -> copy.pages = false);
+  }
+
+  /** Returns whether its alerts can be critical, which is the default. */
+  public boolean pages() {
+    return settings.pages;
   }
 
   private Cluster with(Consumer<Settings> change) {

@@ -25,8 +25,8 @@ public interface Discovery {
   Set<Query> queries();
 
   /**
-   * Returns the queries with which every {@link #refresh} begins. A watch sends those of several
-   * clusters together. The default is all {@link #queries()}.
+   * Returns the queries with which every {@link #refresh} begins. The default is all {@link
+   * #queries()}.
    */
   default Set<Query> firstQueries() {
     return queries();

@@ -80,4 +80,13 @@ public interface SampleSource {
   default Snapshot search(Collection<Query> queries) {
     return fetch(queries);
   }
+
+  /**
+   * Runs one query about the whole store, such as which clusters it has. A source should add no
+   * queries of its own, and a failure should not affect later fetches. The default is {@link
+   * #fetch}.
+   */
+  default Answer probe(Query query) {
+    return fetch(List.of(query)).answer(query);
+  }
 }

@@ -21,6 +21,7 @@ final class FirstRounds {
   private final SharedThreads threads;
   private final Set<ClusterBatch> waiting = new LinkedHashSet<>();
   private int inProgress;
+  private int pauses;
 
   FirstRounds(SharedThreads threads) {
     this.threads = threads;
@@ -35,9 +36,18 @@ final class FirstRounds {
     waiting.remove(batch);
   }
 
+  synchronized void pause() {
+    pauses++;
+  }
+
+  synchronized void resume() {
+    pauses--;
+    startNext();
+  }
+
   private void startNext() {
     Iterator<ClusterBatch> batches = waiting.iterator();
-    while (inProgress < AT_ONCE && batches.hasNext()) {
+    while (pauses == 0 && inProgress < AT_ONCE && batches.hasNext()) {
       ClusterBatch batch = batches.next();
       batches.remove();
       inProgress++;

@@ -37,7 +37,8 @@ import java.util.function.Function;
  *
  * <p><b>Merged queries.</b> Up to 100 clusters are polled together if they have the same interval
  * and the same source object, and that source {@linkplain
- * dev.panopticon.core.sample.SampleSource#mergesQueries() can combine their queries}.
+ * dev.panopticon.core.sample.SampleSource#mergesQueries() can combine their queries}. Each of them
+ * that discovers components has a further thread while it does so.
  */
 public final class WatchPool implements AutoCloseable {
   private static final WatchClock CLOCK = WatchClock.OfTheMachine.INSTANCE;
@@ -66,6 +67,19 @@ public final class WatchPool implements AutoCloseable {
    */
   public Map<String, Watch> watches() {
     return Collections.unmodifiableMap(watches);
+  }
+
+  /**
+   * Runs code that starts several watches, and begins their first polls after it, so that their
+   * queries are merged from the start.
+   */
+  public void addTogether(Runnable starts) {
+    firstRounds.pause();
+    try {
+      starts.run();
+    } finally {
+      firstRounds.resume();
+    }
   }
 
   Worker newWorker() {

@@ -3,16 +3,12 @@ package dev.panopticon.core.watch;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -37,35 +33,16 @@ sealed interface WatchSource {
   record Samples(SampleSource source) implements WatchSource {
     @Override
     public List<Reading> read(List<Request> requests) {
-      List<Cluster> clusters = discover(requests);
+      List<Cluster> clusters =
+          JointDiscovery.of(
+              requests.stream().map(Request::rules).toList(),
+              requests.stream().map(Request::previous).toList(),
+              source);
       List<Snapshot> snapshots = fetch(clusters.stream().map(Cluster::plan).toList());
       return IntStream.range(0, requests.size())
           .mapToObj(
               i -> Reading.of(clusters.get(i), snapshots.get(i), requests.get(i).maintenance()))
           .toList();
-    }
-
-    /** Sends the discovery queries of several clusters together, so that they are merged too. */
-    private List<Cluster> discover(List<Request> requests) {
-      List<Set<Query>> queries =
-          requests.stream()
-              .flatMap(request -> request.rules().discovery().stream())
-              .map(Discovery::firstQueries)
-              .toList();
-      Iterator<Snapshot> fetched =
-          queries.size() > 1 ? fetch(queries).iterator() : Collections.emptyIterator();
-      List<Cluster> clusters = new ArrayList<>();
-      for (Request request : requests) {
-        boolean isFetched = request.rules().discovery().isPresent() && fetched.hasNext();
-        SampleSource answers = isFetched ? preferring(fetched.next()) : source;
-        clusters.add(request.rules().discover(answers, request.previous()));
-      }
-      return clusters;
-    }
-
-    private SampleSource preferring(Snapshot fetched) {
-      return queries ->
-          fetched.answers().keySet().containsAll(queries) ? fetched : source.fetch(queries);
     }
 
     private List<Snapshot> fetch(List<? extends Collection<Query>> queries) {

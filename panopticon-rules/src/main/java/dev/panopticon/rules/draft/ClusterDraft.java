@@ -40,7 +40,7 @@ public final class ClusterDraft {
   private final ServerQueries server;
   private final Draft draft;
 
-  private ClusterDraft(String cluster, ServerQueries server, Draft draft) {
+  ClusterDraft(String cluster, ServerQueries server, Draft draft) {
     this.cluster = cluster;
     this.server = server;
     this.draft = draft;
@@ -54,7 +54,7 @@ public final class ClusterDraft {
    * @param where the label values that select this cluster's series on a server that holds several
    *     clusters; otherwise an empty map
    * @throws DraftException if a query fails, the server has no targets, or the selected targets
-   *     belong to more than one cluster
+   *     belong to more than one cluster, for which there is {@link FleetDraft}
    */
   public static ClusterDraft of(String cluster, SampleSource source, Map<String, String> where)
       throws DraftException {
@@ -164,6 +164,10 @@ public final class ClusterDraft {
             .load(clusterFile, Map.of())
             .orElseThrow(
                 () -> new IllegalArgumentException("the file must load, was " + clusterFile));
+    return comparison(loaded);
+  }
+
+  DraftComparison comparison(LoadedCluster loaded) {
     return new DraftComparison(
         draft,
         Discoveries.discover(loaded, server.source()),
@@ -183,5 +187,9 @@ public final class ClusterDraft {
    */
   public List<String> summary() {
     return DraftSummary.of(draft);
+  }
+
+  Draft draft() {
+    return draft;
   }
 }

@@ -42,6 +42,13 @@ record ExportedFamilies(
 
   /** Returns the cluster with its members, or empty after reporting why they are not known. */
   Optional<LoadedCluster> discover(LoadedCluster loaded) {
+    if (loaded.fleet().isPresent()) {
+      errors.accept(
+          new NotExportableException(
+                  "it is a fleet; select one of its clusters with --set cluster=NAME")
+              .problem(loaded.cluster().id(), loaded.root().keyPlace("fleet")));
+      return Optional.empty();
+    }
     if (loaded.cluster().discovery().isEmpty()) {
       return Optional.of(loaded);
     }

@@ -119,12 +119,13 @@ public final class LiveCheck {
     Problems problems = new Problems();
     Optional<LoadedCluster> rules = Discoveries.loader(problems).load(clusterFile, parameters);
     try {
-      if (rules.isPresent()) {
-        LoadedCluster loaded = Discoveries.discover(rules.get(), source);
+      for (LoadedCluster one :
+          rules.map(all -> Discoveries.eachCluster(all, source)).orElse(List.of())) {
+        LoadedCluster loaded = Discoveries.discover(one, source);
         Snapshot snapshot = withEmptyAnswers(source.fetch(loaded.cluster().plan()));
         ClusterStatus status = loaded.cluster().evaluate(snapshot);
         Findings findings = Findings.of(loaded, today, problems);
-        new LiveCheck(rules.get(), loaded, status, snapshot, source, findings, true).inspectAll();
+        new LiveCheck(one, loaded, status, snapshot, source, findings, true).inspectAll();
       }
     } catch (Problems.Ended limitExceeded) {
       return problems.sorted(); // includes the exceeded limit
@@ -150,9 +151,9 @@ public final class LiveCheck {
     List<LoadedCluster> clusters = new ArrayList<>();
     clusterFiles.forEach(
         (file, parameters) ->
-            Discoveries.loader(new Problems())
-                .load(file, parameters)
-                .ifPresent(loaded -> clusters.add(Discoveries.discover(loaded, source))));
+            Discoveries.loader(new Problems()).load(file, parameters).stream()
+                .flatMap(all -> Discoveries.eachCluster(all, source).stream())
+                .forEach(loaded -> clusters.add(Discoveries.discover(loaded, source))));
     // Clusters with the same `where` share their jobs. Others may be other environments.
     Map<Set<LabelMatcher>, List<Cluster>> byScope = new LinkedHashMap<>();
     clusters.forEach(

@@ -52,7 +52,16 @@ final class Observation {
    * @param fresh the rating that is in effect, as far as new samples confirm it
    * @param isHidden whether the ratings say nothing about an earlier failure
    */
-  record Reading(Rating inEffect, Rating measured, Rating fresh, boolean isHidden) {}
+  record Reading(Rating inEffect, Rating measured, Rating fresh, boolean isHidden) {
+
+    Reading atMost(Rating limit) {
+      return new Reading(
+          Rating.best(inEffect, limit),
+          Rating.best(measured, limit),
+          Rating.best(fresh, limit),
+          isHidden);
+    }
+  }
 
   Observation(ClusterStatus status, TrackedRatings ratings, PagingOptions options) {
     this.status = status;
@@ -76,6 +85,11 @@ final class Observation {
 
   /** Returns the ratings at a place; empty if its component or check is not in the rules. */
   Optional<Reading> read(Place place) {
+    Rating limit = status.cluster().pages() ? Rating.CRITICAL : Rating.WARNING;
+    return readUnlimited(place).map(one -> one.atMost(limit));
+  }
+
+  private Optional<Reading> readUnlimited(Place place) {
     if (place.component().equals(RootCause.SOURCE)) {
       return Optional.of(readSource());
     }

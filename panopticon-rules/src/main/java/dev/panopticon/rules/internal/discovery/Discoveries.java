@@ -3,14 +3,18 @@ package dev.panopticon.rules.internal.discovery;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.rules.internal.inventory.ClusterCensus;
 import dev.panopticon.rules.internal.loader.ClusterLoader;
 import dev.panopticon.rules.internal.loader.FamilyRules;
+import dev.panopticon.rules.internal.loader.FleetFile;
 import dev.panopticon.rules.internal.loader.JobScope;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.problem.Problems;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Gives loaded rules their discovery, and reads what it has found. */
 public final class Discoveries {
@@ -107,5 +112,35 @@ public final class Discoveries {
     queries.putAll(discovery.expansion().written());
     return new LoadedCluster(
         found, rules.root(), rules.parameters(), rated, all.values(), queries, rules.where());
+  }
+
+  /** Asks for the clusters of a fleet that are neither known nor switched off. */
+  public static ClusterCensus newClusters(
+      FleetFile fleet, Collection<String> known, SampleSource source) {
+    // A cluster that was lost just before a restart is still missed.
+    return ClusterCensus.take(
+        fleet.label(),
+        fleet.where(),
+        Stream.concat(known.stream(), fleet.disabled().stream()).toList(),
+        Duration.ofHours(1),
+        source);
+  }
+
+  /**
+   * Returns the rules of each cluster of a fleet. Any other rules, and those of an empty fleet, are
+   * returned as they are.
+   */
+  public static List<LoadedCluster> eachCluster(LoadedCluster rules, SampleSource source) {
+    List<LoadedCluster> all =
+        rules.fleet().stream()
+            .flatMap(
+                fleet ->
+                    Stream.concat(
+                            fleet.expected().stream(),
+                            newClusters(fleet, fleet.expected(), source).values().stream())
+                        .limit(FleetFile.MAX_CLUSTERS)
+                        .flatMap(value -> fleet.cluster(value, new Problems()).stream()))
+            .toList();
+    return all.isEmpty() ? List.of(rules) : all;
   }
 }

@@ -10,6 +10,7 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.loader.Family;
 import dev.panopticon.rules.internal.loader.Lookup;
 import dev.panopticon.rules.internal.loader.Targets;
+import dev.panopticon.rules.internal.promql.Answers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -138,7 +139,7 @@ final class Lookups {
       // A replay answers only the queries that it knew in advance.
       Answer answer = past.answers().getOrDefault(query, Answer.of());
       rows.addAll(rows(family.each(), answer));
-      failure = failure.isEmpty() ? failure(answer) : failure;
+      failure = failure.isEmpty() ? Answers.failure(answer) : failure;
     }
     Set<String> next = new HashSet<>(up);
     next.addAll(names);
@@ -172,26 +173,26 @@ final class Lookups {
     rows.forEach(row -> seen.put(row, at));
     lastSeen.put(lookup, seen);
     rows.addAll(seen.keySet());
-    return new Result(at, rows, failure(answer), answer instanceof Answer.Samples);
+    return new Result(at, rows, Answers.failure(answer), answer instanceof Answer.Samples);
   }
 
   private Result result(
       Lookup lookup, Instant at, Answer current, Optional<Answer> second, boolean isOfCalls) {
     if (is(current, Answer.Trouble.REJECTED)) {
-      return new Result(at, Set.of(), failure(current), false);
+      return new Result(at, Set.of(), Answers.failure(current), false);
     }
     Set<List<String>> rows = rows(lookup, current);
-    String failure = failure(current);
+    String failure = Answers.failure(current);
     Remembered known = remembered.get(lookup);
     boolean isUnread =
         second.orElse(null) instanceof Answer.Failed failed
             && !failed.isWrongQuery()
-            && !failure(failed).isEmpty();
+            && !Answers.failure(failed).isEmpty();
     if (isUnread && (isOfCalls || isFollowed(lookup, at))) {
       known = new Remembered(at, RETRY, at, known == null ? Set.of() : known.rows());
     } else if (second.isPresent()) {
       rows.addAll(rows(lookup, second.get()));
-      failure = failure.isEmpty() ? failure(second.get()) : failure;
+      failure = failure.isEmpty() ? Answers.failure(second.get()) : failure;
       known = new Remembered(at, MAX_REUSE, at, Set.of());
     }
     if (known != null && failure.isEmpty()) {
@@ -204,15 +205,6 @@ final class Lookups {
   private static Set<List<String>> rows(Lookup lookup, Answer answer) {
     return new LinkedHashSet<>(
         answer instanceof Answer.Samples samples ? lookup.rows(samples) : List.of());
-  }
-
-  private static String failure(Answer answer) {
-    if (answer instanceof Answer.Failed failed) {
-      return failed.trouble() == Answer.Trouble.NO_DATA ? "" : failed.cause();
-    }
-    return answer instanceof Answer.Samples samples && samples.isPartial()
-        ? "the answer is partial, so series may be missing"
-        : "";
   }
 
   private static boolean is(Answer answer, Answer.Trouble trouble) {

@@ -130,4 +130,19 @@ record ClusterFiles(Mapping keys, Map<Source, String> names) {
   String nameOf(Place place) {
     return names.getOrDefault(place.source(), "");
   }
+
+  /** Returns these files with the keys of one cluster of their fleet. */
+  ClusterFiles changedBy(Mapping own) {
+    Mapping base = keys;
+    for (Entry component : own.section("components")) {
+      if (component.value() instanceof Mapping whole
+          && (whole.has(Extensions.KEY) || whole.has("jobs"))) {
+        base =
+            base.with(
+                Scalar.of("components", keys.keyPlace("components")),
+                base.section("components").with(component.key(), whole));
+      }
+    }
+    return new ClusterFiles(merge(base, own, ""), names);
+  }
 }

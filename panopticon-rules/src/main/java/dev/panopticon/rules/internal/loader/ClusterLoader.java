@@ -7,13 +7,16 @@ import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
 import dev.panopticon.rules.internal.loader.source.ClusterSource;
 import dev.panopticon.rules.internal.loader.source.RuleFileKind;
 import dev.panopticon.rules.internal.loader.source.SeenFiles;
+import dev.panopticon.rules.internal.loader.source.SizeBudget;
 import dev.panopticon.rules.internal.loader.source.SourceFiles;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Problems;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,12 +134,57 @@ public final class ClusterLoader {
     }
     new MappingReader(merged.get().keys(), problems).allowing(Level.CLUSTER);
     ClusterSource written = new Includes(merged.get(), files, problems).read();
+    if (written.root().has(FleetFile.KEY)) {
+      return readFleet(merged.get(), written, files, given);
+    }
+    if (written.root().has(FleetFile.CLUSTERS) && written.root().has("cluster")) {
+      problems.add(
+          Code.MISSING_KEY,
+          written.root().keyPlace(FleetFile.CLUSTERS),
+          "'clusters' needs the label that tells them apart; add 'fleet: cluster'");
+    }
+    return readCluster(written, given, files.budget(), problems);
+  }
+
+  /** Returns the shared rules of a fleet, or those of the cluster that the caller selects. */
+  private Optional<LoadedCluster> readFleet(
+      ClusterFiles merged, ClusterSource written, SourceFiles files, Map<String, Object> given) {
+    Map<String, Object> values = new LinkedHashMap<>(given);
+    Object selected = values.remove(FleetFile.PARAMETER);
+    Scalar label = new MappingReader(written.root(), problems).scalar(FleetFile.KEY).orElse(null);
+    if (label != null && !LabelNames.isValid(label)) {
+      problems.add(
+          Code.NAME,
+          label.place(),
+          "'fleet' must be the name of a label, such as 'cluster', was '%s'"
+              .formatted(label.text()));
+    }
+    LoadedCluster shared = readCluster(written, values, files.budget(), problems).orElse(null);
+    if (shared == null || label == null) {
+      return Optional.empty();
+    }
+    FleetFile fleet =
+        new FleetFile(
+            label,
+            shared.where(),
+            written,
+            (one, own) -> readCluster(one, values, new SizeBudget(own), own));
+    fleet.readClusters(merged, files, problems);
+    if (problems.hasErrors()) {
+      return Optional.empty();
+    }
+    return selected == null
+        ? Optional.of(shared.with(shared.cluster(), Optional.of(fleet)))
+        : fleet.cluster(selected.toString(), problems);
+  }
+
+  private Optional<LoadedCluster> readCluster(
+      ClusterSource written, Map<String, Object> given, SizeBudget budget, Problems problems) {
     MemberChanges changes = new MemberChanges(written, problems);
     ClusterSource overridden = Overrides.apply(changes.rest(), problems).withRoot(written.root());
     ClusterSource adapted = Dependencies.withDefaultRoles(overridden);
     ParameterScopes parameters = ParameterScopes.resolve(adapted, given, problems);
-    return new ClusterReader(adapted, changes, parameters, files.budget(), problems)
-        .read(completion);
+    return new ClusterReader(adapted, changes, parameters, budget, problems).read(completion);
   }
 
   /** Returns whether a file can be read as a cluster; a mistyped key does not prevent that. */

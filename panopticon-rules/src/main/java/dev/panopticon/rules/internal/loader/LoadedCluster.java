@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * @param sources the keys of all components, also of disabled ones, in their order
  * @param written the queries that {@code where} limits, by their text with its matchers
  * @param where the matchers of the cluster's own {@code where}
+ * @param fleet the clusters of a file with the key {@code fleet}; the other values are then the
+ *     rules that they share
  */
 public record LoadedCluster(
     Cluster cluster,
@@ -45,13 +47,32 @@ public record LoadedCluster(
     List<LoadedComponent> components,
     Collection<ComponentSource> sources,
     Map<String, WrittenQuery> written,
-    List<LabelMatcher> where) {
+    List<LabelMatcher> where,
+    Optional<FleetFile> fleet) {
+
+  /** Creates the rules of a single cluster. */
+  public LoadedCluster(
+      Cluster cluster,
+      Mapping root,
+      ParameterScope parameters,
+      List<LoadedComponent> components,
+      Collection<ComponentSource> sources,
+      Map<String, WrittenQuery> written,
+      List<LabelMatcher> where) {
+    this(cluster, root, parameters, components, sources, written, where, Optional.empty());
+  }
+
   /** Copies the components. */
   public LoadedCluster {
     components = List.copyOf(components);
     sources = List.copyOf(sources);
     written = Map.copyOf(written);
     where = List.copyOf(where);
+  }
+
+  LoadedCluster with(Cluster other, Optional<FleetFile> clusters) {
+    return new LoadedCluster(
+        other, root, parameters, components, sources, written, where, clusters);
   }
 
   /**

@@ -63,4 +63,14 @@ public final class Answers {
         ? Answer.of()
         : answer;
   }
+
+  /** Returns why samples may be missing from an answer, or an empty string. */
+  public static String failure(Answer answer) {
+    if (answer instanceof Answer.Failed failed) {
+      return failed.trouble() == Answer.Trouble.NO_DATA ? "" : failed.cause();
+    }
+    return answer instanceof Answer.Samples samples && samples.isPartial()
+        ? "the answer is partial, so series may be missing"
+        : "";
+  }
 }

@@ -9,12 +9,55 @@ import dev.panopticon.rules.internal.schema.Value.Named;
 import dev.panopticon.rules.internal.schema.Value.OneOf;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** The keys of a cluster file, of its includes, and of parameters. */
 final class ClusterKeys {
   private ClusterKeys() {}
 
   static List<Key> all() {
+    List<Key> keys = new ArrayList<>(ofAnyCluster());
+    keys.add(
+        Key.optional(
+            "fleet",
+            Notation.LABEL,
+            "The label that tells the clusters of a store apart. Each of its values becomes a cluster "
+                + "with the rules of this file."));
+    keys.add(
+        Key.optional(
+            "clusters",
+            Named.of(Notation.ANY_NAME, new Changes(Level.MEMBER)),
+            "The clusters that the `fleet` must have, by the value of its label, each with the keys in "
+                + "which it differs. These are merged as for `extends`, but a component with `extends` "
+                + "or `jobs` replaces the shared one."));
+    return List.copyOf(keys);
+  }
+
+  static List<Key> ofMember() {
+    Set<String> shared =
+        Set.of(
+            "title",
+            "labels",
+            "parameters",
+            "components",
+            "override",
+            "host-label",
+            "may-be-down",
+            "downgrade-unneeded",
+            "ignored-jobs");
+    List<Key> keys = new ArrayList<>();
+    keys.add(Key.optional("enabled", Notation.BOOLEAN, "`true`", "Whether this cluster is rated."));
+    keys.add(
+        Key.optional(
+            "pages",
+            Notation.BOOLEAN,
+            "`true`",
+            "With `false`, its alerts are at most warnings. Its ratings stay as they are."));
+    ofAnyCluster().stream().filter(key -> shared.contains(key.name())).forEach(keys::add);
+    return List.copyOf(keys);
+  }
+
+  private static List<Key> ofAnyCluster() {
     List<Key> keys = new ArrayList<>();
     keys.add(Key.required("panopticon", Notation.VERSION, "The version of the file format."));
     keys.add(Key.required("cluster", Notation.ID, "The cluster's id."));

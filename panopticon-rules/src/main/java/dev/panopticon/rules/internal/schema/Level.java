@@ -60,6 +60,9 @@ public enum Level {
   /** A component: a file, or a part of a cluster file. */
   COMPONENT("a component", ComponentKeys.all()),
 
+  /** What a fleet says about one of its clusters. */
+  MEMBER("a cluster of a fleet", ClusterKeys.ofMember()),
+
   /** A cluster file. */
   CLUSTER("a cluster file", ClusterKeys.all()),
 
@@ -134,8 +137,8 @@ public enum Level {
   /** Returns all of them, a file before its parts. */
   static List<Level> all() {
     return List.of(
-        CLUSTER, INCLUDE, COMPONENT, CHECK, COUNTER, EACH, CALLS, PARAMETER, ROLE, NEEDS, CHANGES,
-        REASON, BACKENDS, INIT, LADDER, EXACT, VOTERS, TESTS, TEST, STEP);
+        CLUSTER, MEMBER, INCLUDE, COMPONENT, CHECK, COUNTER, EACH, CALLS, PARAMETER, ROLE, NEEDS,
+        CHANGES, REASON, BACKENDS, INIT, LADDER, EXACT, VOTERS, TESTS, TEST, STEP);
   }
 
   /** Returns its name in one word. */

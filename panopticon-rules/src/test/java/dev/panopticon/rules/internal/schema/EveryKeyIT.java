@@ -37,6 +37,8 @@ class EveryKeyIT {
       Map.of(
           "everything.yaml",
           "file",
+          "everything-fleet.yaml",
+          "file",
           "everything-part.yaml",
           "part",
           "everything-tests.yaml",
@@ -60,6 +62,7 @@ class EveryKeyIT {
   void keys_ofEveryLevel_standInTheFiles() throws IOException {
     TreeSet<String> used = new TreeSet<>();
     use(Level.CLUSTER, read("everything.yaml"), used);
+    use(Level.CLUSTER, read("everything-fleet.yaml"), used);
     use(Level.COMPONENT, read("everything-part.yaml"), used);
     use(Level.TESTS, read("everything-tests.yaml"), used);
     use(Level.TESTS, read("everything-samples.yaml"), used);

@@ -142,7 +142,7 @@ final class SchemaText {
       return named(named, changes);
     } else if (value instanceof Keys keys) {
       return keys.level() == Level.COMPONENT
-          ? component()
+          ? (changes ? reference(Level.COMPONENT, EXTENDING) : component())
           : reference(keys.level(), changes ? CHANGES : "");
     } else if (value instanceof Changes changed) {
       return orNothing(reference(changed.level(), CHANGES));

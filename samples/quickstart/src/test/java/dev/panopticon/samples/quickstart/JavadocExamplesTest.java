@@ -15,6 +15,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.FakeWatch;
+import dev.panopticon.core.watch.IncidentEvent;
 import dev.panopticon.core.watch.Panopticon;
 import dev.panopticon.core.watch.Transition;
 import dev.panopticon.core.watch.Watch;
@@ -26,6 +27,8 @@ import dev.panopticon.prometheus.access.Access;
 import dev.panopticon.prometheus.access.Secret;
 import dev.panopticon.prometheus.scrape.ScrapeJob;
 import dev.panopticon.prometheus.scrape.ScrapeSource;
+import dev.panopticon.rules.Fleet;
+import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.property.Incident;
 import dev.panopticon.rules.property.Incidents;
 import dev.panopticon.rules.trial.RuleTests;
@@ -37,6 +40,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -143,6 +149,17 @@ class JavadocExamplesTest {
         }
         serve(pool.watches());
       }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored")
+    default void following(
+        SampleSource source,
+        WatchPool pool,
+        ScheduledExecutorService timer,
+        Consumer<IncidentEvent> pager) {
+      Fleet fleet = Fleet.of(RuleFiles.watch(Path.of("cluster.yaml")), source);
+      timer.scheduleWithFixedDelay(
+          () -> fleet.update(pool, each -> each.onIncident(pager)), 0, 15, TimeUnit.SECONDS);
     }
 
     default void faking(Cluster cluster, List<Transition> transitions) {

@@ -128,8 +128,8 @@ public final class Main implements Callable<Integer> {
         StatusPage.start(sources.plans(watched, interval, clock), settings(), door.door())) {
       Thread hook = new Thread(page::close, "status-page-end");
       Runtime.getRuntime().addShutdownHook(hook);
-      List<String> ids = watched.values().stream().map(watch -> watch.cluster().id()).toList();
-      out.println("%s shows %s".formatted(page.address(), String.join(", ", ids)));
+
+      out.println("%s shows %s".formatted(page.address(), String.join(", ", page.ids())));
       out.flush();
       stopped.await();
     } catch (InterruptedException end) {

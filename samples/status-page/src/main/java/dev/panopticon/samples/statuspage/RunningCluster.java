@@ -23,9 +23,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /** One cluster of the page: its watch, connected to its archive, its alerts and its API. */
 final class RunningCluster implements AutoCloseable {
+  /** With more clusters, the buffers of their archives would take most of the heap. */
+  private static final int MAX_BUFFERED = 10;
+
+  private final IntSupplier clusters;
   private final Archive archive;
   private final Clock clock;
   private final Optional<MaintenanceFile> maintenanceFile;
@@ -47,7 +52,7 @@ final class RunningCluster implements AutoCloseable {
    */
   record Shared(
       StatusPage.Settings settings,
-      int clusters,
+      IntSupplier clusters,
       Metrics metrics,
       Semaphore places,
       Executor replays,
@@ -58,6 +63,8 @@ final class RunningCluster implements AutoCloseable {
     clock = plan.clock();
     maintenanceFile = shared.settings().maintenance();
     archive = open(plan, shared.settings().data());
+    clusters = shared.clusters();
+    saveMemory();
     replay = new PastReplay(archive, shared.settings().replay(), shared.replays());
     events = new EventStream(() -> api().reading().status().print(), shared.places());
     quickEvents = new EventStream(() -> api().reading().quickStatus().print(), shared.places());
@@ -123,9 +130,16 @@ final class RunningCluster implements AutoCloseable {
   private void save(Round round) {
     LiveCluster live = api().live();
     archive.accept(live.summary(round), alerts.map(RunningAlerts::alerting).orElse(Alerting.NONE));
+    saveMemory();
     replay.afterRound(live);
     if (!round.transitions().isEmpty()) {
       publish(); // again, with the incident that was just saved
+    }
+  }
+
+  private void saveMemory() {
+    if (clusters.getAsInt() > MAX_BUFFERED) {
+      archive.saveMemory();
     }
   }
 

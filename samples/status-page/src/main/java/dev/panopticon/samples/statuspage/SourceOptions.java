@@ -61,6 +61,11 @@ final class SourceOptions {
               "Use one of: " + String.join(", ", ids));
         }
       }
+      if (store.isPresent() && rules.values().stream().anyMatch(RuleWatch::isFleet)) {
+        throw CommandException.usage(
+            "--verdicts cannot show a fleet",
+            "Select one of its clusters with --set cluster=NAME.");
+      }
       Optional<SharedVerdicts> shared =
           store.map(feed -> new SharedVerdicts(feed, List.copyOf(rules.values()), interval));
       List<LiveCluster.Plan> plans = new ArrayList<>();

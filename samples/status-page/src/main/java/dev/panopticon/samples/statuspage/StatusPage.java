@@ -4,10 +4,8 @@ import dev.panopticon.prometheus.Alertmanager;
 import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.options.MaintenanceFile;
 import dev.panopticon.samples.statuspage.live.LiveCluster;
-import dev.panopticon.samples.statuspage.live.LiveClusters;
 import dev.panopticon.samples.statuspage.metrics.Metrics;
 import dev.panopticon.samples.statuspage.web.ApiRoutes;
-import dev.panopticon.samples.statuspage.web.EventStream;
 import dev.panopticon.samples.statuspage.web.WebServer;
 import dev.panopticon.samples.statuspage.web.WebServerConfig;
 import io.javalin.util.JavalinException;
@@ -17,19 +15,14 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /** The running status page: watched clusters and a web server. */
 final class StatusPage implements AutoCloseable {
-  private final List<RunningCluster> clusters = new ArrayList<>();
-  private final ExecutorService replays = Executors.newSingleThreadExecutor();
-  private final LiveClusters watches = new LiveClusters();
+  private final RunningClusters clusters;
   private final WebServer web;
   private final AtomicBoolean isClosed = new AtomicBoolean();
 
@@ -48,21 +41,16 @@ final class StatusPage implements AutoCloseable {
       Optional<MaintenanceFile> maintenance) {}
 
   private StatusPage(List<LiveCluster.Plan> plans, Settings settings, WebServerConfig door) {
-    Metrics metrics = new Metrics(plans.size());
-    RunningCluster.Shared shared =
-        new RunningCluster.Shared(
-            settings, plans.size(), metrics, EventStream.places(), replays, watches);
+    Metrics metrics =
+        new Metrics(plans.size() > 1 || plans.stream().anyMatch(one -> one.rules().isFleet()));
+    clusters = new RunningClusters(plans, settings, metrics);
     try {
-      plans.forEach(plan -> clusters.add(new RunningCluster(plan, shared)));
+      clusters.start();
       web =
           WebServer.start(
-              door,
-              new ApiRoutes(
-                  clusters.stream().map(RunningCluster::api).toList(),
-                  settings.alertmanager().isPresent()),
-              metrics);
+              door, new ApiRoutes(clusters::apis, settings.alertmanager().isPresent()), metrics);
     } catch (RuntimeException failed) {
-      closeClusters();
+      clusters.close();
       throw failed instanceof JavalinException ? taken(door) : failed;
     }
   }
@@ -98,16 +86,11 @@ final class StatusPage implements AutoCloseable {
   public void close() {
     if (!isClosed.getAndSet(true)) {
       web.close();
-      closeClusters();
+      clusters.close();
     }
   }
 
-  private void closeClusters() {
-    try {
-      watches.close();
-      clusters.forEach(RunningCluster::close);
-    } finally {
-      replays.shutdownNow();
-    }
+  List<String> ids() {
+    return clusters.apis().stream().map(one -> one.live().status().cluster().id()).toList();
   }
 }

@@ -40,6 +40,16 @@ final class ShortWindows {
 
   private static final String GAP = "(timestamp(%1$s) - timestamp(%1$s offset 5s))";
 
+  /**
+   * The interval in the two minutes with the most samples. Thanos may answer the two selectors of
+   * {@link #GAP} from different replicas, which makes the gap too short, but not this.
+   */
+  private static final String COUNTED =
+      "(120 / max_over_time(count_over_time(%1$s[2m])[10m:1m]) and count_over_time(%1$s[1m] offset 3m))";
+
+  /** Counting is less exact, so it only corrects a gap that is shorter by this factor. */
+  private static final double TOLERANCE = 1.25;
+
   /** The default of the OpenTelemetry SDKs. */
   private static final long USUAL_PUSH_SECONDS = 60;
 
@@ -70,6 +80,17 @@ final class ShortWindows {
           .filter(sample -> labels.contains(sample.labels().value("job")))
           .forEach(
               sample -> intervals.put(sample.labels().value("job"), Math.round(sample.value())));
+      for (Sample counted :
+          server
+              .tryToAsk("min by (job) (%s)".formatted(Selectors.wrapEach(series, COUNTED)))
+              .orElse(List.of())) {
+        intervals.computeIfPresent(
+            counted.labels().value("job"),
+            (job, gap) ->
+                labels.contains(job) && counted.value() > TOLERANCE * gap
+                    ? Long.valueOf(Math.round(counted.value()))
+                    : gap);
+      }
     }
     return draft.withFamilies(families).map(part -> set(part, intervals));
   }

@@ -99,7 +99,14 @@ public final class DraftText {
 
   /** Returns the cluster file. */
   public static String file(String cluster, Draft draft) {
-    return new DraftText(draft.site()).print(cluster, draft);
+    return new DraftText(draft.site()).print(cluster, draft, sharedParameters(draft.parts()));
+  }
+
+  /**
+   * Returns a cluster file in which each component has all its parameters, so that it can be moved.
+   */
+  static String movable(String cluster, Draft draft) {
+    return new DraftText(draft.site()).print(cluster, draft, Map.of());
   }
 
   /** Returns the entry of one component, without the parameters that the file sets for all. */
@@ -148,7 +155,7 @@ public final class DraftText {
     }
   }
 
-  private String print(String cluster, Draft draft) {
+  private String print(String cluster, Draft draft, Map<String, Value> shared) {
     text.append(HEAD.formatted(cluster));
     if (!site.where().isEmpty()) {
       Map<String, String> labels = new TreeMap<>(site.where());
@@ -164,7 +171,7 @@ public final class DraftText {
     line(0, UNRATED);
     draft.following().ifPresent(any -> text.append('\n').append(TESTS));
     mayBeDown(draft);
-    Map<String, Value> shared = sharedParameters(draft.parts());
+
     if (!shared.isEmpty()) {
       text.append('\n');
       section(0, "parameters", shared);

@@ -64,4 +64,9 @@ public final class SizeBudget {
       }
     }
   }
+
+  /** Starts again, for another cluster of the same files. */
+  public void reset() {
+    characters = 0;
+  }
 }

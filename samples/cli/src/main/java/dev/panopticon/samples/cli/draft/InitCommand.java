@@ -17,6 +17,7 @@ import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.RuleFilesException;
 import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.rules.draft.DraftException;
+import dev.panopticon.rules.draft.FleetDraft;
 import dev.panopticon.samples.cli.input.QueryOptions;
 import dev.panopticon.samples.cli.input.RuleOptions;
 import dev.panopticon.samples.cli.output.Colours;
@@ -35,8 +36,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,6 +74,8 @@ import picocli.CommandLine.Option;
     })
 public final class InitCommand implements Callable<Integer> {
   private static final int MAX_OVERRIDE_HINTS = 5;
+  private static final String UNCHANGED =
+      "cluster.yaml was not changed. Differences on the server:";
 
   private final Shell shell;
 
@@ -127,13 +132,19 @@ public final class InitCommand implements Callable<Integer> {
       throw CommandException.usage(
           "--update keeps cluster.yaml, and --force overwrites it", "Use only one of them.");
     }
-    if (Files.exists(file) && !isForced && (isUpdate || !isDryRun)) {
+    boolean isKept = Files.exists(file) && !isForced && (isUpdate || !isDryRun);
+    if (isKept) {
       ClusterDraft.whereOf(file).forEach(where::putIfAbsent);
     }
     PrometheusSource source = open();
+    Optional<FleetDraft> fleet =
+        ProgressLine.during(shell, "querying clusters", () -> fleet(source, file, isKept));
+    if (fleet.isPresent()) {
+      return isKept ? revise(fleet.get(), file) : write(fleet.get(), source, folder);
+    }
     SampleSource once = new RememberingSource(source);
     ClusterDraft first = ProgressLine.during(shell, "querying jobs and targets", () -> draft(once));
-    Cluster loaded = load(first);
+    Cluster loaded = load(first.text());
     Snapshot snapshot =
         ProgressLine.during(shell, "fetching samples", () -> once.fetch(loaded.plan()));
     ClusterDraft draft =
@@ -143,13 +154,13 @@ public final class InitCommand implements Callable<Integer> {
       return update(draft, file);
     }
     if (Files.exists(file) && !isForced && !isDryRun) {
-      return compare(draft, file, "cluster.yaml was not changed. Differences on the server:");
+      return compare(draft::comparedWith, file, UNCHANGED);
     }
     if (isDryRun) {
       shell.out().print(draft.text());
       return ExitCode.HEALTHY.number();
     }
-    Cluster written = draft.text().equals(first.text()) ? loaded : load(draft);
+    Cluster written = draft.text().equals(first.text()) ? loaded : load(draft.text());
     ClusterStatus status = written.evaluate(once);
     shell.out().println(VisibleText.of(source + ":"));
     draft.summary().forEach(line -> shell.out().println("  " + VisibleText.of(line)));
@@ -161,6 +172,56 @@ public final class InitCommand implements Callable<Integer> {
     overrideHints(status).forEach(line -> text.append(line).append('\n'));
     shell.out().print(StatusText.endingWithVerdict(text.toString(), List.of(status), shell));
     return ExitCode.HEALTHY.number();
+  }
+
+  private Optional<FleetDraft> fleet(SampleSource source, Path file, boolean isKept) {
+    try {
+      return isKept ? FleetDraft.ofFile(file, source) : FleetDraft.of(id(), source, where);
+    } catch (DraftException none) {
+      throw refusal(none);
+    }
+  }
+
+  private String id() {
+    return cluster == null ? new FolderFiles(shell).name() : cluster;
+  }
+
+  private int write(FleetDraft fleet, SampleSource source, FolderFiles folder) throws IOException {
+    String text = fleet.text();
+    Cluster unused = load(text); // reports its errors
+    if (isDryRun) {
+      shell.out().print(text);
+      return ExitCode.HEALTHY.number();
+    }
+    shell.out().println(VisibleText.of(source + ":"));
+    fleet.summary().forEach(line -> shell.out().println("  " + VisibleText.of(line)));
+    Files.writeString(folder.cluster(), text, UTF_8);
+    shell.out().println(wrote(folder));
+    shell
+        .out()
+        .println("run 'panopticon' to rate all clusters, or 'panopticon serve' for their page");
+    return ExitCode.HEALTHY.number();
+  }
+
+  private int revise(FleetDraft fleet, Path file) throws IOException {
+    if (!isUpdate) {
+      return compare(fleet::comparedWith, file, UNCHANGED);
+    }
+    String text;
+    try {
+      text = fleet.addedTo(file);
+    } catch (DraftException noRoom) {
+      throw refusal(noRoom);
+    }
+    if (isDryRun) {
+      shell.out().print(text);
+      return ExitCode.HEALTHY.number();
+    }
+    if (!text.equals(Files.readString(file))) {
+      Cluster unused = replace(file, text);
+      shell.out().println("added to cluster.yaml: the new clusters and jobs, under 'clusters'");
+    }
+    return compare(fleet::comparedWith, file, "These edits are left to you, under 'clusters':");
   }
 
   private int update(ClusterDraft draft, Path file) throws IOException {
@@ -192,7 +253,7 @@ public final class InitCommand implements Callable<Integer> {
                       ? "a template for each new kind of workload"
                       : String.join(", ", added)));
     }
-    return compare(draft, file, "These edits are left to you:");
+    return compare(draft::comparedWith, file, "These edits are left to you:");
   }
 
   /** Replaces a file in one step, if the new text loads. Its permissions and links to it stay. */
@@ -215,9 +276,9 @@ public final class InitCommand implements Callable<Integer> {
     }
   }
 
-  private int compare(ClusterDraft draft, Path file, String heading) {
+  private int compare(Function<Path, List<String>> differences, Path file, String heading) {
     Cluster unused = RuleOptions.read(file); // reports its errors
-    List<String> news = draft.comparedWith(file);
+    List<String> news = differences.apply(file);
     if (news.isEmpty()) {
       shell.out().println("cluster.yaml is up to date; run 'panopticon' to rate the cluster");
       return ExitCode.HEALTHY.number();
@@ -228,10 +289,10 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   /** Loads a draft away from the folder, which gets only a file that is complete. */
-  private static Cluster load(ClusterDraft draft) throws IOException {
+  private static Cluster load(String text) throws IOException {
     Path file = Files.createTempFile("cluster", ".yaml");
     try {
-      return RuleFiles.load(Files.writeString(file, draft.text(), UTF_8));
+      return RuleFiles.load(Files.writeString(file, text, UTF_8));
     } catch (RuleFilesException bad) {
       throw CommandException.usage(
           "no file was written, as it would not load: "
@@ -266,8 +327,7 @@ public final class InitCommand implements Callable<Integer> {
 
   private ClusterDraft draft(SampleSource source) {
     try {
-      String id = cluster == null ? new FolderFiles(shell).name() : cluster;
-      return ClusterDraft.of(id, source, where);
+      return ClusterDraft.of(id(), source, where);
     } catch (DraftException none) {
       throw refusal(none);
     }

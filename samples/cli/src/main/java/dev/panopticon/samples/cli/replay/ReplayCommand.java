@@ -8,7 +8,6 @@ import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.prometheus.internal.alerting.NotificationCount;
-import dev.panopticon.rules.explain.EffectiveRules;
 import dev.panopticon.samples.cli.input.OutputFormat;
 import dev.panopticon.samples.cli.input.QueryOptions;
 import dev.panopticon.samples.cli.input.ReloadedRules;
@@ -130,16 +129,14 @@ public final class ReplayCommand implements Callable<Integer> {
     List<ClusterTimeline> timelines = new ArrayList<>();
     ReloadedRules files = rules.loadWithWarnings();
     Map<String, ClusterStatus> latest = new HashMap<>();
-    for (Cluster cluster : files.clusters()) {
+    for (Cluster cluster : files.clusters(prometheus)) {
       NotificationCount pager = new NotificationCount();
       Consumer<Round> listener = pager.andThen(round -> latest.put(cluster.id(), round.status()));
       Timeline timeline = replay(cluster, prometheus, first, last, listener);
       timelines.add(new ClusterTimeline(cluster, timeline, pager.rows()));
     }
     // Reading the rules again is only needed to name the parameters.
-    boolean isQuiet = timelines.stream().allMatch(one -> one.pager().isEmpty());
-    List<EffectiveRules> explained =
-        isQuiet || format != OutputFormat.TEXT ? List.of() : rules.explain(prometheus);
+
     shell
         .out()
         .print(
@@ -148,9 +145,9 @@ public final class ReplayCommand implements Callable<Integer> {
                 one ->
                     text(
                         one,
-                        isQuiet
+                        one.pager().isEmpty()
                             ? Map.of()
-                            : CheckSetting.of(explained.get(timelines.indexOf(one)))),
+                            : CheckSetting.of(files.explain(timelines.indexOf(one), prometheus))),
                 one -> TimelineJson.print(one.cluster(), one.timeline(), one.pager())));
     // The server may have other series today than at the end of the period.
     files.compare(

@@ -7,6 +7,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.watch.JointDiscovery;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.rules.explain.EffectiveRules;
 import dev.panopticon.samples.cli.input.ReloadedRules;
@@ -24,6 +25,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
@@ -162,12 +164,11 @@ public final class StatusOptions {
       Shell shell, List<NodeMaintenance> maintenance, ComponentSelection only, FaultStarts starts) {
     SampleFeed feed = source.openFeed(shell.clock());
     ReloadedRules files = loadOnce();
-    List<Cluster> loaded = files.clusters();
+    List<Cluster> loaded = files.clusters(feed.source());
     starts.requireHistory(feed.source());
     long beganNanos = System.nanoTime();
     Instant began = shell.clock().instant();
-    List<Cluster> clusters =
-        only.of(loaded.stream().map(cluster -> cluster.discover(feed.source())).toList());
+    List<Cluster> clusters = only.of(JointDiscovery.of(loaded, loaded, feed.source()));
     Snapshot snapshot = WatchedClusters.snapshot(feed.source(), clusters);
     Instant now = shell.clock().instant();
     List<ClusterStatus> statuses =
@@ -182,7 +183,10 @@ public final class StatusOptions {
         && left.toMillis() > 0
         && feed.source() instanceof PrometheusSource prometheus) {
       files.compare(statuses, prometheus.withDeadline(left));
-      warnings = files.warnings();
+      // The clusters of others may be slow, and must not hold up this status for long.
+      Optional<String> others =
+          files.unselected(prometheus.withDeadline(left.dividedBy(10).plusMillis(1)));
+      warnings = Stream.concat(files.warnings().stream(), others.stream()).toList();
     }
     return new Evaluation(
         statuses,

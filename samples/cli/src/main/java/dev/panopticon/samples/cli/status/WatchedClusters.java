@@ -7,6 +7,7 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.watch.JointDiscovery;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.prometheus.PrometheusSource;
@@ -45,14 +46,10 @@ public final class WatchedClusters {
   /**
    * Discovers the members of families, fetches a snapshot, and evaluates all clusters.
    *
-   * @param rules the same clusters in each round, perhaps with changed rules
+   * @param rules the current rules; clusters may come and go
    */
   public Result fetch(List<Cluster> rules, SampleSource source) {
-    List<Cluster> clusters = new ArrayList<>();
-    for (int i = 0; i < rules.size(); i++) {
-      clusters.add(
-          rules.get(i).discover(source, (discovered.isEmpty() ? rules : discovered).get(i)));
-    }
+    List<Cluster> clusters = JointDiscovery.of(rules, continued(rules), source);
     discovered = clusters;
     List<NodeMaintenance> windows = maintenance.get();
     Snapshot snapshot = advanced(snapshot(source, clusters));
@@ -101,6 +98,26 @@ public final class WatchedClusters {
                       query, answer, (one, other) -> one instanceof Answer.Samples ? one : other));
     }
     return each.get(0).with(answers);
+  }
+
+  /**
+   * Puts the trackers into the order of the rules, and returns the last result for each. Files may
+   * share an id.
+   */
+  private List<Cluster> continued(List<Cluster> rules) {
+    List<String> ids = new ArrayList<>(discovered.stream().map(Cluster::id).toList());
+    List<StatusTracker> before = List.copyOf(trackers);
+    List<Cluster> previous = new ArrayList<>();
+    trackers.clear();
+    for (Cluster one : rules) {
+      int place = ids.indexOf(one.id());
+      trackers.add(place < 0 ? StatusTracker.create() : before.get(place));
+      previous.add(place < 0 ? one : discovered.get(place));
+      if (place >= 0) {
+        ids.set(place, "");
+      }
+    }
+    return previous;
   }
 
   private StatusTracker tracker(int place) {

@@ -124,7 +124,7 @@ public final class WatchCommand implements Callable<Integer> {
     }
     SampleSource source = options.openLive(shell.clock());
     return rules -> {
-      WatchedClusters.Result seen = watched.fetch(rules.clusters(), source);
+      WatchedClusters.Result seen = watched.fetch(rules.clusters(source), source);
       if (source instanceof PrometheusSource) {
         rules.compare(seen.statuses(), source);
       }

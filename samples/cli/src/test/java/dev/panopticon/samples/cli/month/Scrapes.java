@@ -78,17 +78,27 @@ final class Scrapes {
 
   /** Writes all series, each with a staleness marker at its end. */
   void sendTo(URI server) throws IOException, InterruptedException {
+    sendTo(server, now(), Map.of());
+  }
+
+  /** Writes all series with further labels, as if the last scrape were at another time. */
+  void sendTo(URI server, Instant end, Map<String, String> further)
+      throws IOException, InterruptedException {
     for (int from = 0; from < all.size(); from += SERIES_PER_REQUEST) {
-      RemoteWrite request = new RemoteWrite(now(), INTERVAL);
+      RemoteWrite request = new RemoteWrite(end, INTERVAL);
       for (Series one : all.subList(from, Math.min(all.size(), from + SERIES_PER_REQUEST))) {
         int oldest = (index - one.first()) * SECONDS;
         int newest = (index - one.end()) * SECONDS;
+        Map<String, String> labels = pairs(one.key().labels());
+        labels.putAll(further);
+        boolean isTime = one.key().metric().matches(".*_(time|time_seconds|created)");
+        long shift = isTime ? Duration.between(now(), end).toSeconds() : 0;
         request.add(
             one.key().metric(),
-            pairs(one.key().labels()),
+            labels,
             oldest,
             newest,
-            age -> age == newest ? STALE : one.values().get((oldest - age) / SECONDS));
+            age -> age == newest ? STALE : shift + one.values().get((oldest - age) / SECONDS));
       }
       request.sendTo(server);
     }

@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
+import dev.panopticon.samples.cli.CommandRun;
 import dev.panopticon.samples.cli.month.ThanosProxy.Fault;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Generation;
@@ -197,6 +204,68 @@ class SharedStoreIT {
 
     assertThat(ClusterDraft.of("hub", source, Map.of("cluster", "hub")).text())
         .contains("thanos_stores: 6");
+  }
+
+  @Test
+  void init_writesAFleet_thatRatesALaterCluster() throws Exception {
+    Path site = Files.createDirectory(folder.resolve("site"));
+    addTarget(Map.of("cluster", "staging", "job", "preview"), 1);
+    addTarget(Map.of("job", "hub"), 1);
+    CommandRun init = run(site, "init", "--prometheus=" + server.uri());
+    assertThat(init.exitCode()).as(init.err()).isZero();
+
+    addTarget(Map.of("cluster", "late", "job", "mail"), 0);
+    assertThat(run(site, "status", "-v").out())
+        .contains(
+            "prod: CRITICAL",
+            "staging: HEALTHY",
+            "west: CRITICAL",
+            "unlabelled: HEALTHY",
+            "late: CRITICAL");
+
+    addTarget(Map.of("cluster", "prod", "job", "search"), 1);
+    CommandRun update = run(site, "init", "--update");
+    assertThat(update.out()).as(update.err()).contains("added to cluster.yaml");
+    Map.of("prod", "search", "late", "mail", "staging", "preview")
+        .forEach(
+            (cluster, job) ->
+                assertThat(
+                        RuleFiles.load(site.resolve("cluster.yaml"), Map.of("cluster", cluster))
+                            .components())
+                    .extracting(Component::id)
+                    .filteredOn(id -> id.matches("search|mail|preview"))
+                    .containsExactly(job));
+  }
+
+  @Test
+  void draft_ofDeduplicatedSamples_findsTheScrapeInterval() throws Exception {
+    SampleSource deduplicating =
+        queries -> {
+          Snapshot snapshot = source.fetch(queries);
+          Map<Query, Answer> answers = new HashMap<>(snapshot.answers());
+          answers.replaceAll(
+              (query, answer) ->
+                  query.text().contains("offset 5s")
+                      ? Answer.of(Sample.of(Labels.of(Map.of("job", "cart")), 6))
+                      : answer);
+          return snapshot.with(answers);
+        };
+
+    assertThat(ClusterDraft.of("site", deduplicating, Map.of("cluster", "staging")).text())
+        .contains("up to 15 s apart");
+  }
+
+  /** Adds a target that worked until some minutes ago, and has had this value since. */
+  private void addTarget(Map<String, String> labels, int up) throws Exception {
+    Map<String, String> all = new HashMap<>(labels);
+    all.put("instance", labels.get("job") + ":80");
+    RemoteWrite samples = new RemoteWrite(Instant.now().plusSeconds(540));
+    samples.add("up", all, 7200, 0, age -> age > 1200 ? 1 : up);
+    samples.sendTo(server.uri());
+  }
+
+  private static CommandRun run(Path site, String command, String option) {
+    return CommandRun.inFolder(site, Map.of(), command, option, "--deadline=2m");
   }
 
   private List<Cluster> clusters() throws IOException {

@@ -354,4 +354,11 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
     }
     database.close();
   }
+
+  /**
+   * Frees the buffers of the database, at some cost in speed. They grow again with the next write.
+   */
+  public void saveMemory() {
+    database.saveMemory();
+  }
 }

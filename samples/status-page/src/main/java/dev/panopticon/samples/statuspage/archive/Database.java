@@ -14,7 +14,9 @@ import org.h2.api.ErrorCode;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.message.DbException;
+import org.h2.mvstore.FileStore;
 import org.h2.mvstore.MVStoreException;
+import org.h2.mvstore.WriteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** An embedded database with a single connection, which threads use in turn. */
@@ -101,6 +103,19 @@ final class Database implements AutoCloseable {
       throw failed("written", bad);
     } catch (MVStoreException | DbException bad) {
       throw failed("written", new SQLException(bad.getMessage(), bad));
+    }
+  }
+
+  /** Gives up the megabyte that H2 keeps for its next write, and most of its cache. */
+  synchronized void saveMemory() {
+    try {
+      SessionLocal session =
+          (SessionLocal) connector.forReading().unwrap(JdbcConnection.class).getSession();
+      FileStore<?> file = session.getDatabase().getStore().getMvStore().getFileStore();
+      file.setCacheSize(1);
+      WriteBuffer unused = file.getWriteBuffer(); // takes it out of the pool
+    } catch (SQLException | MVStoreException | DbException broken) {
+      // The next read or write reports it.
     }
   }
 

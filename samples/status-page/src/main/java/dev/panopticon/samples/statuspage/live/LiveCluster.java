@@ -84,6 +84,11 @@ public final class LiveCluster implements AutoCloseable {
       this(file, rules, feed, interval, clock, Optional.empty());
     }
 
+    /** Returns this plan for one cluster of its file. */
+    public Plan with(RuleWatch own) {
+      return new Plan(file, own, feed, interval, clock, verdicts);
+    }
+
     /** Returns the source that is polled in each round. */
     public SampleFeed polled() {
       return verdicts.map(SharedVerdicts::store).orElse(feed);

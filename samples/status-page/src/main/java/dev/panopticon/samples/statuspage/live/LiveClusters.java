@@ -10,6 +10,11 @@ public final class LiveClusters implements AutoCloseable {
   private final WatchPool pool = WatchPool.create();
   private final Map<SampleSource, PolledSource> merging = new HashMap<>();
 
+  /** Runs code that starts clusters, which then share their first round. */
+  public void addTogether(Runnable starts) {
+    pool.addTogether(starts);
+  }
+
   WatchPool pool() {
     return pool;
   }

@@ -48,9 +48,9 @@ public final class Metrics implements Consumer<Round> {
 
   private record Shown(LiveCluster live, IntSupplier readers, Supplier<AlertState> alerts) {}
 
-  /** Creates the metrics for a number of clusters, which {@link #show} adds. */
-  public Metrics(int clusters) {
-    areSeveral = clusters > 1;
+  /** Creates the metrics for one or several clusters, which {@link #show} adds. */
+  public Metrics(boolean areSeveral) {
+    this.areSeveral = areSeveral;
     transitions =
         Counter.builder()
             .name("panopticon_transitions_total")
@@ -143,6 +143,11 @@ public final class Metrics implements Consumer<Round> {
    */
   public void show(LiveCluster live, IntSupplier readers, Supplier<AlertState> alerts) {
     shown.add(new Shown(live, readers, alerts));
+  }
+
+  /** Removes the metrics of a cluster. */
+  public void hide(LiveCluster live) {
+    shown.removeIf(one -> one.live().equals(live));
   }
 
   /** Counts a request with a wrong user name or password. */

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The routes of the API. The parameter {@code cluster} selects a cluster; without it, the first one
@@ -22,7 +23,7 @@ public final class ApiRoutes {
   static final String READINESS = "/-/ready";
   private static final String API = "/api/v1/";
 
-  private final List<ClusterApi> clusters;
+  private final Supplier<List<ClusterApi>> clusters;
   private final boolean hasSilences;
 
   /**
@@ -30,8 +31,8 @@ public final class ApiRoutes {
    *
    * @param hasSilences whether an acknowledgement silences alerts
    */
-  public ApiRoutes(List<ClusterApi> clusters, boolean hasSilences) {
-    this.clusters = List.copyOf(clusters);
+  public ApiRoutes(Supplier<List<ClusterApi>> clusters, boolean hasSilences) {
+    this.clusters = clusters;
     this.hasSilences = hasSilences;
   }
 
@@ -57,7 +58,9 @@ public final class ApiRoutes {
     get(
         routes,
         "clusters",
-        ctx -> ClustersDocument.of(clusters.stream().map(one -> one.reading().entry()).toList()));
+        ctx ->
+            ClustersDocument.of(
+                clusters.get().stream().map(one -> one.reading().entry()).toList()));
     get(
         routes,
         "session",
@@ -90,9 +93,9 @@ public final class ApiRoutes {
 
   private ClusterApi cluster(Context ctx) {
     String id = new QueryParameters(ctx).text("cluster");
-    List<String> ids = clusters.stream().map(one -> one.live().status().cluster().id()).toList();
-    return clusters.get(
-        id.isEmpty() ? 0 : ids.indexOf(QueryParameters.known(404, "cluster", id, ids)));
+    List<ClusterApi> all = clusters.get();
+    List<String> ids = all.stream().map(one -> one.live().status().cluster().id()).toList();
+    return all.get(id.isEmpty() ? 0 : ids.indexOf(QueryParameters.known(404, "cluster", id, ids)));
   }
 
   private StatusApi reading(Context ctx) {
@@ -122,7 +125,7 @@ public final class ApiRoutes {
 
   /** Answers whether this program works for all clusters, regardless of their ratings. */
   private void health(Context ctx) {
-    clusters.stream()
+    clusters.get().stream()
         .map(ClusterApi::reading)
         .map(StatusApi::health)
         .max(Comparator.comparing(Health::status).thenComparing(one -> !one.problem().isEmpty()))
@@ -135,7 +138,7 @@ public final class ApiRoutes {
    * is down nor a full disk fails it: the page is needed most then, and a restart repairs neither.
    */
   private void probe(Context ctx, Predicate<LiveCluster> passes) {
-    ctx.status(clusters.stream().map(ClusterApi::live).allMatch(passes) ? 200 : 503);
+    ctx.status(clusters.get().stream().map(ClusterApi::live).allMatch(passes) ? 200 : 503);
   }
 
   private static boolean isReady(LiveCluster live) {
@@ -144,7 +147,7 @@ public final class ApiRoutes {
 
   /** Ends the live updates. */
   void close() {
-    clusters.forEach(cluster -> cluster.events().close());
-    clusters.forEach(cluster -> cluster.quickEvents().close());
+    clusters.get().forEach(cluster -> cluster.events().close());
+    clusters.get().forEach(cluster -> cluster.quickEvents().close());
   }
 }

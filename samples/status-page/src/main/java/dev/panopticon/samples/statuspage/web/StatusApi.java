@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** The part of the API that reads. Thread-safe. */
@@ -45,7 +46,7 @@ public final class StatusApi {
   private final LiveCluster live;
   private final Archive archive;
   private final CheckTuning tuning;
-  private final int clusters;
+  private final IntSupplier clusters;
   private final StatusCache documents = new StatusCache();
   private final Supplier<AlertState> alerts;
   private final Supplier<List<String>> problems;
@@ -61,7 +62,7 @@ public final class StatusApi {
   public StatusApi(
       LiveCluster live,
       Archive archive,
-      int clusters,
+      IntSupplier clusters,
       Supplier<AlertState> alerts,
       Supplier<List<String>> problems) {
     this.alerts = alerts;
@@ -87,7 +88,7 @@ public final class StatusApi {
     Summary summary = live.detailed();
     return StatusDocument.of(live, summary, stored(), search.apply(summary.status()), documents)
         .with("lastKnown", LastKnownDocument.of(summary, archive))
-        .with("clusters", clusters);
+        .with("clusters", clusters.getAsInt());
   }
 
   JsonObject causes() {

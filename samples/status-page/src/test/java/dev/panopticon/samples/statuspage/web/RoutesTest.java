@@ -31,7 +31,7 @@ class RoutesTest {
   private static List<String> served() {
     Javalin javalin =
         WebServer.create(
-            WebServerConfig.ofThisMachine(0), new ApiRoutes(List.of(), false), new Metrics(1));
+            WebServerConfig.ofThisMachine(0), new ApiRoutes(List::of, false), new Metrics(false));
     return javalin.unsafe.internalRouter.allHttpHandlers().stream()
         .map(parsed -> parsed.endpoint)
         .filter(endpoint -> endpoint.method.isHttpMethod())

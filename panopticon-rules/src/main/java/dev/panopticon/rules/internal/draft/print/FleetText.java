@@ -1,0 +1,246 @@
+package dev.panopticon.rules.internal.draft.print;
+
+import dev.panopticon.rules.internal.draft.part.Draft;
+import dev.panopticon.rules.internal.draft.part.Following;
+import dev.panopticon.rules.internal.draft.site.RefusalException;
+import dev.panopticon.rules.internal.yaml.Node;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import dev.panopticon.rules.internal.yaml.YamlReader;
+import dev.panopticon.rules.internal.yaml.YamlValues;
+import dev.panopticon.rules.problem.Place;
+import dev.panopticon.rules.problem.Problems;
+import dev.panopticon.rules.problem.Source;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prints the drafts of several clusters as one file: first what they share, and then how each
+ * differs.
+ */
+public final class FleetText {
+
+  private static final String COMPONENTS = "components";
+  private static final String CLUSTERS =
+      """
+
+      # These clusters must exist. One that joins later gets the rules above, and needs no entry.
+      # Say `pages: false` of one that should wake nobody, and `enabled: false` of one that is retired.
+      clusters:
+      """;
+
+  /** Without any shared component, a cluster that joins later could vanish unnoticed. */
+  private static final String PRESENCE =
+      """
+      any-target:
+        checks:
+          present:
+            title: Targets of the cluster
+            query: group(up or target_info)
+            by: whole-cluster
+            voters: 1
+            healthy: value == 1
+      """;
+
+  /** A key with its value and the comments above it, as lines and as parsed. */
+  private record Block(String text, Node value) {
+
+    boolean isLike(@Nullable Block other) {
+      return other != null && value.flow().equals(other.value().flow());
+    }
+
+    boolean isTemplate() {
+      return value
+          .scalars()
+          .anyMatch(one -> one.text().equals("classpath:" + Following.PACK + ".yaml"));
+    }
+
+    Stream<String> needs() {
+      return value instanceof Mapping keys
+          ? Stream.of(
+                  keys.section("depends-on").keys().stream(),
+                  keys.section("behind").keys().stream(),
+                  keys.section("bind").scalars().map(Scalar::text))
+              .flatMap(ids -> ids)
+          : Stream.of();
+    }
+  }
+
+  /** The file of one cluster. */
+  private record Single(
+      Map<String, Block> settings, Map<String, Block> components, String omissions) {
+
+    static Single of(String text) {
+      Mapping root = parse(text);
+      List<String> lines = text.lines().toList();
+      int first = root.keyPlace(COMPONENTS).line();
+      int end = lines.size();
+      while (lines.get(end - 1).startsWith("#")) {
+        end--;
+      }
+      Map<String, Block> settings = blocks(root, lines.subList(0, first), 0);
+      settings.remove("where");
+      settings.computeIfPresent(
+          COMPONENTS, (key, heading) -> new Block(heading.text(), Mapping.empty(root.place())));
+      return new Single(
+          settings,
+          blocks(root.section(COMPONENTS), lines.subList(0, end), first),
+          joined(lines.subList(end, lines.size())));
+    }
+  }
+
+  private FleetText() {}
+
+  /** Returns the file for the drafts of the values of a label. */
+  public static String file(
+      String id, String label, Map<String, String> where, Map<String, Draft> drafts) {
+    Map<String, Single> files = new LinkedHashMap<>();
+    drafts.forEach((value, draft) -> files.put(value, Single.of(DraftText.movable(id, draft))));
+    Map<String, Block> settings = files.values().iterator().next().settings();
+    Map<String, Block> components =
+        shared(files.values().stream().map(Single::components).toList());
+    StringBuilder text = new StringBuilder();
+    settings.forEach(
+        (key, block) ->
+            text.append(block.text()).append(key.equals("cluster") ? selection(label, where) : ""));
+    components.values().forEach(block -> text.append(block.text()));
+    text.append(components.isEmpty() ? PRESENCE.indent(2) : "").append(CLUSTERS);
+    files.forEach(
+        (value, own) -> {
+          StringBuilder keys = new StringBuilder(differing(own.settings(), settings));
+          settings.keySet().stream()
+              .filter(key -> !own.settings().containsKey(key))
+              .forEach(key -> keys.append(key).append(": ~\n"));
+          String parts = differing(own.components(), components);
+          keys.append(parts.isEmpty() ? "" : COMPONENTS + ":\n" + parts);
+          text.append("  ")
+              .append(YamlValues.name(value))
+              .append(keys.isEmpty() ? ": {}\n" : ":\n")
+              .append((keys + own.omissions()).indent(4));
+        });
+    return text.toString();
+  }
+
+  private static String selection(String label, Map<String, String> where) {
+    Map<String, String> labels = new TreeMap<>(where);
+    labels.replaceAll((name, value) -> YamlValues.name(value));
+    return "fleet: "
+        + label
+        + "   # each value of this label is rated as a cluster\n"
+        + (labels.isEmpty() ? "" : "where: " + YamlValues.map(labels) + "\n");
+  }
+
+  /**
+   * A component is shared if it is the same everywhere. A template for workloads fits any
+   * Kubernetes, because it only rates what it finds.
+   */
+  private static Map<String, Block> shared(List<Map<String, Block>> clusters) {
+    boolean areAllKubernetes =
+        clusters.stream().allMatch(own -> own.values().stream().anyMatch(Block::isTemplate));
+    Map<String, Block> all = new LinkedHashMap<>();
+    clusters.forEach(own -> own.forEach(all::putIfAbsent));
+    Map<String, Block> shared = new LinkedHashMap<>(all);
+    shared
+        .entrySet()
+        .removeIf(
+            one ->
+                !(areAllKubernetes && one.getValue().isTemplate())
+                    && !clusters.stream()
+                        .allMatch(own -> one.getValue().isLike(own.get(one.getKey()))));
+    for (boolean isChanged = true; isChanged; ) {
+      isChanged =
+          shared
+              .values()
+              .removeIf(
+                  one ->
+                      one.needs().anyMatch(id -> all.containsKey(id) && !shared.containsKey(id)));
+    }
+    return shared;
+  }
+
+  private static String differing(Map<String, Block> own, Map<String, Block> shared) {
+    return joined(
+        own.entrySet().stream()
+            .filter(one -> !one.getValue().isLike(shared.get(one.getKey())))
+            .flatMap(one -> one.getValue().text().lines())
+            .filter(line -> !line.isBlank() && !line.startsWith("#"))
+            .toList());
+  }
+
+  private static Map<String, Block> blocks(Mapping map, List<String> lines, int first) {
+    Map<String, Block> blocks = new LinkedHashMap<>();
+    List<Node.Entry> entries = map.stream().toList();
+    int from = first;
+    for (int i = 0; i < entries.size(); i++) {
+      int to = i + 1 < entries.size() ? entries.get(i + 1).key().place().line() - 1 : lines.size();
+      while (lines.get(to - 1).matches("( {0,2}#.*)?")) {
+        to--;
+      }
+      blocks.put(
+          entries.get(i).name(),
+          new Block(joined(lines.subList(from, to)), entries.get(i).value()));
+      from = to;
+    }
+    return blocks;
+  }
+
+  /**
+   * Returns a file with an entry for a cluster, and further lines at the start of its components.
+   */
+  public static String adding(String file, String cluster, List<String> components)
+      throws RefusalException {
+    List<String> path =
+        List.of("clusters", cluster, COMPONENTS).subList(0, components.isEmpty() ? 2 : 3);
+    List<String> lines = new ArrayList<>(file.lines().toList());
+    Mapping map = parse(file);
+    int at = lines.size();
+    int indent = 0;
+    int depth = 0;
+    for (; depth < path.size() && map.has(path.get(depth)); depth++) {
+      Place key = map.keyPlace(path.get(depth));
+      map = map.section(path.get(depth));
+      at = key.line();
+      indent =
+          map.stream()
+              .findFirst()
+              .map(one -> one.key().place().column() - 1)
+              .orElse(key.column() + 1);
+    }
+    if (depth == path.size() && components.isEmpty()) {
+      return file;
+    }
+    if (depth > 0) {
+      String line = lines.get(at - 1).replaceFirst(": *\\{ *}", ":");
+      if (line.matches("[^#]*\\{.*")) {
+        throw new RefusalException(
+            "line %d has no room for what is new in %s".formatted(at, cluster),
+            true,
+            "Write its keys on lines of their own, without braces, and try again.");
+      }
+      lines.set(at - 1, line);
+    }
+    StringBuilder added = new StringBuilder();
+    for (String key : path.subList(depth, path.size())) {
+      added.append((YamlValues.name(key) + ":").indent(indent));
+      indent += 2;
+    }
+    added.append(
+        joined(components.stream().filter(line -> !line.isBlank()).toList()).indent(indent - 2));
+    lines.addAll(at, added.toString().lines().toList());
+    return joined(lines).replace("\n", file.contains("\r\n") ? "\r\n" : "\n");
+  }
+
+  private static Mapping parse(String text) {
+    return YamlReader.read(Source.of("cluster.yaml", text), text, new Problems()).orElseThrow();
+  }
+
+  private static String joined(List<String> lines) {
+    return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+  }
+}
