@@ -2,6 +2,7 @@ package dev.panopticon.rules.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
@@ -158,8 +159,30 @@ class AlertImportPropertyTest {
     }
     Rating rating = cluster.evaluate(new Snapshot(NOW, answers)).rating();
     Rating bad = severity.equals("critical") ? Rating.CRITICAL : Rating.WARNING;
+    Rating expected = firing.isEmpty() ? Rating.HEALTHY : bad;
     assertThat(rating)
         .as("%s\n%s\n%s\nfires: %s", alert, rules, samples, firing)
-        .isIn(firing.isEmpty() ? Rating.HEALTHY : bad, Rating.UNKNOWN);
+        .isIn(expected, lacksData(cluster, answers) ? Rating.UNKNOWN : expected);
+  }
+
+  /** Returns whether there is no sample, or one without a number or the labels of an instance. */
+  private static boolean lacksData(Cluster cluster, Map<Query, Answer> answers) {
+    for (Check check : cluster.components().get(0).checks()) {
+      List<Sample> all =
+          check.queries().stream()
+              .flatMap(query -> ((Answer.Samples) answers.get(query)).samples().stream())
+              .toList();
+      List<String> by =
+          check.voters().by().stream().map(label -> label.replace("host", "instance")).toList();
+      if (all.isEmpty()
+          || all.stream()
+              .anyMatch(
+                  one ->
+                      Double.isNaN(one.value())
+                          || !one.labels().asMap().keySet().containsAll(by))) {
+        return true;
+      }
+    }
+    return false;
   }
 }
