@@ -1,9 +1,11 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import dev.panopticon.rules.problem.Place;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +19,10 @@ final class CheckOverride {
   private static final String JOIN_ON = "join-on";
   private static final String WARNING = "warning";
   private static final String ELSE = "else";
+  private static final String COMBINE = "combine";
+
+  /** The id that the shipped packs give to the check on replication lag. */
+  private static final String LAG = "lag";
 
   private CheckOverride() {}
 
@@ -36,7 +42,8 @@ final class CheckOverride {
         (id, entry) ->
             before.get(id).orElse(null) instanceof Mapping old
                     && entry.value() instanceof Mapping changed
-                ? new Entry(entry.key(), adjusted(old, changed))
+                ? new Entry(
+                    entry.key(), adjusted(old, id.equals(LAG) ? withLag(old, changed) : changed))
                 : entry);
     return new Mapping(checks, after.place());
   }
@@ -48,6 +55,28 @@ final class CheckOverride {
     return isRepeated && old.get(WARNING).equals(changed.get(WARNING))
         ? changed.without(WARNING).without("retried")
         : changed;
+  }
+
+  /**
+   * A primary never lags, so its vote would keep {@code else: critical} from having any effect. One
+   * replica that lags is then enough, while one that is down remains a warning.
+   */
+  private static Mapping withLag(Mapping old, Mapping changed) {
+    Mapping combine = old.section(COMBINE);
+    if (!isCritical(changed)
+        || !combine.text(WARNING).equals("any")
+        || !ShippedPacks.contain(combine.place())
+        || !old.get(COMBINE).equals(changed.get(COMBINE))) {
+      return changed;
+    }
+    Place place = combine.place();
+    Mapping strict =
+        changed.with(
+            Scalar.of(COMBINE, place),
+            combine.with(Scalar.of(WARNING, place), Scalar.of("all", place)));
+    return old.get("silent").equals(changed.get("silent"))
+        ? strict.with(Scalar.of("silent", place), Scalar.of(WARNING, place))
+        : strict;
   }
 
   private static boolean isCritical(Mapping check) {
