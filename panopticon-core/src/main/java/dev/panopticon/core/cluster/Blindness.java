@@ -1,13 +1,9 @@
 package dev.panopticon.core.cluster;
 
-import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.check.CheckStatus;
-import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.check.Voters;
-import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.internal.text.Text;
@@ -15,6 +11,7 @@ import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;
+import dev.panopticon.core.sample.Snapshot;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +31,14 @@ final class Blindness {
 
   /** Returns the changed checks of those components that are blind. */
   static Map<String, List<CheckStatus>> find(
-      Cluster cluster, Map<String, List<CheckStatus>> checks, Supplier<Nodes> nodes) {
+      Cluster cluster,
+      Snapshot snapshot,
+      Map<String, List<CheckStatus>> checks,
+      Supplier<Nodes> nodes) {
     Supplier<Witnesses> witnesses =
         new Memoized<>(
             () -> new Witnesses(cluster, one -> checks.getOrDefault(one.id(), List.of())));
+    FailedScrapes scrapes = new FailedScrapes(cluster, snapshot, checks, nodes, witnesses);
     Map<String, List<CheckStatus>> changed = new HashMap<>();
     for (Component component : cluster.components()) {
       List<CheckStatus> own = checks.getOrDefault(component.id(), List.of());
@@ -46,24 +47,7 @@ final class Blindness {
             .filter(any -> !hasLostExporter(own, nodes.get()))
             .ifPresent(reason -> changed.put(component.id(), lowered(own, reason)));
       }
-      if (isReadyButUnscraped(own) && !hasFailingCaller(component, cluster, checks)) {
-        String reason =
-            "cannot see %s: it does not answer scrapes, but Kubernetes says that its pods are ready"
-                .formatted(name(component));
-        changed.put(
-            component.id(),
-            own.stream().map(one -> lacksScrapes(one) ? one.asBlind(reason) : one).toList());
-      }
-      for (Position.Proxy proxy : component.position().proxies()) {
-        if (isOnlyUnscraped(own, proxy)) {
-          String reason =
-              "cannot see %s: it does not answer scrapes, but %s sees it serve its requests"
-                  .formatted(name(component), proxy.id());
-          changed.put(
-              component.id(),
-              own.stream().map(one -> lacksScrapes(one) ? one.asBlind(reason) : one).toList());
-        }
-      }
+      scrapes.lowered(component).ifPresent(lowered -> changed.put(component.id(), lowered));
     }
     return changed;
   }
@@ -85,52 +69,6 @@ final class Blindness {
   /** Returns whether an exporter is down together with its machine, which is a measured fault. */
   static boolean hasLostExporter(List<CheckStatus> checks, Nodes nodes) {
     return checks.stream().anyMatch(one -> Signs.isScrape(one.check()) && nodes.hasLostNode(one));
-  }
-
-  /** Returns whether a service cannot be scraped, while a proxy sees it work. */
-  private static boolean isOnlyUnscraped(List<CheckStatus> checks, Position.Proxy proxy) {
-    return checks.stream().anyMatch(one -> one.check().isUp() && one.rating() == Rating.CRITICAL)
-        && checks.stream().allMatch(one -> one.rating() != Rating.CRITICAL || lacksScrapes(one))
-        && Symptoms.isSeenWorking(
-            checks.stream().filter(one -> proxy.checks().contains(one.check().id())).toList());
-  }
-
-  private static boolean isReadyButUnscraped(List<CheckStatus> checks) {
-    if (checks.stream().noneMatch(one -> one.rating() == Rating.CRITICAL && one.check().isUp())) {
-      return false;
-    }
-    List<CheckStatus> pods = checks.stream().filter(one -> Signs.isReadiness(one.check())).toList();
-    return !pods.isEmpty()
-        && pods.stream().allMatch(one -> one.rating().isHealthy() && Signs.votes(one).healthy() > 0)
-        && checks.stream().allMatch(one -> one.rating() != Rating.CRITICAL || lacksScrapes(one));
-  }
-
-  /** A pod without a readiness probe stays ready while it hangs. */
-  private static boolean hasFailingCaller(
-      Component component, Cluster cluster, Map<String, List<CheckStatus>> checks) {
-    Topology topology = cluster.topology();
-    boolean hasUsers =
-        component.position().kind() == Kind.STORE
-            || component.checks().stream().anyMatch(Check::isSymptom);
-    return hasUsers
-        && topology
-            .components(topology.usersOf(component))
-            .filter(user -> user.position().kind() != Kind.PROXY)
-            .flatMap(user -> checks.getOrDefault(user.id(), List.of()).stream())
-            .anyMatch(
-                one ->
-                    one.check().isSymptom()
-                        && one.rating() == Rating.CRITICAL
-                        && !lacksScrapes(one));
-  }
-
-  /** Returns whether failed scrapes alone would make a check fail as it does. */
-  private static boolean lacksScrapes(CheckStatus check) {
-    return !check.rating().isHealthy()
-        && check.isAnswered()
-        && (check.check().isUp()
-            || !Signs.provesFault(check)
-            || check.check().meaning() == Meaning.TRAFFIC);
   }
 
   private static boolean isCandidate(List<CheckStatus> checks) {
@@ -221,7 +159,7 @@ final class Blindness {
     };
   }
 
-  private static String name(Component component) {
+  static String name(Component component) {
     return component.about().title().isEmpty() ? component.id() : component.about().title();
   }
 }

@@ -59,7 +59,7 @@ final class CheckStages {
       // 3. An instance that is down votes once.
       checks.replaceAll((id, own) -> DownInstances.countedOnce(own, nodes));
       // 4. A failed exporter is no outage if there is a witness.
-      checks.putAll(Blindness.find(cluster, checks, nodes));
+      checks.putAll(Blindness.find(cluster, scenario.snapshot(), checks, nodes));
     }
     // 5. Votes are kept until new requests change them, and 6. hold times delay the rating.
     for (Component component : cluster.components()) {

@@ -24,10 +24,12 @@ import java.util.stream.Stream;
  * @param stranded those on such a node
  * @param others those on a sound node, which have had five minutes to start
  * @param cutOff the nodes that run, but whose pods cannot be reached
+ * @param unscraped the namespace and name of each pod that is ready, although its scrapes fail
  */
-public record UnreadyPods(List<Labels> stranded, List<Labels> others, Set<String> cutOff) {
+public record UnreadyPods(
+    List<Labels> stranded, List<Labels> others, Set<String> cutOff, Set<List<String>> unscraped) {
   /** For a site without Kubernetes. */
-  public static final UnreadyPods NONE = new UnreadyPods(List.of(), List.of(), Set.of());
+  public static final UnreadyPods NONE = new UnreadyPods(List.of(), List.of(), Set.of(), Set.of());
 
   private static final int OTHER = 0;
   private static final int STRANDED = 1;
@@ -37,6 +39,9 @@ public record UnreadyPods(List<Labels> stranded, List<Labels> others, Set<String
 
   private static final int SILENT_BUT_READY = 3;
 
+  /** Static pods are left out: when the control plane dies, its pods stay ready. */
+  private static final int UNSCRAPED = 4;
+
   /**
    * The query, whose value is one of the constants above. It has no result while all nodes are
    * ready and all pods answer. Scrapes show a dead node about a minute before Kubernetes marks it.
@@ -45,7 +50,9 @@ public record UnreadyPods(List<Labels> stranded, List<Labels> others, Set<String
   public static final String QUERY =
       ("(kube_pod_info and on (node) %1$s or %2$s or 0 * kube_pod_info{node!=\"\"} and on () (%1$s or up{pod!=\"\"} == 0)"
               + " unless on (namespace, pod) (kube_pod_status_ready{condition=\"true\"} == 1 or time() - kube_pod_created < 300))"
-              + " unless on (namespace, pod) kube_pod_status_phase{phase=~\"Succeeded|Failed\"} == 1")
+              + " unless on (namespace, pod) kube_pod_status_phase{phase=~\"Succeeded|Failed\"} == 1"
+              + " or 4 * group by (namespace, pod) (up{pod!=\"\"} == 0 and on (namespace, pod) kube_pod_status_ready{condition=\"true\"} == 1"
+              + " and on (namespace, pod) kube_pod_info{created_by_kind!=\"Node\"})")
           .formatted(
               "(kube_node_status_condition{condition=\"Ready\",status=\"true\"} == 0"
                   + " or max by (node) (up{node!=\"\"}) == 0 and on (node) up{node!=\"\"} offset 3m == 1)",
@@ -65,6 +72,11 @@ public record UnreadyPods(List<Labels> stranded, List<Labels> others, Set<String
         pod ->
             pod.value() == STRANDED
                 || (pod.value() != OTHER && cutOff.contains(pod.labels().value(NodeSamples.NODE)));
+    Set<List<String>> unscraped = new HashSet<>();
+    all.stream()
+        .filter(pod -> pod.value() == UNSCRAPED)
+        .forEach(pod -> unscraped.add(name(pod.labels())));
+    all.stream().filter(isStranded).forEach(pod -> unscraped.remove(name(pod.labels())));
     return new UnreadyPods(
         all.stream().filter(isStranded).map(Sample::labels).toList(),
         all.stream()
@@ -72,7 +84,17 @@ public record UnreadyPods(List<Labels> stranded, List<Labels> others, Set<String
             .filter(pod -> pod.value() <= SILENT)
             .map(Sample::labels)
             .toList(),
-        cutOff);
+        cutOff,
+        unscraped);
+  }
+
+  /** Returns whether a target that is down belongs to a ready pod on a sound node. */
+  public boolean isReady(Labels target) {
+    return unscraped.contains(name(target));
+  }
+
+  private static List<String> name(Labels pod) {
+    return List.of(pod.value(Conventions.NAMESPACE_LABEL), pod.value(Conventions.POD_LABEL));
   }
 
   /** Returns the nodes with silent, ready pods of several workloads that answer on other nodes. */
