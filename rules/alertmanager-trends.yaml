@@ -59,7 +59,8 @@ checks:
       First: read the log of the instance before its last start, and look for a lack of memory. Notifications are
       late, duplicated or lost.
     # Only a restart makes this fall. A start time that creeps with the clock rises too slowly.
-    query: resets((time() / 3 - process_start_time_seconds{job="${alertmanager_job}"})[10m:10s])
+    # One that jumps with the clock is no restart if it lies over an hour back.
+    query: resets((time() / 3 - process_start_time_seconds{job="${alertmanager_job}"})[10m:10s]) * (time() - max_over_time(process_start_time_seconds{job="${alertmanager_job}"}[10m]) < bool 3600)
     healthy: value <= 4   # the vendor's mixin: five within 10 minutes, critical for half of the instances
     combine: { healthy: all, warning: any }
     for: 5m               # as in the vendor's mixin

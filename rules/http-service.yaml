@@ -62,7 +62,7 @@ checks:
         relabel: { handler: endpoint }
       - counter: http_requests_total{job="${http_job}",handler!~"${http_ignored}"}
         failed: &status [{ status: 5.. }, { code: 5.. }, { status_code: 5.. }]
-      - counter: http_request_duration_seconds_count{job="${http_job}",path!~"${http_ignored}"}
+      - counter: http_request_duration_seconds_count{job="${http_job}",path!~"${http_ignored}",handler!~"${http_ignored}"}
         failed: *status
         relabel: { handler: path }
       - counter: flask_http_request_duration_seconds_count{job="${http_job}",path!~"${http_ignored}"}

@@ -1,6 +1,6 @@
 # Says why the pods of a workload are down. The packs that rate pods extend this file, which has no checks.
 # In a reason, the metrics of pods and deployments select only those of the component.
-# The first reason that applies is reported, so the most specific ones come first.
+# The first reason that applies is reported, so the most specific ones come first, and a present state before a past one.
 panopticon: 1
 component: kubernetes-pod-reasons
 title: Reasons of Kubernetes pods
@@ -28,6 +28,13 @@ reasons:
       or kube_pod_init_container_status_terminated_reason{reason!="Completed"}) == 1
     fault: its init container {{ $labels.container }} fails (Init:CrashLoopBackOff)
     runbook: &log "First: `kubectl -n {{ $labels.namespace }} logs {{ $labels.pod }} -c {{ $labels.container }}`, then add `--previous` if it is running again."
+  waiting:                # in any state that no other row explains
+    query: >-
+      max by (namespace, pod, container, reason) (
+      kube_pod_container_status_waiting_reason{reason!~"ContainerCreating|PodInitializing|CrashLoopBackOff"}
+      or kube_pod_init_container_status_waiting_reason{reason!~"ContainerCreating|PodInitializing|CrashLoopBackOff"}) == 1
+    fault: its container {{ $labels.container }} cannot be started ({{ $labels.reason }})
+    runbook: *describe
   # Kubernetes keeps the last termination for ever, so it only counts while the container is down or was just restarted.
   memory:
     query: >-
@@ -35,7 +42,7 @@ reasons:
       and on (namespace, pod, container) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1
       and on (namespace, pod, container) (kube_pod_container_status_restarts_total
       > min_over_time(kube_pod_container_status_restarts_total[3m])
-      or kube_pod_container_status_waiting_reason == 1 or kube_pod_container_status_terminated == 1)
+      or kube_pod_container_status_waiting_reason{reason="CrashLoopBackOff"} == 1 or kube_pod_container_status_terminated == 1)
     fault: its container {{ $labels.container }} is OOMKilled at its limit of {{ $value }} MiB
     runbook: &memory "First: `kubectl -n {{ $labels.namespace }} describe pod {{ $labels.pod }}`, then roll back the last release or give it more memory."
   memory-without-limit:
@@ -43,7 +50,7 @@ reasons:
       kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1
       and on (namespace, pod, container) (kube_pod_container_status_restarts_total
       > min_over_time(kube_pod_container_status_restarts_total[3m])
-      or kube_pod_container_status_waiting_reason == 1 or kube_pod_container_status_terminated == 1)
+      or kube_pod_container_status_waiting_reason{reason="CrashLoopBackOff"} == 1 or kube_pod_container_status_terminated == 1)
       or kube_pod_container_status_terminated_reason{reason="OOMKilled"} == 1
       and on (namespace, pod) kube_pod_status_phase{phase="Running"} == 1
     fault: its container {{ $labels.container }} is OOMKilled
@@ -51,10 +58,9 @@ reasons:
   # The log of a container says nothing about the next two. A stopped container ends with 0, or with 128 plus the signal.
   start:
     query: >-
-      (kube_pod_container_status_terminated_reason{reason=~"StartError|ContainerCannotRun"} == 1
+      kube_pod_container_status_terminated_reason{reason=~"StartError|ContainerCannotRun"} == 1
       or kube_pod_container_status_last_terminated_reason{reason=~"StartError|ContainerCannotRun"} == 1
-      and on (namespace, pod, container) kube_pod_container_status_waiting_reason == 1)
-      or on (namespace, pod) kube_pod_container_status_waiting_reason{reason=~"(Create|Run)ContainerError"} == 1
+      and on (namespace, pod, container) kube_pod_container_status_waiting_reason == 1
     fault: its container {{ $labels.container }} cannot be started ({{ $labels.reason }})
     runbook: *describe
   probe:
@@ -97,12 +103,6 @@ reasons:
     query: kube_deployment_status_condition{condition="ReplicaFailure",status="true"} == 1
     fault: Kubernetes refuses to create its pods (FailedCreate)
     runbook: "First: `kubectl -n {{ $labels.namespace }} get events --field-selector reason=FailedCreate`, then look at the quota or policy that they name."
-  evicted:                # An evicted pod stays listed for days.
-    query: >-
-      kube_pod_status_reason{reason="Evicted"} == 1
-      unless on (namespace, pod) kube_pod_status_reason{reason="Evicted"} offset 30m == 1
-    fault: its pod {{ $labels.pod }} was Evicted
-    runbook: *describe
   drain:                  # It has lost a pod on a node that was cordoned within the last ten minutes.
     query: >-
       max_over_time(kube_pod_info[5m])
@@ -120,6 +120,12 @@ reasons:
       and kube_pod_container_status_waiting_reason{reason="ContainerCreating"} offset 1m == 1
     fault: its pod is stuck in ContainerCreating
     runbook: *describe
+  initializing:           # also while the volumes of a pod with an init container cannot be mounted
+    query: >-
+      kube_pod_container_status_waiting_reason{reason="PodInitializing"} == 1
+      and kube_pod_container_status_waiting_reason{reason="PodInitializing"} offset 1m == 1
+    fault: its pod waits for an init container or a volume (PodInitializing)
+    runbook: *describe
   not-ready:
     query: >-
       kube_pod_status_ready{condition="true"} == 0
@@ -127,6 +133,12 @@ reasons:
       unless on (namespace, pod) kube_pod_deletion_timestamp
     fault: its pod {{ $labels.pod }} is Running, but not Ready
     runbook: "First: `kubectl -n {{ $labels.namespace }} describe pod {{ $labels.pod }}`, then read in its events how the readiness probe fails."
+  evicted:                # An evicted pod stays listed for days.
+    query: >-
+      kube_pod_status_reason{reason="Evicted"} == 1
+      unless on (namespace, pod) kube_pod_status_reason{reason="Evicted"} offset 30m == 1
+    fault: its pod {{ $labels.pod }} was Evicted
+    runbook: *describe
   no-endpoints:           # of the Service with the name of the workload; newer versions of kube-state-metrics only have the slices
     query: >-
       (label_replace(kube_endpointslice_info, "endpoint", "$1", "endpointslice", "(.+)-[a-z0-9]{5}")
@@ -167,3 +179,9 @@ reasons:
       or label_replace(kube_endpoint_address and on (namespace, ip) label_replace(kube_pod_info, "ip", "$1", "pod_ip", "(.+)"), "service_name", "$1", "endpoint", "(.+)"))
     fault: its Ingress {{ $labels.ingress }} was changed
     runbook: *ingress
+  pending:
+    query: >-
+      kube_pod_container_status_waiting_reason == 1
+      or on (namespace, pod) label_replace(kube_pod_status_phase{phase=~"Pending|Unknown"} == 1, "reason", "$1", "phase", "(.+)")
+    fault: its pod {{ $labels.pod }} is waiting ({{ $labels.reason }})
+    runbook: *describe

@@ -24,6 +24,7 @@ checks:
     queries:
       wanted:
         - kube_statefulset_replicas{statefulset=~"${workloads}",namespace="${workload_namespace}"}
+        - kube_statefulset_status_replicas{statefulset=~"${workloads}",namespace="${workload_namespace}"}    # Azure collects only this
         - kube_deployment_spec_replicas{deployment=~"${workloads}",namespace="${workload_namespace}"}
       ready:
         - kube_statefulset_status_replicas_ready{statefulset=~"${workloads}",namespace="${workload_namespace}"}

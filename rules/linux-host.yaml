@@ -62,6 +62,10 @@ parameters:
     # Flatcar, Fedora CoreOS and NixOS. Root images are recognised without this list.
     default: [/usr, /sysroot, /boot, /nix/store]
     description: mount points that are meant to be read-only
+  unreadable_mounts:
+    type: list
+    default: []
+    description: mount points that the exporter may not read
   host_job:
     type: text
     default: node
@@ -80,6 +84,10 @@ init:
       or node_filesystem_readonly
       and on (instance) (node_filesystem_readonly{mountpoint=~"/etc/hostname|/rootfs|/host|/hostfs"} or node_filesystem_readonly{mountpoint="/run"} == 1)))
       unless on (mountpoint) min_over_time(node_filesystem_readonly[1d]) == 0
+    # Before 1.8, the exporter does not say that it lacks the permission. A mount point that any machine has read stays rated.
+    unreadable_mounts: >-
+      group by (mountpoint) (node_filesystem_device_error{device_error="",mountpoint!="/",fstype!~"tmpfs|ramfs|squashfs|iso9660|erofs|overlay|nsfs"} == 1)
+      unless on (mountpoint) min_over_time(node_filesystem_device_error[7d]) == 0
   # A machine cannot run without its root. If no exporter has ever read it, they look from within containers.
   when: min(min_over_time(node_filesystem_device_error{mountpoint="/"}[1d])) == 1 and count(node_filesystem_device_error{mountpoint="/",device_error=""})
   disable: answering
@@ -253,7 +261,7 @@ checks:
       use this file system fail or hang.
     # Such a file system has neither size nor free space, so no other check sees it. What the exporter may not read, or
     # cannot find from within its container, tells nothing about the disk.
-    query: node_filesystem_device_error{job="${host_job}",device_error!~"permission denied|no such file or directory",fstype!~"tmpfs|ramfs|squashfs|iso9660|erofs|overlay|nsfs|fuse[.](portal|gvfsd-fuse|lxcfs)"}
+    query: node_filesystem_device_error{job="${host_job}",mountpoint!~"${unreadable_mounts}",device_error!~"permission denied|no such file or directory",fstype!~"tmpfs|ramfs|squashfs|iso9660|erofs|overlay|nsfs|fuse[.](portal|gvfsd-fuse|lxcfs)"}
     healthy: value == 0
     warning: labels.device_error == ""   # before 1.8 the exporter gives no reason: it may lack the permission
     combine: worst

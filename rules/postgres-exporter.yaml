@@ -46,9 +46,9 @@ init:
   disable: [one-primary, replicas]
   require-all: reachable
   reason: these servers are independent
-  membership: >-          # a former replica is not a single server
+  membership: >-          # the second line needs --collector.stat_wal_receiver; a former replica is not a single server
     label_replace(last_over_time(pg_stat_replication_pg_wal_lsn_diff{state="streaming",client_addr!=""}[1d]), "peer_at", "$1", "client_addr", "(.+)")
-    or label_replace(last_over_time(pg_stat_wal_receiver_status{upstream_host!=""}[1d]), "peer_at", "$1", "upstream_host", "(.+)")
+    or label_replace(last_over_time(pg_stat_wal_receiver_receive_start_lsn{upstream_host!=""}[1d]), "peer_at", "$1", "upstream_host", "(.+)")
     or (1 + max_over_time(pg_replication_is_replica[1d])) * (1 - min_over_time(pg_replication_is_replica[1d]))
 needs:
   exporter: >-

@@ -129,7 +129,8 @@ checks:
       First: read the log before the last start, and look for a lack of memory. A server that restarts has gaps in its
       data, and answers no queries while it replays its log.
     # Only a restart makes this fall. A start time that creeps with the clock rises too slowly.
-    query: resets((time() / 3 - process_start_time_seconds{job="${prometheus_job}"})[30m:10s])
+    # One that jumps with the clock is no restart if it lies over an hour back.
+    query: resets((time() / 3 - process_start_time_seconds{job="${prometheus_job}"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="${prometheus_job}"}[30m]) < bool 3600)
     healthy: value <= 4   # the vendor's mixin: five within 30 minutes, critical if a group of servers restarts
     combine: *any
     for: 5m               # as in the vendor's mixin

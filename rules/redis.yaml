@@ -1,7 +1,6 @@
 # Redis or Valkey with one master and its replicas through redis_exporter (oliver006), one next to each server. Plain
 # selectors only. A cache whose policy is `allkeys-...` may be full. For automatic failover, see redis-sentinel.yaml;
-# for Redis Cluster, which has several masters, use redis-cluster.yaml. Valkey leaves the label redis_mode empty, so
-# `panopticon init` does not find it: include this file by hand.
+# for Redis Cluster, which has several masters, use redis-cluster.yaml.
 panopticon: 1
 component: redis
 title: Redis
@@ -40,11 +39,12 @@ init:
   disable: [one-master, replicas]
   require-all: reachable
   reason: these servers are independent
-  membership: >-          # the replication id needs a recent exporter
-    label_replace(last_over_time(redis_instance_info{redis_mode="standalone",master_replid!=""}[1d]), "member_of", "$1", "master_replid", "(.+)")
+  membership: >-          # the replication id needs a recent exporter; Valkey leaves redis_mode empty
+    (label_replace(last_over_time(redis_instance_info{redis_mode=~"standalone|",master_replid!=""}[1d]), "member_of", "$1", "master_replid", "(.+)")
     or label_join(last_over_time(redis_master_link_up[1d]), "peer_at", ":", "master_host", "master_port")
-    and on (job, instance) last_over_time(redis_instance_info{redis_mode="standalone"}[1d])
-    or 1 + max_over_time(redis_connected_slaves[1d]) and on (job, instance) last_over_time(redis_instance_info{redis_mode="standalone",role="master"}[1d])
+    and on (job, instance) last_over_time(redis_instance_info{redis_mode=~"standalone|"}[1d])
+    or 1 + max_over_time(redis_connected_slaves[1d]) and on (job, instance) last_over_time(redis_instance_info{redis_mode=~"standalone|",role="master"}[1d]))
+    unless on (job, instance) last_over_time(redis_cluster_state[1d])
 needs:
   exporter: redis_exporter
   versions: 1.10 to 1.88

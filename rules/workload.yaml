@@ -26,6 +26,8 @@ parameters:
   workloads: { type: list, default: [WORKLOAD], description: "the name of the workload, and those of its canary or its replicas" }
   workload_namespace: { type: text, default: NAMESPACE, description: its namespace }
   workload_job: { type: text, default: JOB, description: the job label of its pods }
+  kube_pods_needed: { type: number, default: 0, min: 0, max: 1, description: share of its pods below which a workload is critical }
+  kube_pods_hold: { default: 5m, description: how long a workload may have too few pods }
 suppress: { PAN-089: the example clusters of this folder have no families }
 init:
   kind: platform
@@ -71,7 +73,9 @@ checks:
     by: &deployment [namespace, deployment]
     join-on: &one-deployment [instance, namespace, deployment]
     # Half is enough for now: the pods of a dead node take over five minutes to be replaced.
-    healthy: enough == 1 && available > 0 || 2 * available >= wanted
+    healthy: (enough == 1 && available > 0 || 2 * available >= wanted) && available >= kube_pods_needed * wanted
+    warning: available > 0 && available >= kube_pods_needed * wanted || spare > 0
+    for: kube_pods_hold
   missing-pods:
     runbook: &events "First: `kubectl -n ${workload_namespace} get events --field-selector type=Warning`. A quota, full nodes or crashes keep pods away."
     queries:
@@ -98,7 +102,9 @@ checks:
     unit: pods
     witness: true
     queries: &stateful
-      wanted: kube_statefulset_replicas{statefulset=~"${workloads}",namespace="${workload_namespace}"}
+      wanted:             # Azure collects only the number of pods that exist
+        - kube_statefulset_replicas{statefulset=~"${workloads}",namespace="${workload_namespace}"}
+        - kube_statefulset_status_replicas{statefulset=~"${workloads}",namespace="${workload_namespace}"}
       ready: &ready kube_statefulset_status_replicas_ready{statefulset=~"${workloads}",namespace="${workload_namespace}"}
     by: &set [namespace, statefulset]
     join-on: &one-set [instance, namespace, statefulset]
@@ -107,9 +113,9 @@ checks:
     absent: 0
     value: ready
     # Ours: most of them elect a leader, or keep copies on a majority. Of a pair, one is enough.
-    healthy: ready >= wanted || ready >= quorum(wanted) || wanted == 2 && ready == 1
+    healthy: (ready >= wanted || ready >= quorum(wanted) || wanted == 2 && ready == 1) && ready >= kube_pods_needed * wanted
     combine: worst
-    for: 5m               # as `pods`
+    for: kube_pods_hold
   unready-pods:
     title: Pods that are not ready
     fault: lacks pods
@@ -141,18 +147,21 @@ checks:
           label_replace(sum by (namespace) (max by (namespace, replicaset) (kube_replicaset_spec_replicas{replicaset=~"(${workloads})-[a-z0-9]+",namespace="${workload_namespace}"})),
           "owner_name", "${name}", "", "")
         - label_replace(count by (namespace) (max by (namespace, pod) (kube_pod_status_ready{namespace="${workload_namespace}",condition="true"})), "owner_name", "${name}", "", "")
-      ready: >-
-        label_replace(sum by (namespace) (max by (namespace, pod) (kube_pod_status_ready{namespace="${workload_namespace}",condition="true"})), "owner_name", "${name}", "", "")
+      ready:
+        - label_replace(sum by (namespace) (max by (namespace, pod) (kube_pod_status_ready{namespace="${workload_namespace}",condition="true"})), "owner_name", "${name}", "", "")
+        - >-
+          label_replace(sum by (namespace) (max by (namespace, replicaset) (kube_replicaset_status_ready_replicas{replicaset=~"(${workloads})-[a-z0-9]+",namespace="${workload_namespace}"})),
+          "owner_name", "${name}", "", "")
     where: { pod: "${name}-*" }
     by: [namespace, owner_name]
     join-on: [namespace, owner_name]
     voters: 0
     absent: 0
     value: ready
-    healthy: 2 * ready >= wanted    # as `pods`; a blue-green release doubles the wanted pods
-    warning: ready > 0
+    healthy: ready >= max(0.5, kube_pods_needed) * wanted    # as `pods`; a blue-green release doubles the wanted pods
+    warning: ready > 0 && ready >= kube_pods_needed * wanted
     combine: worst
-    for: 5m
+    for: kube_pods_hold
 
   # Workloads of any kind
   crash-loops:

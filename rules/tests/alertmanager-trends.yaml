@@ -18,7 +18,7 @@ tests:
         a{instance="a2:9093",integration="email"} 0
         a{instance="a2:9093",integration="slack"} 0
       'count(count_values("hash", alertmanager_config_hash{job="alertmanager"}))': 'a 1'
-      'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s]) * (time() - max_over_time(process_start_time_seconds{job="alertmanager"}[10m]) < bool 3600)': |
         a{instance="a1:9093"} 0
         a{instance="a2:9093"} 0
     expect: { cluster: healthy, alertmanager-trends/notifications: healthy }
@@ -37,7 +37,7 @@ tests:
         a{instance="a2:9093",integration="email"} 0
         a{instance="a2:9093",integration="slack"} 0
       'count(count_values("hash", alertmanager_config_hash{job="alertmanager"}))': 'a 1'
-      'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s]) * (time() - max_over_time(process_start_time_seconds{job="alertmanager"}[10m]) < bool 3600)': |
         a{instance="a1:9093"} 0
         a{instance="a2:9093"} 0
     expect: { cluster: healthy }
@@ -130,7 +130,7 @@ tests:
       'sum by (instance, integration) (rate(alertmanager_notifications_total{job="alertmanager"}[15m]))': 'a{instance="a1:9093",integration="email"} 10'
       'sum by (instance, integration) (rate(alertmanager_notifications_failed_total{job="alertmanager"}[15m]))': '# no sample'
       'count(count_values("hash", alertmanager_config_hash{job="alertmanager"}))': 'a 1'
-      'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s])': 'a{instance="a1:9093"} 0'
+      'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s]) * (time() - max_over_time(process_start_time_seconds{job="alertmanager"}[10m]) < bool 3600)': 'a{instance="a1:9093"} 0'
     expect: { cluster: healthy }
   outage, one instance, and all fail:
     answer:
@@ -170,21 +170,21 @@ tests:
   one instance has started four times:
     parameters: *two
     answer:
-      'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s]) * (time() - max_over_time(process_start_time_seconds{job="alertmanager"}[10m]) < bool 3600)': |
         a{instance="a1:9093"} 4
         a{instance="a2:9093"} 0
     expect: { alertmanager-trends/restarts: healthy }
   one instance has started five times:
     parameters: *two
     answer:
-      'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s]) * (time() - max_over_time(process_start_time_seconds{job="alertmanager"}[10m]) < bool 3600)': |
         a{instance="a1:9093"} 5
         a{instance="a2:9093"} 0
     expect: { alertmanager-trends/restarts: warning, alertmanager-trends/restarts/a1: critical }
   outage, both instances have started five times:
     parameters: *two
     answer:
-      'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s]) * (time() - max_over_time(process_start_time_seconds{job="alertmanager"}[10m]) < bool 3600)': |
         a{instance="a1:9093"} 5
         a{instance="a2:9093"} 5
     expect: { alertmanager-trends/restarts: critical }
@@ -192,14 +192,14 @@ tests:
     parameters: *two
     answer:
       'count(count_values("hash", alertmanager_config_hash{job="alertmanager"}))': 'a 1'
-      'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s]) * (time() - max_over_time(process_start_time_seconds{job="alertmanager"}[10m]) < bool 3600)': |
         a{instance="a1:9093"} 0
         a{instance="a2:9093"} 0
     steps:
       - at: 1m
         answer:
           'count(count_values("hash", alertmanager_config_hash{job="alertmanager"}))': 'a 2'
-          'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s])': |
+          'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s]) * (time() - max_over_time(process_start_time_seconds{job="alertmanager"}[10m]) < bool 3600)': |
             a{instance="a1:9093"} 9
             a{instance="a2:9093"} 9
         expect: { alertmanager-trends/same-configuration: healthy, alertmanager-trends/restarts: healthy }
@@ -215,7 +215,7 @@ tests:
         sent{instance="a2:9093",integration="slack"} 0.01
       'sum by (instance, integration) (rate(alertmanager_notifications_failed_total{job="alertmanager"}[15m]))': '# no sample'
       'count(count_values("hash", alertmanager_config_hash{job="alertmanager"}))': same_configuration 1
-      'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s]) * (time() - max_over_time(process_start_time_seconds{job="alertmanager"}[10m]) < bool 3600)': |
         restarts{instance="a1:9093"} 0
         restarts{instance="a2:9093"} 0
     steps:

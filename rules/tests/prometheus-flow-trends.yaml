@@ -33,7 +33,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
     expect: { cluster: healthy, prometheus-flow-trends/remote-write: healthy, prometheus-flow-trends/remote-behind: healthy, prometheus-flow-trends/blocks: healthy, prometheus-flow-trends/targets: healthy, prometheus-flow-trends/discovery: healthy, prometheus-flow-trends/restarts: healthy }
@@ -62,7 +62,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
     expect: { cluster: healthy }
@@ -84,7 +84,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
     expect: { cluster: healthy }
   one server tells nothing:
@@ -109,7 +109,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
     expect: { prometheus-flow-trends/remote-write: warning, prometheus-flow-trends/remote-behind: warning, prometheus-flow-trends/blocks: warning, prometheus-flow-trends/targets: warning, prometheus-flow-trends/discovery: warning, prometheus-flow-trends/restarts: warning, prometheus-flow-trends/blocks/p1: healthy }
   nobody tells:
@@ -127,7 +127,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': '# no sample'
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': '# no sample'
     expect: { prometheus-flow-trends/remote-write: critical, prometheus-flow-trends/remote-behind: critical, prometheus-flow-trends/blocks: critical, prometheus-flow-trends/targets: critical, prometheus-flow-trends/discovery: critical, prometheus-flow-trends/restarts: critical }
   1 % of the samples are refused:
     parameters: *usual
@@ -158,7 +158,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
     expect: { prometheus-flow-trends/remote-write: healthy }
@@ -191,7 +191,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
     expect: { prometheus-flow-trends/remote-write: warning, prometheus-flow-trends/remote-write/p2: critical }
@@ -224,7 +224,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
     expect: { prometheus-flow-trends/remote-write: critical }
@@ -257,7 +257,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
     expect: { prometheus-flow-trends/remote-behind: healthy }
@@ -290,7 +290,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
     expect: { prometheus-flow-trends/remote-behind: warning }
@@ -323,7 +323,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
     expect: { prometheus-flow-trends/remote-behind: critical }
@@ -356,7 +356,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
     expect: { prometheus-flow-trends/remote-behind: critical }
@@ -389,7 +389,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
     expect: { prometheus-flow-trends/blocks: warning, prometheus-flow-trends/blocks/p1: warning }
@@ -422,7 +422,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
     expect: { prometheus-flow-trends/blocks: warning, prometheus-flow-trends/blocks/p1: healthy }
@@ -455,7 +455,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
     expect: { prometheus-flow-trends/targets: warning, prometheus-flow-trends/targets/p2: critical }
@@ -490,7 +490,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
     expect: { prometheus-flow-trends/targets: critical }
@@ -525,7 +525,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
     expect: { prometheus-flow-trends/discovery: warning, prometheus-flow-trends/discovery/p1: warning }
@@ -614,7 +614,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 4
         a{instance="p2:9090"} 4
     expect: { prometheus-flow-trends/restarts: healthy }
@@ -647,7 +647,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 5
     expect: { prometheus-flow-trends/restarts: warning, prometheus-flow-trends/restarts/p2: critical }
@@ -680,7 +680,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 5
         a{instance="p2:9090"} 5
     expect: { prometheus-flow-trends/restarts: critical }
@@ -713,7 +713,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
     steps:
@@ -734,7 +734,7 @@ tests:
           'rate(prometheus_sd_refresh_failures_total{job="prometheus"}[10m]) * 600': |
             a{instance="p1:9090"} 1
             a{instance="p2:9090"} 1
-          'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+          'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
             a{instance="p1:9090"} 9
             a{instance="p2:9090"} 9
         expect: { prometheus-flow-trends: healthy }
@@ -771,7 +771,7 @@ tests:
       'rate(prometheus_sd_consul_rpc_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_file_read_errors_total{job="prometheus"}[10m]) * 600': '# no sample'
       'rate(prometheus_sd_dns_lookup_failures_total{job="prometheus"}[10m]) * 600': '# no sample'
-      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])': |
+      'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)': |
         restarts{instance="p1:9090"} 0
         restarts{instance="p2:9090"} 0
     steps:

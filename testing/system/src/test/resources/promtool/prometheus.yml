@@ -33,7 +33,7 @@ tests:
       - expr: 'rate(prometheus_target_sync_failed_total{job="prometheus"}[30m]) * 1800'
         eval_time: 15m
         exp_samples: [{ labels: '{job="prometheus",instance="p1:9090",scrape_job="a"}', value: 0 }]
-      - expr: 'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s])'
+      - expr: 'resets((time() / 3 - process_start_time_seconds{job="prometheus"})[30m:10s]) * (time() - max_over_time(process_start_time_seconds{job="prometheus"}[30m]) < bool 3600)'
         eval_time: 15m
         exp_samples: [{ labels: '{job="prometheus",instance="p1:9090"}', value: 0 }, { labels: '{job="prometheus",instance="p2:9090"}', value: 0 }, { labels: '{job="prometheus",instance="p3:9090"}', value: 0 }]
   # One of p1's Alertmanagers fails a tenth. p2 is an agent, and has no blocks. p3 is version 3.10, and delivers nothing.

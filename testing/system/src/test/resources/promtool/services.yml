@@ -24,5 +24,5 @@ tests:
       - { expr: 'rate(fsynctime_sum{job="zookeeper"}[5m])', eval_time: 15m, exp_samples: [{ labels: '{job="zookeeper",instance="z1:7000"}', value: 10 }] }
       - { expr: 'count(count_values("hash", alertmanager_config_hash{job="alertmanager"}))', eval_time: 15m, exp_samples: [{ labels: '{}', value: 2 }] }
       - { expr: 'count(count by (rabbitmq_version) (rabbitmq_build_info{job="rabbitmq"}))', eval_time: 15m, exp_samples: [{ labels: '{}', value: 2 }] }
-      - { expr: 'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s])', eval_time: 9m, exp_samples: [{ labels: '{job="alertmanager",instance="a1:9093"}', value: 2 }] }
+      - { expr: 'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s]) * (time() - max_over_time(process_start_time_seconds{job="alertmanager"}[10m]) < bool 3600)', eval_time: 9m, exp_samples: [{ labels: '{job="alertmanager",instance="a1:9093"}', value: 2 }] }
       - { expr: '60 * rate(redis_rejected_connections_total{job="redis"}[5m])', eval_time: 15m, exp_samples: [{ labels: '{job="redis",instance="r1:9121"}', value: 6 }] }

@@ -57,7 +57,8 @@ final class Unmeasured {
               + " have no counter"
               + (followsWorkloads()
                   ? " that the rules know (`panopticon init --update` looks for one)"
-                  : ""));
+                  : "")
+              + ", or there are no requests yet");
     }
     status
         .cluster()

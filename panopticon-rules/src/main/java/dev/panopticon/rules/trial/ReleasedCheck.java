@@ -52,8 +52,13 @@ record ReleasedCheck(boolean isOriginal, List<String> queries, List<String> orig
    * test's answer still holds.
    */
   static String rewritten(String query) {
-    return query.replace(
-        "resets((-process_start_time_seconds{", "resets((time() / 3 - process_start_time_seconds{");
+    return query
+        .replace(
+            "resets((-process_start_time_seconds{",
+            "resets((time() / 3 - process_start_time_seconds{")
+        .replaceFirst(
+            "resets\\(\\(time\\(\\) / 3 - (process_start_time_seconds\\{.*})\\)\\[(\\d+m):\\d+s]\\)(?=\\s*$)",
+            "$0 * (time() - max_over_time($1[$2]) < bool 3600)");
   }
 
   static String oneLine(String query) {

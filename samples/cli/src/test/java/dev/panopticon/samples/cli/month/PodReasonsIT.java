@@ -59,7 +59,28 @@ class PodReasonsIT {
               "pod_spec_volumes_persistentvolumeclaims_info persistentvolumeclaim=data 1",
               "persistentvolumeclaim_status_phase persistentvolumeclaim=data,phase=Pending,pod= 1"),
           new Broken(
-              "app-evicted", "was Evicted", "describe pod", "pod_status_reason reason=Evicted 1"),
+              "app-evicted",
+              "was Evicted",
+              "describe pod",
+              "pod_status_reason reason=Evicted 1",
+              "pod_status_phase phase=Failed 1"),
+          new Broken(
+              "app-mount",
+              "(PodInitializing)",
+              "describe pod",
+              WAITING.formatted("PodInitializing"),
+              "pod_status_reason reason=Evicted 1"),
+          new Broken(
+              "app-hook",
+              "(PostStartHookError)",
+              "describe pod",
+              WAITING.formatted("PostStartHookError"),
+              "pod_container_status_last_terminated_reason reason=OOMKilled 1"),
+          new Broken(
+              "app-gated",
+              "is waiting (Pending)",
+              "describe pod",
+              "pod_status_phase phase=Pending 1"),
           new Broken(
               "app-once",
               "is Running, but not Ready",
@@ -87,7 +108,7 @@ class PodReasonsIT {
       workloads.get(i).podSeries.addAll(FAULTS.get(i).series());
     }
     // The nodes would be a cause of their own if most pods were down.
-    site.deploy("other", "many", Program.WITHOUT_METRICS).replicas(40);
+    site.deploy("other", "many", Program.WITHOUT_METRICS).replicas(50);
     site.run(3);
 
     try (SiteServer server = new SiteServer(site, folder)) {

@@ -105,7 +105,9 @@ final class StateMetrics {
 
   private void container(Workload workload, Pod pod) {
     String kind = workload.isStateful ? "StatefulSet" : "ReplicaSet";
-    String own = pod(workload.namespace, kind, pod) + ",container=app";
+    boolean isRunning =
+        workload.podSeries.stream().noneMatch(one -> one.startsWith("pod_status_phase"));
+    String own = pod(workload.namespace, kind, pod, isRunning) + ",container=app";
     put("pod_container_info", own + ",image=" + workload.name + ":" + pod.version, 1);
     put("pod_container_status_restarts_total", own, pod.restarts);
     for (String series : workload.podSeries) {
@@ -119,12 +121,16 @@ final class StateMetrics {
 
   /** Returns the labels of the pod. */
   private String pod(String namespace, String kind, Pod pod) {
+    return pod(namespace, kind, pod, /* isRunning= */ true);
+  }
+
+  private String pod(String namespace, String kind, Pod pod, boolean isRunning) {
     String own = "namespace=" + namespace + ",pod=" + pod.name + ",uid=uid-" + pod.uid;
     String place = ",node=node-" + pod.node + ",pod_ip=" + pod.address;
     put("pod_info", own + place + ",created_by_kind=" + kind + ",created_by_name=" + pod.owner, 1);
     put("pod_owner", own + ",owner_kind=" + kind + ",owner_name=" + pod.owner, 1);
     put("pod_created", own, pod.createdAt);
-    put("pod_status_phase", own + ",phase=Running", 1);
+    put("pod_status_phase", own + ",phase=Running", isRunning ? 1 : 0);
     put("pod_status_ready", own + ",condition=true", pod.isReady ? 1 : 0);
     put("pod_status_ready", own + ",condition=false", pod.isReady ? 0 : 1);
     return own;

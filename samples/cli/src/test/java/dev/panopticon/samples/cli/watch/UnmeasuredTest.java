@@ -56,7 +56,8 @@ class UnmeasuredTest {
   @Test
   void serviceWithoutCounter_isHealthy_andEveryOutputSaysWhy() {
     ClusterStatus status = status(HTTP, false);
-    String line = "Not measured: the requests of web have no counter.";
+    String line =
+        "Not measured: the requests of web have no counter, or there are no requests yet.";
 
     assertThat(status.causes()).isEmpty();
     assertThat(status.summary()).isEqualTo("shop is healthy. " + line);
