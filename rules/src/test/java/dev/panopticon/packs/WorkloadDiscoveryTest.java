@@ -772,4 +772,38 @@ class WorkloadDiscoveryTest {
     assertThatThrownBy(() -> load("test-namespaces: [%s]\n".formatted(name)))
         .hasMessageContaining("like `test-namespaces: [staging, pr-*]`");
   }
+
+  @Test
+  void statefulSet_withoutItsWantedPods_isFoundByThoseThatExist() throws IOException {
+    round(0, WEB + "kube_statefulset_status_replicas{namespace='shop',statefulset='db'} 1\n");
+
+    assertThat(pods("db", "ready-pods").rating()).isEqualTo(Rating.CRITICAL);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, HEALTHY", "50%, HEALTHY", "75%, CRITICAL"})
+  void shareAndHoldTimeOfPods_areSetForAllTemplatesInOneLine(String share, Rating expected)
+      throws IOException {
+    rules = load("parameters: { kube_pods_needed: %s, kube_pods_hold: 2m }\n".formatted(share));
+    String halves =
+        (CART + WEB).replace("spec_replicas", "status_replicas_available").replace("} 2", "} 1");
+    round(0, CART + WEB + halves + ofCart("up{} 1") + ofCart("till_total{code='200'} 1"));
+
+    for (String id : List.of("cart", "web")) {
+      assertThat(pods(id, "pods").rating()).isEqualTo(expected);
+      assertThat(pods(id, "pods").check().holdTimes().worse()).isEqualTo(Duration.ofMinutes(2));
+    }
+  }
+
+  private CheckStatus pods(String id, String check) throws IOException {
+    return found
+        .evaluate(RecordedSamples.read(folder.resolve("now.prom"), now).fetch(found.queries()))
+        .component(id)
+        .orElseThrow()
+        .checks()
+        .stream()
+        .filter(one -> one.check().id().equals(check))
+        .findFirst()
+        .orElseThrow();
+  }
 }

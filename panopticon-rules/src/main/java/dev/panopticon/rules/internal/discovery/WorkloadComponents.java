@@ -341,8 +341,11 @@ final class WorkloadComponents {
         findings.canCompute()
             ? List.of(
                 Query.of(
-                    "sum(max by (namespace, deployment, statefulset) (%s or %s) > bool 0)"
-                        .formatted(lists.get(0).text(), lists.get(1).text())))
+                    "sum(max by (namespace, deployment, statefulset) (%s or %s or %s) > bool 0)"
+                        .formatted(
+                            lists.get(0).text(),
+                            lists.get(1).text(),
+                            workloads.questions().existing().text())))
             : lists;
     double limit = findings.canCompute() ? findings.count() : Double.POSITIVE_INFINITY;
     Condition isKnown =

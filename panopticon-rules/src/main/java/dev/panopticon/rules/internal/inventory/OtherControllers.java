@@ -30,7 +30,8 @@ public final class OtherControllers {
       "max by (job, namespace, owner_name) (kube_pod_owner{%s} * on (namespace, pod) group_left ()"
           + " max by (namespace, pod) (kube_pod_status_ready{condition=\"true\"} == 1"
           + " or 0 * (kube_pod_status_phase{phase=\"Running\"} == 1)"
-          + " unless on (namespace, pod) time() - kube_pod_created < 300))";
+          + " unless on (namespace, pod) time() - kube_pod_created < 300"
+          + " and on (namespace, pod) kube_pod_status_ready{condition=\"true\"}))";
 
   private OtherControllers() {}
 

@@ -47,6 +47,13 @@ public record Questions(
     return List.of(query("kube_deployment_spec_replicas"), query("kube_statefulset_replicas"));
   }
 
+  /**
+   * Returns the query for the pods that stateful sets have. Azure collects no other size of them.
+   */
+  public Query existing() {
+    return query("kube_statefulset_status_replicas");
+  }
+
   List<Query> created() {
     return List.of(query("kube_deployment_created"), query("kube_statefulset_created"));
   }
@@ -106,6 +113,7 @@ public record Questions(
   /** Returns the queries of every round. */
   public Set<Query> frequent() {
     Set<Query> all = new LinkedHashSet<>(wanted());
+    all.add(existing());
     all.add(targets());
     backends.values().forEach(one -> all.add(one.query()));
     return all;

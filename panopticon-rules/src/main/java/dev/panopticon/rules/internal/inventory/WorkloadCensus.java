@@ -1,8 +1,10 @@
 package dev.panopticon.rules.internal.inventory;
 
+import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +42,11 @@ public final class WorkloadCensus {
   public synchronized Census take(Questions questions, TargetCensus first, SampleSource source) {
     Instant now = first.snapshot().at();
     Replies replies = new Replies(source, first.snapshot());
-    List<Sample> listed =
-        questions.wanted().stream().flatMap(query -> replies.needed(query).stream()).toList();
+    List<Sample> listed = new ArrayList<>();
+    questions.wanted().forEach(query -> listed.addAll(replies.needed(query)));
+    if (listed.stream().allMatch(one -> one.labels().value(Workload.STATEFUL_SET).isEmpty())) {
+      listed.addAll(replies.needed(questions.existing()));
+    }
     replies.require(questions.targets());
     Inventory inventory = first.inventory(questions.targets());
     String doubt =

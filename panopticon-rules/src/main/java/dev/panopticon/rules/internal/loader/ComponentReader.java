@@ -244,9 +244,13 @@ final class ComponentReader {
         .anyMatch(job -> expecting.stream().anyMatch(other -> jobs(other).anyMatch(job::equals)));
   }
 
+  /** Returns the jobs that a check names, also in a pattern. */
   private static Stream<String> jobs(Check check) {
     return check.queries().stream()
-        .flatMap(query -> ReadMetrics.jobs(query.text()).stream())
+        .flatMap(query -> ReadMetrics.matchers(query.text()).stream())
+        .filter(one -> one.selectsBy("job") && one.operator().startsWith("="))
+        .map(one -> one.value().replaceAll("^.|.$", ""))
+        .filter(job -> !job.isEmpty())
         .distinct();
   }
 

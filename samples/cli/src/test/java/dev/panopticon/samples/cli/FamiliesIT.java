@@ -422,7 +422,7 @@ class FamiliesIT {
     "linkerd-services/failing, linkerd-services,       payment, 6",
     "graph-and-jobs,           service-graph,          payment, 6",
     "pushed-graph,             service-graph,          web,     2",
-    "many-deployments,         workload,               app-7,   22",
+    "many-deployments,         workload,               app-7,   23",
     "many-jobs,                spring-services,        '',      21"
   })
   void init_writesAFamily_andRatesEachServiceOnce(

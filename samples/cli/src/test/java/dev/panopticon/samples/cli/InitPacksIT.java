@@ -444,6 +444,14 @@ class InitPacksIT {
           creeping     | service_job: shop
           only-tmpfs   | space: { enabled: unmeasured }
           no-kubelets  | kubelets: { enabled:; kubernetes_nodes: 1
+          new-config   | Left out: prometheus
+          clock-steps  | service_job: shop
+          no-users     | http-service.yaml; no requests yet
+          unreadable   | unreadable_mounts: [
+          valkey       | redis_job: kv
+          few-metrics  | linux-host.yaml; allowed metrics, add:; node_timex_offset_seconds
+          receivers    | postgres-ant:; postgres-cat:
+          old-haproxy  | connection_metric: haproxy_up
           slow-gatus   | gatus_hold: 7m
           """)
   void init_soundSystem_isHealthyAndPassesCheck(String scene, String phrases)
@@ -466,6 +474,16 @@ class InitPacksIT {
     assertThat(output).contains("shop: HEALTHY");
     assertThat(IntStream.rangeClosed(9001, 9016))
         .allSatisfy(port -> assertThat(output).contains("where: { instance: \"b:" + port));
+  }
+
+  @Test
+  void init_pairsThatCannotBeGrouped_asksForALabel() throws IOException, InterruptedException {
+    assertThat(init("ungrouped")).contains("postgres seems to have several clusters");
+  }
+
+  @Test
+  void init_readyDaemonSetThatIsNotScraped_isUnknown() throws IOException, InterruptedException {
+    assertThat(init("unscraped")).contains("shop: UNKNOWN");
   }
 
   @Test

@@ -42,14 +42,18 @@ final class PackChoice {
 
   private void addSystems(Pack pack) {
     Optional<Parameter> first = pack.parameters().stream().filter(Parameter::isJob).findFirst();
-    if (first.isEmpty() || site.matches().jobs(first.get()).isEmpty()) {
+    Set<Job> jobs = mainJobs(pack);
+    if (first.isEmpty() || jobs.isEmpty()) {
       return;
     }
-    Set<Job> jobs = site.matches().jobs(first.get());
     pack.parameters().forEach(parameter -> taken.addAll(site.matches().jobs(parameter)));
     if (first.get().type().equals("list")) {
       add(pack.id(), site.catalogue().withAdditions(pack), List.copyOf(jobs));
       return;
+    }
+    List<Pack> chosen = new ArrayList<>(site.catalogue().withAdditions(pack));
+    if (site.matches().jobs(first.get()).isEmpty()) {
+      chosen.removeIf(one -> one.isAddition() && mainJobs(one).isEmpty());
     }
     Collection<List<Job>> clusters =
         jobs.stream()
@@ -58,8 +62,21 @@ final class PackChoice {
     for (List<Job> roles : clusters) {
       Job job = roles.get(0);
       boolean isUsual = clusters.size() == 1 || job.title().equals(first.get().byDefault());
-      add(pack.idFor(job.name(), isUsual), site.catalogue().withAdditions(pack), roles);
+      add(pack.idFor(job.name(), isUsual), chosen, roles);
     }
+  }
+
+  /**
+   * Without its first job, two others show a system. Many collectors scrape the kubelets and
+   * kube-state-metrics, but no API server.
+   */
+  private Set<Job> mainJobs(Pack pack) {
+    List<Set<Job>> all = pack.selectors().stream().map(site.matches()::jobs).toList();
+    List<Set<Job>> found = all.stream().filter(jobs -> !jobs.isEmpty()).toList();
+    if (!found.isEmpty() && !all.get(0).isEmpty()) {
+      return all.get(0);
+    }
+    return found.size() < 2 ? Set.of() : found.get(found.size() - 1);
   }
 
   /** A pack that is found by the metrics of replicas may also suit a server that has none. */

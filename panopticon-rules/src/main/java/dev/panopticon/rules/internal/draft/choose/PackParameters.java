@@ -247,6 +247,9 @@ record PackParameters(Site site, List<Part> all) {
     }
     Parameter first = parameters(part).stream().filter(Parameter::isJob).findFirst().orElseThrow();
     Set<Job> known = site.matches().jobs(parameter);
+    if (known.isEmpty() && site.matches().isKnown(part.job(), part.packs().get(0))) {
+      return List.of();
+    }
     if (parameter.equals(first) || known.containsAll(part.jobs())) {
       return part.jobs();
     }

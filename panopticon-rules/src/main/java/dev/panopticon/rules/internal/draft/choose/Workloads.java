@@ -48,7 +48,7 @@ final class Workloads {
   /** Returns a draft whose parts have the sizes that Kubernetes leaves them. */
   static Draft apply(Draft draft) {
     // The component that rates all deployments also reports it if kube-state-metrics is down.
-    if (!draft.site().workloadFacts().hasNodes()
+    if ((!draft.site().workloadFacts().hasNodes() && draft.site().workloads().isEmpty())
         || draft.parts().stream().noneMatch(one -> one.has("kubernetes-workloads"))) {
       return draft;
     }

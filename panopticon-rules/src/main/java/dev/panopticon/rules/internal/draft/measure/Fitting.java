@@ -40,9 +40,9 @@ public final class Fitting {
             .filter(one -> !one.links().isBehindProxy())
             .map(Part::id)
             .collect(Collectors.toSet());
-    Map<String, Map<String, Value>> unseen =
-        new UnseenMetrics(snapshot, draft.site().matches().leftOut(), scope(draft)::contains)
-            .find(server.source(), loaded, neverUp);
+    UnseenMetrics metrics =
+        new UnseenMetrics(snapshot, draft.site().matches().leftOut(), scope(draft)::contains);
+    Map<String, Map<String, Value>> unseen = metrics.find(server.source(), loaded, neverUp);
     Set<String> ofParts =
         draft.parts().stream()
             .flatMap(one -> draft.componentOf(one, loaded).stream())
@@ -74,6 +74,12 @@ public final class Fitting {
     if (!ofAllWorkloads.isEmpty()) {
       Following all = draft.following().orElseThrow();
       fitted = fitted.withFollowing(new Following(all.workloads(), all.unfound(), ofAllWorkloads));
+    }
+    if (!metrics.missing().isEmpty()) {
+      fitted =
+          fitted.noting(
+              "if your collector has a list of allowed metrics, add: "
+                  + String.join(", ", metrics.missing()));
     }
     for (String what : unfinished(limits, loaded, snapshot)) {
       fitted = fitted.omitting(what, ServerQueries.UNANSWERED);

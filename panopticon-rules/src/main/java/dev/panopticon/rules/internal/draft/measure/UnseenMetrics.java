@@ -7,6 +7,7 @@ import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
@@ -15,6 +16,7 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.draft.part.Value;
+import dev.panopticon.rules.internal.inventory.Sign;
 import dev.panopticon.rules.internal.loader.RatedInputs;
 import dev.panopticon.rules.internal.probe.NoData;
 import java.util.HashMap;
@@ -23,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Rates a new file, and finds the checks that are unknown or failing only because their series have
@@ -33,6 +37,7 @@ import java.util.function.Predicate;
 final class UnseenMetrics {
   private final Snapshot snapshot;
   private final Set<String> leftOut;
+  private final Set<String> missing = new TreeSet<>();
 
   /** For checks without samples, whose selectors match nothing as they are written. */
   private final NoData series;
@@ -69,7 +74,10 @@ final class UnseenMetrics {
             .flatMap(component -> component.troubled().stream())
             .toList();
     series.ask(source, checks(troubled, UnseenMetrics::isSilent), List.of());
+    List<CheckStatus> all = components.stream().flatMap(one -> one.checks().stream()).toList();
     metrics.ask(source, checks(troubled, UnseenMetrics::ratesGaps), List.of());
+    Set<String> uncollected =
+        NoData.unseen(source, all.stream().flatMap(this::assumed).distinct(), "1d");
 
     Map<String, Map<String, Value>> reasons = new LinkedHashMap<>();
     for (ComponentStatus component : components) {
@@ -87,10 +95,46 @@ final class UnseenMetrics {
           own.put(check.id(), off(check, "it was never up; delete this line once it works"));
         } else if (unseen != null) {
           own.put(check.id(), off(check, "no series for a day: " + brief(unseen)));
+          (isSilent(status) ? series : metrics)
+              .in(check)
+              .forEach(one -> missing.add(Sign.metric(one.selector())));
+        }
+      }
+      for (CheckStatus status : component.checks()) {
+        for (String metric : assumed(status).filter(uncollected::contains).toList()) {
+          own.put(status.check().id(), off(status.check(), "no series for a day: " + metric));
+          missing.add(metric);
         }
       }
     }
     return reasons;
+  }
+
+  /** Returns the names of the metrics that the checks from {@link #find} lack. */
+  List<String> missing() {
+    return missing.stream()
+        .filter(name -> !name.isEmpty() && !NoData.PRESENCE.contains(name))
+        .toList();
+  }
+
+  /**
+   * Returns the metric for which {@code absent} makes a check on workloads healthy. Kubernetes
+   * reports it for any workload, so a server without it does not collect it. Other systems have
+   * metrics that only appear with a fault or a feature.
+   */
+  private Stream<String> assumed(CheckStatus status) {
+    Check check = status.check();
+    List<Input> inputs = check.question().inputs();
+    if (!Signs.isOfWorkloads(check) || !status.rating().isHealthy() || isEmpty(inputs.get(0))) {
+      return Stream.empty();
+    }
+    return inputs.stream()
+        .filter(
+            input ->
+                input.alternatives().size() == 1
+                    && RatedInputs.isInValue(input, check)
+                    && isEmpty(input))
+        .map(input -> Sign.metric(input.alternatives().get(0).text()));
   }
 
   private static List<Check> checks(List<CheckStatus> all, Predicate<CheckStatus> test) {
@@ -103,7 +147,9 @@ final class UnseenMetrics {
 
   private static Value off(Check check, String why) {
     boolean isDecisive = check.bands().otherwise() == Rating.CRITICAL && check.atMost().isEmpty();
-    return (isDecisive || countsSeries(check) ? Value.text("unmeasured") : Value.of(false))
+    return (isDecisive || countsSeries(check) || Signs.isOfWorkloads(check)
+            ? Value.text("unmeasured")
+            : Value.of(false))
         .because(why);
   }
 

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -29,6 +30,8 @@ import java.util.stream.Collectors;
  * @param backends for a proxy, the query for its backends; otherwise empty
  * @param backendLabels the labels that select the series of one backend
  * @param listDefaults the default of each list parameter
+ * @param metrics the names of the metrics that its checks read, by the value of their label {@code
+ *     job}
  */
 public record Pack(
     About about,
@@ -44,7 +47,8 @@ public record Pack(
     boolean findsCalls,
     String backends,
     List<String> backendLabels,
-    Map<String, List<String>> listDefaults) {
+    Map<String, List<String>> listDefaults,
+    Map<String, Set<String>> metrics) {
   /** The parameter of many packs for the recent time in which errors must still show. */
   public static final String WINDOW = "short_window";
 

@@ -17,11 +17,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads the packs on the class path. */
 final class PackReader {
@@ -76,7 +78,8 @@ final class PackReader {
                     file.get("calls").isPresent(),
                     file.section("backends").text("found-by"),
                     names(file.section("backends"), "by"),
-                    listDefaults(file.section("parameters"))))
+                    listDefaults(file.section("parameters")),
+                    metrics(file.section("checks"))))
         .filter(pack -> !problems.hasErrors());
   }
 
@@ -107,6 +110,30 @@ final class PackReader {
         .filter(name -> parameters.section(name).get("default").orElse(null) instanceof Sequence)
         .collect(
             Collectors.toMap(name -> name, name -> names(parameters.section(name), "default")));
+  }
+
+  private static Map<String, Set<String>> metrics(Mapping checks) {
+    Map<String, Set<String>> byJob = new TreeMap<>();
+    List<PromqlExpression.Selector> selectors =
+        checks.keys().stream()
+            .map(checks::section)
+            .flatMap(
+                check -> Stream.of("query", "queries").flatMap(key -> names(check, key).stream()))
+            .flatMap(query -> Queries.selectors(query).stream())
+            .toList();
+    for (PromqlExpression.Selector selector : selectors) {
+      selector.matchers().stream()
+          .filter(one -> one.selectsBy("job"))
+          .forEach(
+              job ->
+                  selector
+                      .name()
+                      .ifPresent(
+                          byJob.computeIfAbsent(
+                                  job.value().replaceAll("^.|.$", ""), key -> new TreeSet<>())
+                              ::add));
+    }
+    return byJob;
   }
 
   private static boolean selectsJob(Node node) {

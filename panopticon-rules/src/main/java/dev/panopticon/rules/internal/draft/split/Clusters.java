@@ -45,6 +45,28 @@ public final class Clusters {
                 : inParts(clusters(TiedTargets.of(targets, said))));
   }
 
+  /**
+   * Asks for a label for each job that, after the split, has more members than any of them counts.
+   */
+  public static List<String> warnings(
+      List<Target> split, Map<List<String>, List<Membership>> statements) {
+    List<String> warnings = new ArrayList<>();
+    for (List<Target> job :
+        Target.byJob(
+            split.stream()
+                .filter(one -> one.isCurrent() && statements.containsKey(Target.key(one.labels())))
+                .toList())) {
+      List<TiedTargets> tied =
+          TiedTargets.of(job, one -> statements.getOrDefault(Target.key(one.labels()), List.of()));
+      if (with(tied, Standing.COUNTING).size() > 1 && job.size() >= 2 * size(tied)) {
+        warnings.add(
+            job.get(0).job().title()
+                + " seems to have several clusters; give their targets a label that tells them apart, and run init --force");
+      }
+    }
+    return warnings;
+  }
+
   private static List<List<Target>> clusters(List<TiedTargets> tied) {
     List<TiedTargets> apart = new ArrayList<>(with(tied, Standing.COMPLETE));
     // A primary may not know its replicas, unless it shows that they belong to another one.

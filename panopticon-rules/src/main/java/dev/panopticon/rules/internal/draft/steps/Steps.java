@@ -7,6 +7,7 @@ import dev.panopticon.rules.internal.draft.measure.Measure;
 import dev.panopticon.rules.internal.draft.measure.Sizes;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
 import dev.panopticon.rules.internal.draft.part.Draft;
+import dev.panopticon.rules.internal.draft.site.Membership;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
 import dev.panopticon.rules.internal.draft.site.Scrapes;
 import dev.panopticon.rules.internal.draft.site.Site;
@@ -17,6 +18,7 @@ import dev.panopticon.rules.internal.draft.survey.ServerQueries;
 import dev.panopticon.rules.internal.draft.survey.Survey;
 import dev.panopticon.rules.internal.inventory.Target;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The steps from a server to a draft. Only those that are given the server can ask it. */
@@ -43,8 +45,9 @@ public final class Steps {
     Scrapes scrapes = survey.scrapes();
     List<Target> targets = Split.byLabels(scrapes);
     targets = Split.byWorkloads(scrapes, targets, survey.independentStores(scrapes, targets));
-    targets = Clusters.split(targets, MembershipSurvey.run(server, scrapes));
-    return survey.site(scrapes, targets);
+    Map<List<String>, List<Membership>> statements = MembershipSurvey.run(server, scrapes);
+    targets = Clusters.split(targets, statements);
+    return survey.site(scrapes, targets, Clusters.warnings(targets, statements));
   }
 
   private static Draft withSurroundings(ServerQueries cluster, Draft draft) {

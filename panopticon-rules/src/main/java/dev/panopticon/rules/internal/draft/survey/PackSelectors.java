@@ -4,12 +4,14 @@ import dev.panopticon.core.internal.promql.MatcherInserter;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
+import dev.panopticon.rules.internal.draft.pack.OtherSigns;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
 import dev.panopticon.rules.internal.probe.Selectors;
 import dev.panopticon.rules.internal.promql.OtherJobs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Asks a server which instances have the metrics by which packs are chosen. */
 final class PackSelectors {
@@ -35,15 +37,25 @@ final class PackSelectors {
   }
 
   private final ServerQueries server;
+  private final Catalogue catalogue;
   private final List<String> selectors;
 
   PackSelectors(ServerQueries server, Catalogue catalogue) {
     this.server = server;
+    this.catalogue = catalogue;
     this.selectors = catalogue.selectors();
   }
 
   List<Found> now() throws RefusalException {
-    return ask(selectors.stream().map(selector -> count(selector, selector, NOW)).toList());
+    List<Found> found =
+        ask(selectors.stream().map(selector -> count(selector, selector, NOW)).toList());
+    Set<String> collected = found.stream().map(Found::selector).collect(Collectors.toSet());
+    Set<Labels> known = found.stream().map(Found::labels).collect(Collectors.toSet());
+    List<String> others = new ArrayList<>();
+    OtherSigns.of(catalogue, collected)
+        .forEach((selector, signs) -> others.add(count(selector, signs)));
+    ask(others).stream().filter(one -> !known.contains(one.labels())).forEach(found::add);
+    return found;
   }
 
   /**
@@ -72,8 +84,12 @@ final class PackSelectors {
   }
 
   private String count(String selector, String series, String period) {
+    return count(selector, Selectors.wrapEach(series, period));
+  }
+
+  private String count(String selector, String query) {
     return "label_replace(count by (job, instance) (%s), \"%s\", \"%d\", \"job\", \".*\")"
-        .formatted(Selectors.wrapEach(series, period), FOUND, selectors.indexOf(selector));
+        .formatted(query, FOUND, selectors.indexOf(selector));
   }
 
   private List<Found> ask(List<String> parts) throws RefusalException {

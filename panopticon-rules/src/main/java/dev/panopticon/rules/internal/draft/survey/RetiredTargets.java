@@ -6,6 +6,7 @@ import dev.panopticon.rules.internal.inventory.Job;
 import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.Target.State;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,9 +16,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The targets that were renamed or given up. A restart of Prometheus leaves no staleness markers,
- * so they would look like instances that fell silent. If the server does not answer, there are
- * none.
+ * The targets that were renamed, replaced or given up. A restart of Prometheus leaves no staleness
+ * markers, so they would look like instances that fell silent. If the server does not answer, there
+ * are none.
  *
  * @param targets their last state
  */
@@ -32,6 +33,9 @@ record RetiredTargets(List<Target> targets) {
   /** The age of the last sample of each target that has missed the longest usual interval. */
   private static final String ENDED =
       "time() - (timestamp(%1$s) or max_over_time(timestamp(%1$s)[65m:1m])) > 130".formatted(UP);
+
+  /** The targets that answered their last scrape. */
+  private static final String ORDERLY = "last_over_time(%s[65m]) == 1".formatted(UP);
 
   private static final String FAILED = "max_over_time(%1$s[1d]) == 0 unless %1$s".formatted(UP);
   private static final String ANSWERED = "max_over_time(up{%s}[7d]) > 0";
@@ -70,7 +74,30 @@ record RetiredTargets(List<Target> targets) {
         renamed.add(old);
       }
     }
+    renamed.addAll(replaced(reader, begun, ended));
     return renamed;
+  }
+
+  /**
+   * Returns the targets of a configuration that was replaced as a whole: they answered until the
+   * moment at which the oldest of today's targets began. If any went on, an agent may have died.
+   */
+  private static List<Target> replaced(
+      TargetReader reader, Map<Target, Double> begun, Map<Target, Double> ended) {
+    if (begun.isEmpty() || ended.isEmpty()) {
+      return List.of();
+    }
+    Set<Target> orderly = ask(reader, ORDERLY).keySet();
+    if (!orderly.stream().allMatch(one -> begun.containsKey(one) || ended.containsKey(one))) {
+      return List.of();
+    }
+    double start = Collections.max(begun.values());
+    Set<Job> current = begun.keySet().stream().map(Target::job).collect(Collectors.toSet());
+    return sorted(ended.keySet()).stream()
+        .filter(old -> orderly.contains(old) && !current.contains(old.job()))
+        .filter(old -> ended.getOrDefault(old, 0.0) >= start - STEP_SECONDS)
+        .filter(old -> ended.getOrDefault(old, 0.0) <= start + RESTART_SECONDS)
+        .toList();
   }
 
   /** The address of a pod may go to any other pod. */

@@ -152,7 +152,8 @@ public final class Survey {
    *
    * @throws RefusalException if the server does not answer, or has nothing to rate
    */
-  public Site site(Scrapes scrapes, List<Target> split) throws RefusalException {
+  public Site site(Scrapes scrapes, List<Target> split, List<String> warnings)
+      throws RefusalException {
     Map<String, String> omissions = new TreeMap<>();
     catalogue.skipped().forEach((name, why) -> omissions.put("the pack " + name, why));
     JobSurvey jobs = new JobSurvey(reader, catalogue, omissions);
@@ -177,7 +178,8 @@ public final class Survey {
         WorkloadSurvey.facts(server, owners),
         families,
         omissions,
-        RarePushes.warnings(server, inventory.jobs()));
+        Stream.concat(warnings.stream(), RarePushes.warnings(server, inventory.jobs()).stream())
+            .toList());
   }
 
   private static RefusalException noTargets(Map<String, String> omissions) {

@@ -25,6 +25,10 @@ final class WorkloadSurvey {
       "count by (namespace, deployment) (kube_deployment_spec_replicas)"
           + " or count by (namespace, statefulset) (kube_statefulset_replicas)";
 
+  /** Azure collects only this metric of the size of stateful sets. */
+  private static final String EXISTING_SETS =
+      "count by (namespace, statefulset) (kube_statefulset_status_replicas)";
+
   private static final String IMAGES =
       "count by (namespace, pod, image) (kube_pod_container_info{pod=~\".+-0\"})";
 
@@ -35,7 +39,8 @@ final class WorkloadSurvey {
 
   static Owners owners(ServerQueries server) throws RefusalException {
     return new Owners(
-        server.ask(WORKLOADS).stream()
+        server.askAll(List.of(WORKLOADS, EXISTING_SETS)).values().stream()
+            .flatMap(List::stream)
             .flatMap(one -> Workload.describedBy(one.labels()).stream())
             .distinct()
             .toList());
