@@ -39,8 +39,9 @@ class StackCausesTest {
       a worker that died harmlessly | web: stack: a; mail: stack: a | 60 mail down, 420 web errors | web mail
       also beside an equal | cart: stack: a; mail: stack: a | 60 mail down, 420 cart errors | cart mail
       one that hurt at once | cart: stack: a; mail: stack: a | 60 mail down, 90 cart errors | mail
-      late failures after a repair | web: stack: a; pay: stack: a | 60 pay errors, 120 pay fine, 120 web errors | pay
-      but not after errors of an equal | cart: stack: a; pay: stack: a | 60 pay errors, 120 pay fine, 120 cart errors | cart
+      failures that outlast a repair | web: stack: a; pay: stack: a | 60 pay errors, 60 web errors, 120 pay fine | pay
+      but not those that begin after it | web: stack: a; pay: stack: a | 60 pay errors, 120 pay fine, 120 web errors | web
+      nor after errors of an equal | cart: stack: a; pay: stack: a | 60 pay errors, 120 pay fine, 120 cart errors | cart
       the machine of a callee | web: stack: a, depends-on: { hosts: maybe }; pay: stack: a; hosts: machines: true | 60 pay full, 60 web errors | hosts
       the machine of a stranger | web: stack: a, depends-on: { hosts: maybe }; pay: stack: b; hosts: machines: true | 60 pay full, 60 web errors | hosts web
       no way around `none` | web: stack: a, depends-on: { db: none }; pay: stack: a; db: stack: a | 60 db errors, 60 web errors | web db
