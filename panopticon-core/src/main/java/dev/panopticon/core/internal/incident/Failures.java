@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Opens a failure when new samples show it, and ends it only on evidence. */
 final class Failures {
@@ -38,7 +40,15 @@ final class Failures {
   List<TrackedFailure> update(List<TrackedFailure> known) {
     known.forEach(failure -> ofCheck(failure.place).add(failure));
     List<TrackedFailure> lasted = known.stream().filter(TrackedFailure::lasts).toList();
-    lasted.forEach(failure -> change(failure, state(failure)));
+    Set<TrackedFailure> passedAlone =
+        lasted.stream().filter(this::passesAlone).collect(Collectors.toSet());
+    for (TrackedFailure failure : lasted) {
+      State next = state(failure);
+      // Otherwise, its next outage would pass for the old one, however long the gap is.
+      boolean isOver =
+          passedAlone.contains(failure) && (next == State.UNSEEN || next == State.REMOVED);
+      change(failure, isOver ? State.OVER : next);
+    }
     lasted.stream()
         .filter(one -> !one.lasts() && one.isAnnounced())
         .forEach(this::continueIfMilder);
@@ -46,6 +56,14 @@ final class Failures {
     troubled.forEach(this::openIfNew);
     troubled.forEach(this::noteIfUnconfirmed);
     return byCheck.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** Returns whether a target was last seen to work, while another one has paged and fails. */
+  private boolean passesAlone(TrackedFailure failure) {
+    return failure.state == State.PASSING
+        && !failure.place.target().isEmpty()
+        && ofCheck(failure.place).stream()
+            .anyMatch(one -> one.isCritical() && one.isFailing() && one.isAnnounced());
   }
 
   private State state(TrackedFailure failure) {

@@ -145,6 +145,9 @@ class PagerSimulationTest {
           it gets worse after its team has changed  | release flawed, wait, rules cut-off, wait, rules whole, fail cache node1, settle, wait, fail cache node2
           the source returns during a restart       | prometheus down, wait, wait, page down
           a lost node follows a fault of its own    | disk low, settle, disk full, lose node3, wait, fail host node2, disk low
+          a repaired backend fails again unseen     | fail proxy cart, wait, fail proxy search, wait, repair proxy cart, wait, rules cut-off, fail proxy cart, settle, later, rules whole
+          the same, in a gap                        | fail proxy cart, wait, fail proxy search, wait, repair proxy cart, wait, prometheus down, fail proxy cart, settle, later
+          two machines fail under working services  | fail host node1, fail host node3
           the guess changes while a backend flaps   | fail web node3, lose node1, later, flap proxy search
           the page stops after an acknowledgement   | fail probe blog, wait, wait, acknowledge probe, page down, settle
           """)
