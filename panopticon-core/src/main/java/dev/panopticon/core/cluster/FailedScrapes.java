@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * The rule for any component whose targets cannot be scraped: if nothing else makes it critical,
- * and a proxy, Kubernetes or a service on the same machine shows that it works, it is unknown.
+ * and a proxy, Kubernetes or for an agent a service on the same machine shows that it works, it is
+ * unknown.
  */
 record FailedScrapes(
     Cluster cluster,
@@ -134,8 +135,7 @@ record FailedScrapes(
    * are a minority, they do not account for a critical rating.
    */
   private Optional<String> neighbours(Component component) {
-    if (!observesMachines(component)
-        || scrapes(component).anyMatch(one -> Nodes.unnamed(one) > 0)) {
+    if (!isAgent(component) || scrapes(component).anyMatch(one -> Nodes.unnamed(one) > 0)) {
       return Optional.empty();
     }
     Set<String> unseen = down(component);
