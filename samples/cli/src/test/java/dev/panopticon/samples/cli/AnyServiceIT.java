@@ -219,10 +219,10 @@ class AnyServiceIT {
         ClusterDraft draft =
             ClusterDraft.of(
                 "test", before, Map.of("cluster", "unscraped-deployment", "namespace", namespace));
-        verdicts.add(
-            verdict(
-                RuleFiles.load(Files.writeString(folder.resolve("cluster.yaml"), draft.text()))
-                    .evaluate(after)));
+        Path file = Files.writeString(folder.resolve("cluster.yaml"), draft.text());
+        Cluster first = RuleFiles.load(file);
+        Files.writeString(file, draft.fittedTo(first, before.fetch(first.queries())).text());
+        verdicts.add(verdict(RuleFiles.load(file).evaluate(after)));
       }
 
       assertThat(verdicts).containsExactly("critical mailer", "healthy");
