@@ -193,7 +193,10 @@ class RequestsIT {
       counter("streams", stream.replace("_count", "_sum"), at -> 30);
     }
     gauge("crashing", "up", at -> at < 0 || at / 15 % 4 == 0 ? 1 : 0);
-    gauge("restarting", "process_start_time_seconds", at -> Math.max(0, at - at % 120));
+    gauge(
+        "restarting",
+        "process_start_time_seconds",
+        at -> (double) ZERO.getEpochSecond() + Math.max(0, at - at % 120));
     for (String line : TAKEOVERS) {
       String[] cells = line.split(" \\| ", -1);
       PACKS.put(cells[0], cells[1]);

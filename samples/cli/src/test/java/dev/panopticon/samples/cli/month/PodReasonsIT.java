@@ -6,8 +6,9 @@ import dev.panopticon.core.cluster.Cause;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Workloads whose pods are down for different reasons, with the rules from {@code init}. */
 class PodReasonsIT {
@@ -87,25 +88,31 @@ class PodReasonsIT {
               "describe pod",
               "pod_container_status_last_terminated_reason reason=OOMKilled 1"));
 
-  private record Broken(String name, String reason, String command, List<String> series) {
+  record Broken(String name, String reason, String command, List<String> series) {
     Broken(String name, String reason, String command, String... series) {
       this(name, reason, command, List.of(series));
     }
   }
 
-  @Test
-  void eachCause_saysWhy_andItsFirstStepNamesAPodThatHasTheFault(@TempDir Path folder)
-      throws Exception {
+  /** Reasons are looked up for at most ten causes at a time. */
+  static List<List<Broken>> batches() {
+    return List.of(FAULTS.subList(0, 10), FAULTS.subList(10, FAULTS.size()));
+  }
+
+  @ParameterizedTest(name = "batch {index}")
+  @MethodSource("batches")
+  void eachCause_saysWhy_andItsFirstStepNamesAPodThatHasTheFault(
+      List<Broken> faults, @TempDir Path folder) throws Exception {
     Site site = new Site();
     List<Workload> workloads =
-        FAULTS.stream()
+        faults.stream()
             .map(one -> site.deploy("shop", one.name(), Program.WITHOUT_METRICS).replicas(1))
             .toList();
     site.run(20);
     Instant calm = site.scrapes.now().minus(Scrapes.INTERVAL);
-    for (int i = 0; i < FAULTS.size(); i++) {
+    for (int i = 0; i < faults.size(); i++) {
       workloads.get(i).startSeconds = Integer.MAX_VALUE;
-      workloads.get(i).podSeries.addAll(FAULTS.get(i).series());
+      workloads.get(i).podSeries.addAll(faults.get(i).series());
     }
     // The nodes would be a cause of their own if most pods were down.
     site.deploy("other", "many", Program.WITHOUT_METRICS).replicas(50);
@@ -115,8 +122,8 @@ class PodReasonsIT {
       List<Cause> causes =
           server.causes(server.init(calm), site.scrapes.now().minus(Scrapes.INTERVAL));
 
-      for (int i = 0; i < FAULTS.size(); i++) {
-        Broken fault = FAULTS.get(i);
+      for (int i = 0; i < faults.size(); i++) {
+        Broken fault = faults.get(i);
         Cause cause =
             causes.stream().filter(one -> one.id().equals(fault.name())).findFirst().orElseThrow();
         assertThat(cause.reason()).as(fault.name()).contains(fault.reason());
