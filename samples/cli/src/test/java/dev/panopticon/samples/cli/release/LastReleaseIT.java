@@ -30,7 +30,13 @@ class LastReleaseIT {
   private static final String LAST_RELEASE = "38c291a7";
 
   /** Empty this list when {@link #LAST_RELEASE} changes. */
-  private static final List<Intended> INTENDED = List.of();
+  private static final List<Intended> INTENDED =
+      List.of(
+          new Intended(
+              "check-workload.yaml+owned-pods",
+              "owned-pods",
+              Change.WORSE,
+              "a team's complete check of this name was mixed with the one that the pack had gained"));
 
   private enum Change {
     BETTER,
