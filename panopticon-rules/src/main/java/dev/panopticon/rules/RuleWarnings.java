@@ -62,7 +62,7 @@ final class RuleWarnings {
   }
 
   /**
-   * Returns the {@code where} of a single cluster whose file asks to be told what it leaves out.
+   * Returns the {@code where} of a single cluster whose file asks for a list of its unrated jobs.
    */
   List<LabelMatcher> site() {
     return site;

@@ -87,7 +87,7 @@ record FailedScrapes(
   }
 
   /**
-   * The pod of an exporter is ready while its system hangs. That of a proxy is ready while nobody
+   * The pod of an exporter is ready while its system hangs. That of a proxy is ready while no user
    * can reach it, and then no caller would fail.
    */
   private boolean hasReadyTargets(Component component) {

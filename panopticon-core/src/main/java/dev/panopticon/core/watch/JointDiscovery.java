@@ -30,7 +30,7 @@ public final class JointDiscovery {
   private JointDiscovery() {}
 
   /**
-   * Returns what {@link Cluster#discover(SampleSource, Cluster)} returns for each of the rules.
+   * Returns the result of {@link Cluster#discover(SampleSource, Cluster)} for each of the rules.
    *
    * @param previous the last result for each of the rules, in the same order; at first the rules
    *     themselves

@@ -97,7 +97,7 @@ public record Family(
     return group.isEmpty() || isOfMember(group) ? id() : group;
   }
 
-  /** Returns whether a text has the name of a member in it. */
+  /** Returns whether a string has the name of a member in it. */
   public static boolean isOfMember(String text) {
     return text.contains(ParameterScope.NAME_REFERENCE);
   }

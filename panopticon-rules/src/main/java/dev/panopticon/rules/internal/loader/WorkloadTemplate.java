@@ -264,7 +264,7 @@ public record WorkloadTemplate(
         : Subject.OTHER;
   }
 
-  /** Returns what one of its checks reads. */
+  /** Returns the subject that one of its checks reads. */
   public Subject subject(String check) {
     return subjects.getOrDefault(check, Subject.OTHER);
   }
@@ -338,7 +338,7 @@ public record WorkloadTemplate(
         .collect(Collectors.toSet());
   }
 
-  /** Returns how many of the signs were found. */
+  /** Returns the number of signs that were found. */
   public static long count(List<Sign> signs, Set<Sign> found) {
     return signs.stream().filter(found::contains).count();
   }

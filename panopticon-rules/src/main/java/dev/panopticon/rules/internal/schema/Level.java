@@ -60,7 +60,7 @@ public enum Level {
   /** A component: a file, or a part of a cluster file. */
   COMPONENT("a component", ComponentKeys.all()),
 
-  /** What a fleet says about one of its clusters. */
+  /** The entry of a fleet for one of its clusters. */
   MEMBER("a cluster of a fleet", ClusterKeys.ofMember()),
 
   /** A cluster file. */
