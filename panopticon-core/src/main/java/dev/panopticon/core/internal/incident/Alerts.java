@@ -1,7 +1,6 @@
 package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.cluster.Cause;
-import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.incident.Incident.Alert;
 import dev.panopticon.core.incident.Incident.Grouping;
@@ -133,17 +132,14 @@ final class Alerts {
 
   /**
    * The worse alert of a group may inhibit the milder, so that needs one node, or one cause and
-   * team.
+   * team. The warning of a cause is never hidden by its symptom, because the diagnosis can change.
    */
   private boolean mayShareGroup(TrackedFailure failure, Alert other, TrackedIncident incident) {
-    boolean isItsMeasuredCause =
-        other.component().equals(incident.cause)
-            && incident.announced(incident.cause).stream()
-                .noneMatch(one -> one.state == Failure.State.UNSEEN);
+    boolean isItsCause = other.component().equals(incident.cause);
     boolean isItsSymptom = other.group().cause().equals(failure.component());
     return failure.severity == other.severity()
         || !Collections.disjoint(failure.place.nodes(), other.group().nodes())
-        || ((isItsMeasuredCause || isItsSymptom)
+        || (((isItsCause && other.severity() != Rating.WARNING) || isItsSymptom)
             && other.labels().equals(labels(failure.component())));
   }
 

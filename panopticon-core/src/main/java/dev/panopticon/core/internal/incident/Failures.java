@@ -236,8 +236,7 @@ final class Failures {
                         && one.isAt(place))
             .filter(one -> round.isWithin(Times.MAX_PAUSE, one.changedAt) || blame.isSymptom(place))
             .filter(one -> !blame.areNodesBack(one.place))
-            // What already comes and goes still does so when another cause is guessed.
-            .filter(one -> one.returns > 0 || hasSameCause(place, one))
+            .filter(one -> comesAndGoes(one) || hasSameCause(place, one))
             .reduce((first, later) -> later);
     if (earlier.filter(one -> one.hasAlert() && hasSameCause(place, one)).isPresent()) {
       change(earlier.get(), State.FAILING);
@@ -275,6 +274,11 @@ final class Failures {
       failure.state = State.HELD;
       ofCheck(place).add(failure);
     }
+  }
+
+  /** What has returned before, or is back at once, comes and goes whatever cause is guessed. */
+  private boolean comesAndGoes(TrackedFailure earlier) {
+    return earlier.returns > 0 || round.isWithin(Times.MAX_FIRST_PAUSE, earlier.changedAt);
   }
 
   /** A symptom that returns for another reason does not continue its old incident. */

@@ -149,6 +149,8 @@ class PagerSimulationTest {
           the same, in a gap                        | fail proxy cart, wait, fail proxy search, wait, repair proxy cart, wait, prometheus down, fail proxy cart, settle, later
           two machines fail under working services  | fail host node1, fail host node3
           the guess changes while a backend flaps   | fail web node3, lose node1, later, flap proxy search
+          the same, from its first return on        | release flawed, later, disk full, fail probe blog, settle, disk low, flap proxy search
+          a warning is blamed for an outage at first | fail cache node1, fail cache node2, disk full, wait, disk low
           the page stops after an acknowledgement   | fail probe blog, wait, wait, acknowledge probe, page down, settle
           """)
   void rareSequence_keepsTheRule(String name, String events) {
