@@ -80,7 +80,7 @@ public record Failure(
    * @param returns how often it has returned
    * @param longestPause the longest time for which it has passed in between
    * @param percent the share of requests or instances that failed when it paged, from 0 to 100
-   * @param percentSeenAt when about that share last failed
+   * @param improvedAt when that share last became much smaller; the epoch if it never has
    * @param wasMuted whether it was in maintenance when samples last showed it
    */
   public record Course(
@@ -89,7 +89,7 @@ public record Failure(
       int returns,
       Duration longestPause,
       int percent,
-      Instant percentSeenAt,
+      Instant improvedAt,
       boolean wasMuted) {}
 
   /** Returns whether nothing has shown yet that it is over. */

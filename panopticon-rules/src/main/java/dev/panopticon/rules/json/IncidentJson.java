@@ -60,7 +60,7 @@ final class IncidentJson {
     json.writeNumberProperty("returns", course.returns());
     json.writeStringProperty("longestPause", course.longestPause().toString());
     json.writeNumberProperty("percent", course.percent());
-    json.writeStringProperty("percentSeenAt", course.percentSeenAt().toString());
+    json.writeStringProperty("improvedAt", course.improvedAt().toString());
     json.writeBooleanProperty("muted", course.wasMuted());
     json.writeEndObject();
     json.writeEndObject();
@@ -120,7 +120,7 @@ final class IncidentJson {
 
   private static Failure.Course course(JsonValue json) {
     json.withKeys(
-        "changedAt", "returnedAt", "returns", "longestPause", "percent", "percentSeenAt", "muted");
+        "changedAt", "returnedAt", "returns", "longestPause", "percent", "improvedAt", "muted");
     JsonValue pause = json.get("longestPause");
     String text = pause.text();
     return new Failure.Course(
@@ -129,7 +129,7 @@ final class IncidentJson {
         json.get("returns").count(),
         pause.make(() -> duration(text)),
         json.get("percent").count(),
-        json.get("percentSeenAt").instant(),
+        json.get("improvedAt").instant(),
         json.get("muted").isTrue());
   }
 

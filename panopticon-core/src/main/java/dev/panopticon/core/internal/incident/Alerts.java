@@ -59,26 +59,43 @@ final class Alerts {
         new Alert(id, failure.severity, labels(id), group, since, old.flatMap(Alert::reopened)));
   }
 
-  /** Has the team of an alert notified again. */
+  /**
+   * Notifies the same receiver again. With changed labels, it would hear that the outage is over.
+   */
   void reopen(TrackedIncident incident, Alert alert, Instant label) {
-    renew(incident, alert, labels(alert.component()), label);
-  }
-
-  /** Pages the same receiver again. With changed labels, it would hear that the outage is over. */
-  void repeat(TrackedIncident incident, Alert alert) {
-    renew(incident, alert, alert.labels(), round.at);
-  }
-
-  private void renew(
-      TrackedIncident incident, Alert alert, Map<String, String> labels, Instant label) {
     incident.put(
         new Alert(
             alert.component(),
             alert.severity(),
-            labels,
+            alert.labels(),
             alert.group(),
             round.at,
             Optional.of(label.truncatedTo(ChronoUnit.MILLIS))));
+  }
+
+  /** An alert must not name only nodes that are back, while it reports the loss of others. */
+  void followNodes(TrackedIncident incident) {
+    for (Alert alert : List.copyOf(incident.alerts.values())) {
+      Grouping old = alert.group();
+      List<TrackedFailure> own =
+          incident.announced(alert.component()).stream().filter(TrackedFailure::lasts).toList();
+      List<String> lost =
+          own.stream().flatMap(one -> one.place.nodes().stream()).distinct().sorted().toList();
+      if (!old.nodes().isEmpty()
+          && !lost.isEmpty()
+          && Collections.disjoint(old.nodes(), lost)
+          && own.stream().anyMatch(one -> one.isFailing() && one.severity == alert.severity())) {
+        Grouping group = new Grouping(old.name(), lost, old.cause());
+        incident.put(
+            new Alert(
+                alert.component(),
+                alert.severity(),
+                alert.labels(),
+                group,
+                round.at,
+                alert.reopened()));
+      }
+    }
   }
 
   private Map<String, String> labels(String component) {
@@ -137,13 +154,18 @@ final class Alerts {
   private boolean mayShareGroup(TrackedFailure failure, Alert other, TrackedIncident incident) {
     boolean isItsCause = other.component().equals(incident.cause);
     boolean isItsSymptom = other.group().cause().equals(failure.component());
+    Rating ofCause = isItsCause ? other.severity() : failure.severity;
     return failure.severity == other.severity()
         || !Collections.disjoint(failure.place.nodes(), other.group().nodes())
-        || (((isItsCause && other.severity() != Rating.WARNING) || isItsSymptom)
+        || ((isItsCause || isItsSymptom)
+            && ofCause != Rating.WARNING
             && other.labels().equals(labels(failure.component())));
   }
 
   private boolean wouldHide(String group, TrackedFailure failure) {
+    if (failure.isCritical() && round.options.unclosed().contains(group)) {
+      return true;
+    }
     Instant pagedAt = closingGroups.get(group);
     return pagedAt != null
         && failure.isCritical()

@@ -90,6 +90,7 @@ public final class Incidents {
     failing.forEach(this::pageIfMuchWorse);
     for (TrackedIncident incident : incidents) {
       new Recovery(round, blame, incident).lowerAlerts();
+      alerts.followNodes(incident);
       new Muting(round, alerts, incident).pageIfEnded();
       incident.summary = new Summaries(round, blame).of(incident);
     }
@@ -108,7 +109,9 @@ public final class Incidents {
   private Comparator<TrackedFailure> causesFirst() {
     return Comparator.comparing((TrackedFailure one) -> !blame.roots(one.place).isEmpty())
         .thenComparing(one -> blame.isObserver(one.place))
-        .thenComparing(one -> one.severity, Comparator.reverseOrder());
+        .thenComparing(one -> one.severity, Comparator.reverseOrder())
+        // A new target must not hide in the group to which another one returns.
+        .thenComparing(one -> one.returns > 0 && !one.place.target().isEmpty());
   }
 
   private void announceIfDue(TrackedFailure failure) {
@@ -172,7 +175,7 @@ public final class Incidents {
       if (worsening.hasBecomeLasting(failure, alert.since())
           || isTotal
           || worsening.hasRelapsed(failure, alert.since())) {
-        alerts.repeat(incident, alert);
+        alerts.reopen(incident, alert, round.at);
       }
     }
   }

@@ -4,6 +4,7 @@ import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What a host can tell its delivery of alerts, but not its tracker.
@@ -11,18 +12,23 @@ import java.util.Map;
  * @param withAffected whether a component has an alert even if that of its cause reports it
  * @param grace how long a failing source, or a warning on a node, waits at most
  * @param acknowledged the latest acknowledgement of each component, even if it has ended
+ * @param unclosed the groups whose end did not reach Alertmanager in time
  */
 public record PagingOptions(
-    boolean withAffected, Duration grace, Map<String, Acknowledged> acknowledged) {
+    boolean withAffected,
+    Duration grace,
+    Map<String, Acknowledged> acknowledged,
+    Set<String> unclosed) {
 
   /** The options of a tracker. */
   public static final PagingOptions DEFAULT =
-      new PagingOptions(false, Times.SOURCE_GRACE, Map.of());
+      new PagingOptions(false, Times.SOURCE_GRACE, Map.of(), Set.of());
 
-  /** Limits the grace, and copies the map. */
+  /** Limits the grace, and copies the collections. */
   public PagingOptions {
     grace = Times.min(grace, Times.SOURCE_GRACE);
     acknowledged = Map.copyOf(acknowledged);
+    unclosed = Set.copyOf(unclosed);
   }
 
   /**

@@ -24,7 +24,7 @@ final class TrackedFailure {
   int returns;
   Duration longestPause;
   int percent;
-  Instant percentSeenAt;
+  Instant improvedAt;
   boolean wasMuted;
 
   /** Null until a new failure is grouped. */
@@ -45,11 +45,11 @@ final class TrackedFailure {
     longestPause = course.longestPause();
     percent = course.percent();
     wasMuted = course.wasMuted();
-    percentSeenAt = Times.min(course.percentSeenAt(), at);
+    improvedAt = Times.min(course.improvedAt(), at);
   }
 
   static TrackedFailure open(Place place, Rating severity, Instant since, Instant at) {
-    Course course = new Course(at, at, 0, Duration.ZERO, 0, at, /* wasMuted= */ false);
+    Course course = new Course(at, at, 0, Duration.ZERO, 0, Instant.EPOCH, /* wasMuted= */ false);
     return new TrackedFailure(
         new Failure(place, severity, since, Notice.WAITING, State.FAILING, course), at);
   }
@@ -61,7 +61,7 @@ final class TrackedFailure {
         since,
         notice,
         state,
-        new Course(changedAt, returnedAt, returns, longestPause, percent, percentSeenAt, wasMuted));
+        new Course(changedAt, returnedAt, returns, longestPause, percent, improvedAt, wasMuted));
   }
 
   void moveTo(@Nullable TrackedIncident other) {

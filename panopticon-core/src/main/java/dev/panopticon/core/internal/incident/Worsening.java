@@ -5,9 +5,11 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.incident.Failure.Place;
+import dev.panopticon.core.incident.Incident;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -34,28 +36,52 @@ record Worsening(Observation round) {
     return wasFlapping && !round.isWithin(Times.UNREPORTED, pagedAt);
   }
 
-  /** Returns whether a long outage is back after a repair that its team must have seen succeed. */
+  /**
+   * Returns whether an outage is back after a repair that its team must have seen succeed, because
+   * the outage was long or somebody was working on it.
+   */
   boolean hasRelapsed(TrackedFailure failure, Instant pagedAt) {
-    return failure.returns == 1
-        && failure.returnedAt.equals(round.at)
-        && failure.longestPause.compareTo(Times.MAX_FIRST_PAUSE) > 0
-        && !round.isWithin(Times.SAME_FAULT.plus(failure.longestPause), pagedAt);
+    boolean wasLong =
+        failure.returnedAt.equals(round.at)
+            && failure.longestPause.compareTo(Times.MAX_FIRST_PAUSE) > 0
+            && !round.isWithin(Times.SAME_FAULT.plus(failure.longestPause), pagedAt);
+    boolean wasAcknowledged =
+        round.ratings.since(failure.component(), failure.place.check()).equals(round.at)
+            && isAcknowledgedSince(pagedAt, failure)
+            && !isAcknowledgedSince(failure.returnedAt, failure);
+    return failure.returns == 1 && (wasLong || wasAcknowledged);
   }
 
-  /** Returns whether a partial failure has become total, and notes the share that is now known. */
+  /**
+   * Returns whether a partial failure has become total, and notes the share that is now known. The
+   * end of a brief improvement is news only to somebody who has acknowledged the milder failure.
+   */
   boolean hasBecomeTotal(TrackedFailure failure, Instant pagedAt) {
     int known = failure.percent;
     int now = percent(failure.place);
-    boolean isFilling = known == 0 || isFilling(failure, pagedAt);
-    boolean isWorse = !isFilling && isMuchWorse(now, known);
-    boolean isBetter = isMuchWorse(known, now);
-    if (isFilling) {
+    boolean wasJustTotal = round.isWithin(Times.MAX_PAUSE, failure.improvedAt);
+    if (known == 0 || isFilling(failure, pagedAt)) {
       failure.percent = Math.max(known, now);
-    } else if (isWorse || (isBetter && !round.isWithin(Times.MAX_PAUSE, failure.percentSeenAt))) {
-      failure.percent = isWorse ? 100 : now;
+    } else if (isMuchWorse(now, known)) {
+      failure.percent = 100;
+      return !wasJustTotal || isAcknowledgedSince(failure.improvedAt, failure);
+    } else if (isMuchWorse(known, now)) {
+      failure.percent = now;
+      failure.improvedAt = round.at;
+    } else if (wasJustTotal && known < TOTAL_PERCENT) {
+      failure.percent = Math.min(known, now); // the share falls until its range is past the outage
     }
-    failure.percentSeenAt = isBetter ? failure.percentSeenAt : round.at;
-    return isWorse;
+    return false;
+  }
+
+  private boolean isAcknowledgedSince(Instant time, TrackedFailure failure) {
+    return Optional.ofNullable(round.options.acknowledged().get(failure.component()))
+        .filter(one -> !one.hasEnded())
+        .map(PagingOptions.Acknowledged::at)
+        .or(() -> Objects.requireNonNull(failure.incident).assignee.map(Incident.Assignee::since))
+        .or(() -> round.ratings.acknowledgedAt(failure.component()))
+        .filter(at -> at.toEpochMilli() >= time.toEpochMilli())
+        .isPresent();
   }
 
   /** Returns whether a new failure is total, while those of its alert so far were all partial. */

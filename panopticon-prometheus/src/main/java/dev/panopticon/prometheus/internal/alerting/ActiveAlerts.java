@@ -38,6 +38,11 @@ public final class ActiveAlerts {
   /** The alerts that were silenced when they were last listed, and may have ended since. */
   private final Set<Alert.Name> silenced = new HashSet<>();
 
+  /**
+   * The alerts whose end could not be sent in time. After a crash, Alertmanager never reports it.
+   */
+  private final Set<Alert.Name> endedLate = new HashSet<>();
+
   /** The checks that each firing alert has had. It can outlast them all, as under a silence. */
   private final Map<Alert.Name, Set<String>> reported = new HashMap<>();
 
@@ -114,18 +119,24 @@ public final class ActiveAlerts {
     // Alertmanager has not reported an end that it never got, or that was under any silence.
     resolved.forEach(
         (name, end) -> {
-          boolean isUnsent =
-              end.change() > acceptedChanges
-                  && !now.isBefore(end.at().plus(settings.resendEvery()));
-          if ((isUnsent || silenced.contains(name))
+          if ((isUnsent(end, now) || silenced.contains(name))
               && firing.keySet().stream()
                   .noneMatch(one -> one.component().equals(name.component()))) {
             incidents.endedUnreported(name.component(), end.at());
           }
         });
+    endedLate.retainAll(resolved.keySet());
+    resolved.values().stream()
+        .filter(end -> isUnsent(end, now))
+        .forEach(end -> endedLate.add(end.alert().name()));
+    incidents.setLateEnds(endedLate);
     incidents.update(round, acknowledged);
     evaluate(round, now);
     return changes != before;
+  }
+
+  private boolean isUnsent(Resolved end, Instant now) {
+    return end.change() > acceptedChanges && !now.isBefore(end.at().plus(settings.resendEvery()));
   }
 
   private void evaluate(Round round, Instant now) {

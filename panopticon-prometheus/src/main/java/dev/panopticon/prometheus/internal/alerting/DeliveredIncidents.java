@@ -5,6 +5,7 @@ import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.internal.incident.PagingOptions;
 import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
+import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The incidents whose alerts a delivery sends. Not thread-safe.
@@ -34,6 +36,7 @@ final class DeliveredIncidents {
   private final Set<AcknowledgedFaults> ended = new HashSet<>();
 
   private List<Incident> incidents = List.of();
+  private Set<String> unclosed = Set.of();
   private boolean hasStarted;
 
   DeliveredIncidents(AlertSettings settings) {
@@ -97,6 +100,15 @@ final class DeliveredIncidents {
         BinaryOperator.maxBy(Comparator.comparing(Acknowledged::at)));
   }
 
+  /** Keeps later outages out of the groups of these alerts, which a pager may not have closed. */
+  void setLateEnds(Set<Alert.Name> alerts) {
+    unclosed =
+        alerts.stream()
+            .filter(one -> one.severity() == Rating.CRITICAL)
+            .map(one -> one.group().name())
+            .collect(Collectors.toSet());
+  }
+
   /** Returns whether an alert that Alertmanager lacks reports the same as one that it has. */
   boolean wouldRepeat(Alert found, Predicate<Incident.Alert> isUnlisted) {
     return incidents.stream()
@@ -126,6 +138,7 @@ final class DeliveredIncidents {
   }
 
   private PagingOptions options() {
-    return new PagingOptions(settings.withAffected(), settings.resendEvery(), acknowledged);
+    return new PagingOptions(
+        settings.withAffected(), settings.resendEvery(), acknowledged, unclosed);
   }
 }

@@ -71,10 +71,13 @@ final class IncidentAlerts {
             .map(Alert::startsAt)
             .orElseGet(() -> last.isPresent() ? now : start(incident, alert, failures));
     boolean isNew = alert.since().equals(round.status().at());
+    // A restored alert can be all that reports a milder failure.
+    boolean standsForMilder =
+        last.isEmpty() && failures.stream().noneMatch(one -> one.severity() == alert.severity());
     boolean isMeasured =
         failures.stream()
-            .anyMatch(
-                one -> one.state() == Failure.State.FAILING && one.severity() == alert.severity());
+            .filter(one -> one.state() == Failure.State.FAILING)
+            .anyMatch(one -> standsForMilder || one.severity() == alert.severity());
     return new Alert(
         name,
         start,

@@ -227,8 +227,14 @@ class AlertLifecycleTest {
   }
 
   @ParameterizedTest
-  @CsvSource({".,  old", "restart, old", "restart ., old", "leader, new", "ack disk@n2, new"})
-  void changedLabel_takesEffectWithTheNextAlert(String steps, String team) {
+  @CsvSource({
+    "., old, 0",
+    "restart, old, 0",
+    "restart ., old, 0",
+    "leader, new, 1",
+    "ack disk@n2, old, 1"
+  })
+  void changedLabel_takesEffectOnlyWithAWorseAlert(String steps, String team, int replaced) {
     labels = Map.of("team", "old", "tier", "1");
     run("disk@n1");
     labels = Map.of("team", "new");
@@ -236,7 +242,7 @@ class AlertLifecycleTest {
 
     assertThat(firing()).hasSize(1);
     assertThat(firing().get(0).name().labels()).containsEntry("team", team);
-    assertThat(alerts.notice(now, now).resolved()).hasSize(team.equals("old") ? 0 : 1);
+    assertThat(alerts.notice(now, now).resolved()).hasSize(replaced);
   }
 
   @Test

@@ -151,6 +151,18 @@ class PagerSimulationTest {
           the guess changes while a backend flaps   | fail web node3, lose node1, later, flap proxy search
           the same, from its first return on        | release flawed, later, disk full, fail probe blog, settle, disk low, flap proxy search
           a warning is blamed for an outage at first | fail cache node1, fail cache node2, disk full, wait, disk low
+          acknowledged during a brief improvement   | release bad, settle, release flawed, wait, acknowledge web, fail cache node1, fail cache node2
+          the same, and it ends at once             | release bad, settle, release flawed, wait, acknowledge web, release bad
+          an outage follows an undelivered end      | fail proxy cart, settle, alertmanager unreachable, repair proxy cart, later, flap proxy search
+          the same, and a symptom comes later       | release bad, settle, release good, alertmanager unreachable, settle, release flawed, settle, fail proxy search
+          the team changes under an acknowledgement | rules cut-off, release flawed, wait, wait, acknowledge web, rules whole, wait, timeout db, settle, wait, wait
+          a crash loses the end of an outage        | fail probe login, settle, repair probe login, alertmanager crash, wait, wait, later, settle, fail probe login
+          the same, and another backend fails       | fail proxy cart, settle, alertmanager crash, repair proxy cart, wait, wait, fail proxy search
+          a backend returns together with a new one | fail proxy cart, settle, repair proxy cart, alertmanager stop, page down, page up, wait, fail proxy cart, fail proxy search
+          a held page stands for a warning          | fail probe login, fail web node3, lose node1, settle, alertmanager crash, return node1, page down
+          an acknowledged cause relapses at once    | disk full, wait, wait, disk ok, acknowledge db, wait, disk full
+          one lost node follows another             | lose node1, wait, wait, lose node2, wait, return node1
+          the same, after a page                    | disk low, lose node1, wait, disk ok, lose node2, wait, return node1
           the page stops after an acknowledgement   | fail probe blog, wait, wait, acknowledge probe, page down, settle
           """)
   void rareSequence_keepsTheRule(String name, String events) {
