@@ -9,6 +9,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -53,7 +55,7 @@ public final class Check {
   private final Function<Row, Rating> worstVote;
   private final Supplier<Boolean> isUp = new Memoized<>(this::readsUp);
   private final Supplier<Meaning> inferredMeaning = new Memoized<>(() -> InferredMeaning.of(this));
-  private final Supplier<String> definition = new Memoized<>(this::printDefinition);
+  private final Supplier<String> fingerprint = new Memoized<>(() -> fingerprintOf(definition()));
 
   private Check(Builder builder) {
     id = builder.id;
@@ -297,16 +299,34 @@ public final class Check {
   }
 
   /**
-   * Returns the queries and thresholds as a string. Trackers store it to notice changed rules, so
-   * its form must not change.
+   * Returns a short string that changes with the {@link #definition}, which trackers store.
+   *
+   * @hidden
+   */
+  public String fingerprint() {
+    return fingerprint.get();
+  }
+
+  /**
+   * Returns whether a tracker has stored this for the same rule. Older ones stored the definition.
+   *
+   * @hidden
+   */
+  public boolean isStoredAs(String rule) {
+    return rule.equals(fingerprint()) || rule.equals(definition());
+  }
+
+  private static String fingerprintOf(String definition) {
+    return UUID.nameUUIDFromBytes(definition.getBytes(StandardCharsets.UTF_8)).toString();
+  }
+
+  /**
+   * Returns the queries and thresholds as a string. Saved states depend on it, so its form must not
+   * change.
    *
    * @hidden
    */
   public String definition() {
-    return definition.get();
-  }
-
-  private String printDefinition() {
     List<Object> parts =
         List.of(
             question.inputs(),

@@ -147,7 +147,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
 
   private static Optional<Known> known(CheckStatus raw, Instant at) {
     return raw.isAnswered()
-        ? Optional.of(new Known(raw.rating(), raw.evidence(), at, raw.check().definition()))
+        ? Optional.of(new Known(raw.rating(), raw.evidence(), at, raw.check().fingerprint()))
         : Optional.empty();
   }
 
@@ -156,7 +156,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     return before
         .known()
         .filter(known -> Duration.between(known.at(), at).compareTo(grace) < 0)
-        .filter(known -> known.rule().equals(check.definition()));
+        .filter(known -> check.isStoredAs(known.rule()));
   }
 
   /**

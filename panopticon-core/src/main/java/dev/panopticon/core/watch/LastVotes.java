@@ -25,7 +25,7 @@ final class LastVotes {
       return raw;
     }
     Known known = memory.known().orElse(null);
-    if (known != null && !known.rule().equals(raw.check().definition())) {
+    if (known != null && !raw.check().isStoredAs(known.rule())) {
       return raw; // the votes are those of other queries or limits
     }
     boolean hasGap =

@@ -243,8 +243,8 @@ public record TrackerState(
    *     delay
    * @param evidence whether the rating is based on usable samples or on their absence
    * @param at the time of the snapshot
-   * @param rule the check's queries and thresholds at that time, as a string. If they have changed
-   *     since, this result is not used
+   * @param rule a string that stands for the check's queries and thresholds at that time. If they
+   *     have changed since, this result is not used
    */
   public record Known(Rating rating, Evidence evidence, Instant at, String rule) {
     /** Creates the last known result of a check. No argument may be null. */

@@ -27,6 +27,9 @@ public final class Shapes {
 
   private static final String FILE = "service.shapes";
 
+  /** All clusters share them. Only another class loader can bring another text. */
+  private static final Map<String, Shapes> PARSED = new ConcurrentHashMap<>();
+
   private final Mapping keys;
   private final Mapping words;
   private final Map<String, Pattern> patterns = new ConcurrentHashMap<>();
@@ -40,15 +43,22 @@ public final class Shapes {
 
   /** Reads the file, if it is on the class path. */
   public static Optional<Shapes> read() {
-    return Packs.open(FILE).map(Shapes::parse).map(file -> new Shapes(file, file.section("words")));
+    return Packs.open(FILE)
+        .map(Shapes::textOf)
+        .map(text -> PARSED.computeIfAbsent(text, Shapes::parse));
   }
 
-  private static Mapping parse(InputStream file) {
+  private static Shapes parse(String text) {
+    Problems problems = new Problems();
+    Mapping file =
+        YamlReader.read(Source.of(FILE, text), text, problems)
+            .orElseThrow(() -> new IllegalStateException(problems.sorted().toString()));
+    return new Shapes(file, file.section("words"));
+  }
+
+  private static String textOf(InputStream file) {
     try (file) {
-      String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
-      Problems problems = new Problems();
-      return YamlReader.read(Source.of(FILE, text), text, problems)
-          .orElseThrow(() -> new IllegalStateException(problems.sorted().toString()));
+      return new String(file.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
