@@ -18,10 +18,7 @@ import dev.panopticon.core.watch.WatchPool;
 import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.internal.inventory.ClusterCensus;
 import dev.panopticon.rules.internal.loader.FleetFile;
-import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.words.Ids;
-import dev.panopticon.rules.problem.Problem;
-import dev.panopticon.rules.problem.Problems;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +31,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the clusters of a rule file with the key {@code fleet}: one for each value of a label.
@@ -54,7 +50,7 @@ public final class Fleet {
 
   private final RuleWatch file;
   private final SampleSource source;
-  private final Map<String, RuleWatch> byValue = new LinkedHashMap<>();
+  private final Map<String, FleetMember> byValue = new LinkedHashMap<>();
   private final Map<RuleWatch, Watch> watches = new HashMap<>();
   private final RuleWatch doubtful;
   private volatile Cluster doubt;
@@ -97,7 +93,9 @@ public final class Fleet {
         .limit(FleetFile.MAX_CLUSTERS)
         .filter(value -> !byValue.containsKey(value))
         .forEach(value -> add(value, taken));
-    List<RuleWatch> all = new ArrayList<>(byValue.values());
+    FleetMember.measure(byValue.values(), file.rules(), source);
+    List<RuleWatch> all =
+        new ArrayList<>(byValue.values().stream().map(FleetMember::watch).toList());
     String problem = problem(fleet, census, values.size());
     if (!problem.isEmpty()) {
       doubt = unknown(file.cluster().withId(ownId()), problem);
@@ -113,11 +111,12 @@ public final class Fleet {
   private void add(String value, Set<String> taken) {
     Set<String> ids = new HashSet<>(taken);
     ids.add(ownId());
-    byValue.values().forEach(one -> ids.add(one.cluster().id()));
+    byValue.values().forEach(one -> ids.add(one.id()));
     String id = FleetFile.idOf(value);
-    Member member =
-        new Member(value, ids.contains(id) ? Ids.free(file.cluster().id() + "-" + id, ids) : id);
-    byValue.put(value, new RuleWatch(file, Map.of(FleetFile.PARAMETER, value), member::in));
+    byValue.put(
+        value,
+        new FleetMember(
+            file, value, ids.contains(id) ? Ids.free(file.cluster().id() + "-" + id, ids) : id));
   }
 
   private static String problem(FleetFile fleet, ClusterCensus census, int clusters) {
@@ -193,41 +192,5 @@ public final class Fleet {
             .build();
     return Cluster.of(like.id(), Component.builder("clusters").check(check).build())
         .withLabels(like.labels());
-  }
-
-  /** Derives the rules of one cluster once from each version of the file. */
-  private static final class Member {
-
-    private final String value;
-    private final String id;
-    private @Nullable RuleWarnings version;
-    private @Nullable Cluster cluster;
-
-    Member(String value, String id) {
-      this.value = value;
-      this.id = id;
-    }
-
-    synchronized Cluster in(RuleWarnings rules) {
-      if (cluster == null || !rules.equals(version)) {
-        Problems problems = new Problems();
-        cluster =
-            rules
-                .fleet()
-                .flatMap(fleet -> fleet.cluster(value, problems))
-                .map(LoadedCluster::cluster)
-                .orElseGet(
-                    () ->
-                        unknown(
-                            rules.cluster(),
-                            problems.sorted().stream()
-                                .map(Problem::message)
-                                .findFirst()
-                                .orElse("the file is no longer a fleet")))
-                .withId(id);
-        version = rules;
-      }
-      return cluster;
-    }
   }
 }

@@ -4,6 +4,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.internal.promql.ClusterLabels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.rules.internal.discovery.ClusterSizes;
 import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
 import dev.panopticon.rules.internal.draft.part.Draft;
@@ -41,11 +42,13 @@ public final class FleetDraft {
 
   private final String id;
   private final String label;
+  private final SampleSource source;
   private final Map<String, String> where;
   private final Map<String, ClusterDraft> drafts = new LinkedHashMap<>();
   private final List<String> remarks = new ArrayList<>();
 
-  private FleetDraft(String id, String label, Map<String, String> where) {
+  private FleetDraft(String id, String label, Map<String, String> where, SampleSource source) {
+    this.source = source;
     this.id = Ids.of(id);
     this.label = label;
     this.where = Map.copyOf(where);
@@ -72,12 +75,11 @@ public final class FleetDraft {
         long unlabelled = Objects.requireNonNullElse(targets.remove(""), 0L);
         if (targets.size() > 1
             && targets.values().stream().mapToLong(Long::longValue).sum() > unlabelled) {
-          FleetDraft fleet = new FleetDraft(id, label, where);
+          FleetDraft fleet = new FleetDraft(id, label, where, source);
           // The targets without the label are rated too, as a cluster of their own.
           fleet.survey(
               Stream.concat(targets.keySet().stream(), Stream.of("").filter(none -> unlabelled > 0))
                   .toList(),
-              source,
               /* mayLack= */ false);
           return Optional.of(fleet);
         }
@@ -106,10 +108,10 @@ public final class FleetDraft {
         throw new RefusalException(
             census.failure(), false, "Check the address, or use a longer --deadline.");
       }
-      FleetDraft fleet = new FleetDraft("fleet", file.label(), ClusterDraft.whereOf(clusterFile));
+      FleetDraft fleet =
+          new FleetDraft("fleet", file.label(), ClusterDraft.whereOf(clusterFile), source);
       fleet.survey(
           Stream.concat(file.expected().stream(), census.values().stream()).toList(),
-          source,
           /* mayLack= */ true);
       return Optional.of(fleet);
     } catch (RefusalException refusal) {
@@ -121,7 +123,7 @@ public final class FleetDraft {
     return Discoveries.loader(new Problems()).load(file, Map.of()).flatMap(LoadedCluster::fleet);
   }
 
-  private void survey(List<String> values, SampleSource source, boolean mayLack)
+  private void survey(List<String> values, boolean mayLack)
       throws RefusalException, DraftException {
     if (values.size() > FleetFile.MAX_CLUSTERS) {
       throw new RefusalException(
@@ -198,10 +200,13 @@ public final class FleetDraft {
     String text = Files.readString(clusterFile);
     try {
       for (Map.Entry<String, ClusterDraft> one : drafts.entrySet()) {
-        List<String> added =
-            file.cluster(one.getKey(), new Problems())
-                .map(rules -> one.getValue().comparison(rules).added())
-                .orElse(List.of());
+        Optional<LoadedCluster> rules = file.cluster(one.getKey(), new Problems());
+        List<String> added = new ArrayList<>();
+        rules
+            .filter(any -> !file.hasEntry(one.getKey()))
+            .map(this::smallerSizes)
+            .ifPresent(added::addAll);
+        rules.ifPresent(own -> added.addAll(one.getValue().comparison(own).added()));
         if (!added.isEmpty() || !file.expected().contains(one.getKey())) {
           text = FleetText.adding(text, one.getKey(), added);
         }
@@ -210,6 +215,16 @@ public final class FleetDraft {
     } catch (RefusalException refusal) {
       throw new DraftException(refusal);
     }
+  }
+
+  /** With an entry, a cluster is no longer measured, so the entry must say where it is smaller. */
+  private List<String> smallerSizes(LoadedCluster rules) {
+    ClusterSizes sizes = new ClusterSizes(rules);
+    ClusterSizes.refresh(List.of(sizes), source);
+    return sizes.found().changes(rules).entrySet().stream()
+        .filter(one -> rules.root().section("components").has(one.getKey()))
+        .map(one -> "  " + one.getKey() + ": " + one.getValue().flow())
+        .toList();
   }
 
   private List<String> byCluster(BiFunction<String, ClusterDraft, List<String>> describe) {

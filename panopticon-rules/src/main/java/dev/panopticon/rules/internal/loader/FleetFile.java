@@ -138,7 +138,22 @@ public final class FleetFile {
 
   /** Returns the rules of one cluster, or nothing if the problems say why not. */
   public Optional<LoadedCluster> cluster(String value, Problems problems) {
-    ClusterSource source = named.getOrDefault(value, shared);
+    return read(value, named.getOrDefault(value, shared), problems);
+  }
+
+  /** Returns the shared rules with smaller sizes, or unchanged if they do not allow those. */
+  public LoadedCluster fitted(String value, LoadedCluster rules, SmallerCluster sizes) {
+    return sizes.targets().isEmpty()
+        ? rules
+        : read(value, sizes.applyTo(shared, rules), new Problems()).orElse(rules);
+  }
+
+  /** Returns whether a cluster has an entry, so that its written sizes are meant for it. */
+  public boolean hasEntry(String value) {
+    return named.containsKey(value);
+  }
+
+  private Optional<LoadedCluster> read(String value, ClusterSource source, Problems problems) {
     Place place = label.place();
     Mapping root =
         source

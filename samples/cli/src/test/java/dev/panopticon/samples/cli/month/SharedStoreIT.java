@@ -14,7 +14,9 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.rules.Fleet;
 import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.rules.RuleWatch;
 import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.samples.cli.CommandRun;
 import dev.panopticon.samples.cli.month.ThanosProxy.Fault;
@@ -34,6 +36,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -235,6 +238,61 @@ class SharedStoreIT {
                     .extracting(Component::id)
                     .filteredOn(id -> id.matches("search|mail|preview"))
                     .containsExactly(job));
+  }
+
+  @Test
+  void clusterWithoutAnEntry_isExpectedToKeepWhatItHasHad() throws Exception {
+    Path site = Files.createDirectory(folder.resolve("site"));
+    Path file =
+        Files.writeString(
+            site.resolve("cluster.yaml"),
+            RULES.formatted("fleet: cluster\nwhere: { region: eu }\nclusters:\n  named: {}")
+                + "    depends-on: { db: hard }\n  db: { jobs: db, voters: 3 }\n");
+    for (String name : List.of("small", "named", "lost", "pushed")) {
+      addTarget(Map.of("region", "eu", "cluster", name, "job", "cart"), 1);
+    }
+    addTarget(Map.of("region", "eu", "cluster", "bare", "job", "db"), 1);
+    Map<String, String> db =
+        new HashMap<>(Map.of("region", "eu", "job", "db", "instance", "db:80"));
+    RemoteWrite past = new RemoteWrite(Instant.now());
+    Map.of("lost", "up", "pushed", "db_rows")
+        .forEach(
+            (name, metric) -> {
+              db.put("cluster", name);
+              past.add(metric, db, 6000, 5000, age -> 1);
+            });
+    past.sendTo(server.uri());
+    String[] expected = {
+      "small: HEALTHY", "bare: HEALTHY", "named: CRITICAL", "lost: CRITICAL", "pushed: CRITICAL"
+    };
+    Files.writeString(site.resolve("client.yaml"), "servers: [" + server.uri() + "]\n");
+
+    assertThat(run(site, "status", "-v").out())
+        .contains(expected)
+        .contains("db has no working check");
+
+    CommandRun update = run(site, "init", "--update");
+    assertThat(update.out()).as(update.err()).contains("added to cluster.yaml");
+    assertThat(run(site, "status", "-v").out()).as(Files.readString(file)).contains(expected);
+  }
+
+  @Test
+  void systemThatAClusterLacked_isRatedOnceItAppears() throws Exception {
+    addTarget(Map.of("cluster", "late", "job", "db"), 1);
+    String text =
+        RULES.formatted("fleet: cluster\nwhere: { cluster: late }")
+            + "  db: { jobs: db, voters: 1 }\n";
+    try (RuleWatch rules =
+        RuleFiles.watch(Files.writeString(folder.resolve("cluster.yaml"), text))) {
+      Fleet fleet = Fleet.of(rules, source);
+      RuleWatch late = fleet.clusters(Set.of()).get(0);
+      assertThat(late.cluster().evaluate(source).rating()).isEqualTo(Rating.HEALTHY);
+
+      addTarget(Map.of("cluster", "late", "job", "cart"), 0);
+
+      assertThat(fleet.clusters(Set.of())).containsExactly(late);
+      assertThat(late.cluster().evaluate(source).ratingOf("cart/up")).isEqualTo(Rating.CRITICAL);
+    }
   }
 
   @Test
