@@ -95,11 +95,12 @@ class BrokenMonitoringTest {
           containers | cadvisor | box   | 1 | 1 | CRITICAL
           containers | cadvisor | box   | 0 | 0 | CRITICAL
           containers | cadvisor | other | 0 | 1 | CRITICAL
-          linux-host | node     | box   | 0 | 1 | CRITICAL
+          linux-host | node     | box   | 0 | 1 | UNKNOWN
+          linux-host | node     | box   | 0 | 0 | CRITICAL
           linux-host | node     | other | 0 | 1 | CRITICAL
           etcd       | etcd     | box   | 0 | 1 | CRITICAL
           """)
-  void serviceOnTheSameMachine_vouchesOnlyForTheContainersThere(
+  void serviceOnTheSameMachine_vouchesOnlyForThatMachineAndItsContainers(
       String name, String job, String host, int up, int requests, Rating expected) {
     Pack pack =
         systems().filter(one -> one.file().equals(name + ".yaml")).findFirst().orElseThrow();

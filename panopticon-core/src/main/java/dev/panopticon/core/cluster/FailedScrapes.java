@@ -27,8 +27,7 @@ import java.util.stream.Stream;
 
 /**
  * The rule for any component whose targets cannot be scraped: if nothing else makes it critical,
- * and a proxy, Kubernetes or for an agent a service on the same machine shows that it works, it is
- * unknown.
+ * and a proxy, Kubernetes or a service on the same machine shows that it works, it is unknown.
  */
 record FailedScrapes(
     Cluster cluster,
@@ -135,7 +134,10 @@ record FailedScrapes(
    * are a minority, they do not account for a critical rating.
    */
   private Optional<String> neighbours(Component component) {
-    if (!isAgent(component) || scrapes(component).anyMatch(one -> Nodes.unnamed(one) > 0)) {
+    // A component that rates nothing but scrapes takes them for its measurement.
+    boolean onlyReports =
+        observesMachines(component) && !component.checks().stream().allMatch(Check::isUp);
+    if (!onlyReports || scrapes(component).anyMatch(one -> Nodes.unnamed(one) > 0)) {
       return Optional.empty();
     }
     Set<String> unseen = down(component);
