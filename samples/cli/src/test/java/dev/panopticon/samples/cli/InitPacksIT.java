@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
@@ -18,6 +20,7 @@ import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
+import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Generation;
@@ -56,6 +59,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class InitPacksIT {
   private static final Path TESTS = Path.of("../../rules/tests");
+  private static final Catalogue PACKS = Catalogue.read();
   private static final Path LAB = Path.of("../lab/healthy");
 
   /** Matches the broken jobs by which a test shows that its pack reads only its own. */
@@ -85,6 +89,15 @@ class InitPacksIT {
           "spring-services.yaml",
           "workload.yaml");
 
+  /**
+   * The packs that cannot do without the metric that finds them: their checks build on it, their
+   * other metrics have names that any program may use, or another pack recognizes their instances.
+   */
+  private static final String NEED_THEIR_METRIC =
+      "cassandra-criteo|flux|glusterfs-space|istio|rabbitmq|weave-net"
+          + "|containers|keycloak|zookeeper"
+          + "|galera|glusterfs|kafka|mysql|systemd-units";
+
   /** The labels whose values differ between two clusters. */
   private static final String IDENTITIES =
       "instance|master_host|master_address|client_addr|server|scope|Local|Remote"
@@ -105,7 +118,7 @@ class InitPacksIT {
   private static final Set<String> FINDING_METRICS =
       Stream.concat(
               Stream.of("up", "kube_deployment_spec_replicas", "kube_statefulset_replicas"),
-              Catalogue.read().packs().stream()
+              PACKS.packs().stream()
                   .flatMap(
                       pack ->
                           Stream.concat(
@@ -146,7 +159,7 @@ class InitPacksIT {
   }
 
   static Stream<String> basePacks() {
-    return Catalogue.read().packs().stream()
+    return PACKS.packs().stream()
         .filter(pack -> !pack.about().component().isEmpty() && !pack.suitsAnyJob())
         .map(pack -> pack.about().file())
         .filter(file -> !file.endsWith("-trends.yaml") && !NOT_FOUND.contains(file))
@@ -185,7 +198,7 @@ class InitPacksIT {
 
   /** The packs whose instances say which cluster they are in. */
   static Stream<String> packsOfClusters() {
-    return Catalogue.read().packs().stream()
+    return PACKS.packs().stream()
         .filter(pack -> !pack.hints().membership().isEmpty())
         .map(pack -> pack.about().file())
         .filter(file -> isIncluded(file, 8));
@@ -297,6 +310,30 @@ class InitPacksIT {
       }
       assertThat(faults).isEmpty();
     }
+  }
+
+  static Stream<String> packsWithSeveralSigns() {
+    return PACKS.packs().stream()
+        .filter(one -> one.isSystem() && one.kind() != Kind.PROBE && !one.selectors().isEmpty())
+        .filter(one -> !one.name().matches(NEED_THEIR_METRIC))
+        .map(one -> one.about().file())
+        .filter(basePacks().toList()::contains);
+  }
+
+  @ParameterizedTest
+  @MethodSource("packsWithSeveralSigns")
+  void init_withoutTheMetricThatFindsAPack_findsItByAnother(String pack) throws Exception {
+    Pack rules = PACKS.named(pack.replace(".yaml", "")).orElseThrow();
+
+    List<String> usual = ReadMetrics.names(rules.selectors().get(0)).toList();
+    send(
+        "cut-" + pack,
+        samples(pack).stream().filter(one -> !usual.contains(one.labels().metric())).toList());
+
+    ClusterStatus status = firstStatus("cut-" + pack);
+
+    assertThat(status.rating()).as(status.explain()).isEqualTo(Rating.HEALTHY);
+    assertThat(file()).contains("classpath:" + pack);
   }
 
   /** Asks for a metric that does not exist in place of the given one. */
@@ -445,6 +482,7 @@ class InitPacksIT {
           only-tmpfs   | space: { enabled: unmeasured }
           no-kubelets  | kubelets: { enabled:; kubernetes_nodes: 1
           new-config   | Left out: prometheus
+          reloaded     | Left out: app
           clock-steps  | service_job: shop
           no-users     | http-service.yaml; no requests yet
           unreadable   | unreadable_mounts: [
@@ -461,7 +499,15 @@ class InitPacksIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"dead-dns", "failing", "split-brain", "fell-silent", "dead-master", "full-memory"})
+  @CsvSource({
+    "dead-dns",
+    "failing",
+    "split-brain",
+    "fell-silent",
+    "reloaded-earlier",
+    "dead-master",
+    "full-memory"
+  })
   void init_fault_isCriticalAndNotOfferedToBeDisabled(String scene)
       throws IOException, InterruptedException {
     assertThat(init(scene)).contains("shop: CRITICAL").doesNotContain("If this is intended");

@@ -6,79 +6,143 @@ import dev.panopticon.rules.internal.promql.Queries;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * The series that show a system although the selector in its {@code found-by} matches nothing. They
  * are weaker evidence, so they only count for an instance in which no pack has found anything.
  */
 public final class OtherSigns {
-  private OtherSigns() {}
+  private static final String CONNECTION = "_up";
+
+  private final Set<String> collected;
+  private final List<Pack> systems;
+
+  /** The selectors that find the jobs in which packs read a metric. */
+  private final Map<String, Set<String>> readers = new HashMap<>();
 
   /**
-   * Returns a query for them, by the selector that they stand for.
+   * Indexes the metrics of all packs.
    *
    * @param collected the selectors that have series somewhere. A job that lacks those is no such
    *     system
    */
-  public static Map<String, String> of(Catalogue catalogue, Set<String> collected) {
-    Map<String, Set<String>> readers = new HashMap<>();
-    Map<String, Set<String>> signs = new TreeMap<>();
+  public OtherSigns(Catalogue catalogue, Set<String> collected) {
+    this.collected = collected;
+    // A probe has nothing to rate without its result.
+    systems =
+        catalogue.packs().stream()
+            .filter(one -> one.isSystem() && one.kind() != Kind.PROBE)
+            .toList();
     for (Pack pack : catalogue.packs()) {
-      for (Pack.Parameter job : pack.parameters().stream().filter(Pack.Parameter::isJob).toList()) {
-        Set<String> rated = pack.metrics().getOrDefault("${" + job.name() + "}", Set.of());
-        rated.forEach(
-            name -> readers.computeIfAbsent(name, key -> new HashSet<>()).add(job.foundBy()));
-        if (pack.isSystem() && pack.kind() != Kind.PROBE && pack.hints().single().isEmpty()) {
-          Set<String> own = signs.computeIfAbsent(job.foundBy(), key -> new TreeSet<>());
-          for (Selector selector : Queries.selectors(job.foundBy())) {
-            own.addAll(signs(selector, collected.contains(job.foundBy()) ? Set.of() : rated));
-          }
+      for (Pack.Parameter job : jobs(pack)) {
+        rated(pack, job)
+            .forEach(
+                name -> readers.computeIfAbsent(name, key -> new HashSet<>()).add(job.foundBy()));
+      }
+    }
+  }
+
+  /**
+   * Returns queries for the metrics that only one system has, by the selector that they stand for.
+   */
+  public Map<String, String> distinctive() {
+    return queries((pack, metric) -> readers.getOrDefault(metric, Set.of()).size() == 1);
+  }
+
+  /**
+   * Returns queries for the metrics that several packs rate, such as those of Redis and of Redis
+   * Cluster. They stand for the plain pack, after which they are named.
+   */
+  public Map<String, String> shared() {
+    return queries(
+        (pack, metric) ->
+            metric.startsWith(pack.name() + "_")
+                && readers.getOrDefault(metric, Set.of()).size() > 1);
+  }
+
+  private Map<String, String> queries(BiPredicate<Pack, String> counts) {
+    Map<String, Set<String>> signs = new TreeMap<>();
+    for (Pack pack : systems) {
+      for (Pack.Parameter job : jobs(pack)) {
+        String usual = pack.hints().single().isEmpty() ? job.foundBy() : pack.hints().single();
+        List<String> metrics =
+            candidates(pack, job)
+                .filter(one -> !collected.contains(usual) && counts.test(pack, one))
+                .toList();
+        for (Selector selector : Queries.selectors(usual)) {
+          Stream.concat(withEmptyLabel(selector), inPlaceOf(selector, pack, metrics))
+              .forEach(one -> signs.computeIfAbsent(usual, key -> new TreeSet<>()).add(one));
         }
       }
     }
-    signs
-        .values()
-        .forEach(own -> own.removeIf(name -> readers.getOrDefault(name, Set.of()).size() > 1));
-    signs.values().removeIf(Set::isEmpty);
     Map<String, String> queries = new TreeMap<>();
     signs.forEach(
         (selector, own) -> {
           // An exporter whose connection no pack rates is another one, such as haproxy_exporter.
-          String connection = selector.replaceFirst("(?s)[^a-zA-Z].*", "") + "_up";
+          String connection = selector.replaceFirst("(?s)[^a-zA-Z].*", "") + CONNECTION;
           String any = String.join(" or ", own);
-          queries.put(
-              selector,
-              readers.containsKey(connection)
-                  ? any
-                  : "(%s) unless on (job, instance) %s".formatted(any, connection));
+          queries.put(selector, readers.containsKey(connection) ? any : unless(any, connection));
         });
     return queries;
   }
 
   /**
-   * A selector with matchers tells the system from others with the same metrics. It still applies
-   * if the label is empty, as {@code redis_mode} is for Valkey.
+   * Clients often have the counters that trends read, so those only count if a pack has no others.
    */
-  private static List<String> signs(Selector selector, Set<String> rated) {
-    String name = selector.name().orElse("");
-    if (name.endsWith("_up")) {
-      return List.of(); // without it, the pack would miss the death of its system
-    }
-    if (selector.matchers().isEmpty()) {
-      String prefix = name.replaceFirst("_.*", "_");
-      return rated.stream().filter(one -> one.startsWith(prefix) && !one.equals(name)).toList();
-    }
+  private Stream<String> candidates(Pack pack, Pack.Parameter job) {
+    Set<String> own = new TreeSet<>(rated(pack, job));
+    own.removeAll(List.of("up", job.foundBy()));
+    return own.isEmpty()
+        ? readers.entrySet().stream()
+            .filter(one -> one.getValue().contains(job.foundBy()))
+            .map(Map.Entry::getKey)
+        : own.stream();
+  }
+
+  /** A matcher still applies if its label is empty, as {@code redis_mode} is for Valkey. */
+  private static Stream<String> withEmptyLabel(Selector selector) {
     return selector.matchers().stream()
         .filter(
             one ->
                 selector.matchers().size() == 1
                     && one.operator().equals("=")
                     && !one.isMetricName())
-        .map(one -> "%s{%s=\"\"}".formatted(name, one.label()))
-        .toList();
+        .map(one -> "%s{%s=\"\"}".formatted(selector.name().orElse(""), one.label()));
+  }
+
+  /**
+   * The connection is all that is left of any kind of dead system, so the past tells its pack. An
+   * unknown exporter may have a counter of requests with status codes, which is better rated as
+   * such.
+   */
+  private static Stream<String> inPlaceOf(Selector selector, Pack pack, List<String> metrics) {
+    String name = selector.name().orElse("");
+    String prefix = name.replaceFirst("_.*", "_");
+    return metrics.stream()
+        .filter(
+            one -> one.startsWith(prefix) || one.toLowerCase(Locale.ROOT).startsWith(pack.name()))
+        .filter(one -> !one.equals(name) && !one.equals(prefix + "up"))
+        .filter(one -> !(name.endsWith(CONNECTION) && one.endsWith("_total")))
+        // Matchers tell the system from others that have the same metrics.
+        .map(one -> selector.matchers().isEmpty() ? one : unless(one, name));
+  }
+
+  private static String unless(String query, String metric) {
+    return "(%s) unless on (job, instance) %s".formatted(query, metric);
+  }
+
+  private static List<Pack.Parameter> jobs(Pack pack) {
+    return pack.parameters().stream().filter(Pack.Parameter::isJob).toList();
+  }
+
+  private static Set<String> rated(Pack pack, Pack.Parameter job) {
+    return pack.metrics().getOrDefault(pack.selectsJob() ? "${" + job.name() + "}" : "", Set.of());
   }
 }

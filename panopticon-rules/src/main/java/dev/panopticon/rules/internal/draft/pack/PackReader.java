@@ -118,20 +118,19 @@ final class PackReader {
         checks.keys().stream()
             .map(checks::section)
             .flatMap(
-                check -> Stream.of("query", "queries").flatMap(key -> names(check, key).stream()))
+                check ->
+                    Stream.of("query", "queries", "requests")
+                        .flatMap(key -> names(check, key).stream()))
             .flatMap(query -> Queries.selectors(query).stream())
             .toList();
     for (PromqlExpression.Selector selector : selectors) {
-      selector.matchers().stream()
-          .filter(one -> one.selectsBy("job"))
-          .forEach(
-              job ->
-                  selector
-                      .name()
-                      .ifPresent(
-                          byJob.computeIfAbsent(
-                                  job.value().replaceAll("^.|.$", ""), key -> new TreeSet<>())
-                              ::add));
+      String job =
+          selector.matchers().stream()
+              .filter(one -> one.selectsBy("job"))
+              .map(one -> one.value().replaceAll("^.|.$", ""))
+              .findFirst()
+              .orElse("");
+      selector.name().ifPresent(byJob.computeIfAbsent(job, key -> new TreeSet<>())::add);
     }
     return byJob;
   }

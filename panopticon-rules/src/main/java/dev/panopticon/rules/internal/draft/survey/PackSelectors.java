@@ -10,6 +10,7 @@ import dev.panopticon.rules.internal.probe.Selectors;
 import dev.panopticon.rules.internal.promql.OtherJobs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -50,11 +51,13 @@ final class PackSelectors {
     List<Found> found =
         ask(selectors.stream().map(selector -> count(selector, selector, NOW)).toList());
     Set<String> collected = found.stream().map(Found::selector).collect(Collectors.toSet());
-    Set<Labels> known = found.stream().map(Found::labels).collect(Collectors.toSet());
-    List<String> others = new ArrayList<>();
-    OtherSigns.of(catalogue, collected)
-        .forEach((selector, signs) -> others.add(count(selector, signs)));
-    ask(others).stream().filter(one -> !known.contains(one.labels())).forEach(found::add);
+    OtherSigns signs = new OtherSigns(catalogue, collected);
+    for (Map<String, String> queries : List.of(signs.distinctive(), signs.shared())) {
+      Set<Labels> known = found.stream().map(Found::labels).collect(Collectors.toSet());
+      List<String> parts = new ArrayList<>();
+      queries.forEach((selector, query) -> parts.add(count(selector, query)));
+      ask(parts).stream().filter(one -> !known.contains(one.labels())).forEach(found::add);
+    }
     return found;
   }
 

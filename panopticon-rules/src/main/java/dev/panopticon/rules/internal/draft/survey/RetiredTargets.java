@@ -37,6 +37,15 @@ record RetiredTargets(List<Target> targets) {
   /** The targets that answered their last scrape. */
   private static final String ORDERLY = "last_over_time(%s[65m]) == 1".formatted(UP);
 
+  /**
+   * The targets that answered until just before Prometheus loaded its configuration. Two samples in
+   * the range rule out one that is merely scraped seldom.
+   */
+  private static final String RELOADED =
+      ("max_over_time((%1$s == 1 and time() - timestamp(%1$s) > 130 and count_over_time(%1$s[5m]) > 1"
+              + " and scalar(max(prometheus_config_last_reload_success_timestamp_seconds)) - timestamp(%1$s) > 0 < 90)[65m:1m])")
+          .formatted(UP);
+
   private static final String FAILED = "max_over_time(%1$s[1d]) == 0 unless %1$s".formatted(UP);
   private static final String ANSWERED = "max_over_time(up{%s}[7d]) > 0";
 
@@ -48,6 +57,7 @@ record RetiredTargets(List<Target> targets) {
 
   static RetiredTargets find(TargetReader reader) {
     List<Target> retired = new ArrayList<>(renamed(reader));
+    retired.addAll(removedJobs(reader));
     retired.addAll(givenUp(reader));
     return new RetiredTargets(retired);
   }
@@ -98,6 +108,15 @@ record RetiredTargets(List<Target> targets) {
         .filter(old -> ended.getOrDefault(old, 0.0) >= start - STEP_SECONDS)
         .filter(old -> ended.getOrDefault(old, 0.0) <= start + RESTART_SECONDS)
         .toList();
+  }
+
+  /** Returns the targets that ended with a reload or a restart, and have not come back. */
+  private static List<Target> removedJobs(TargetReader reader) {
+    Set<Target> removed = ask(reader, RELOADED).keySet();
+    if (!removed.isEmpty()) {
+      removed.retainAll(ask(reader, ENDED).keySet());
+    }
+    return sorted(removed);
   }
 
   /** The address of a pod may go to any other pod. */
