@@ -23,6 +23,7 @@ init: { kind: platform }
 needs:
   exporter: Alertmanager itself, through Prometheus
   versions: 0.16 to 0.34
+  metrics: [alertmanager_notifications_failed_total]
 checks:
   notifications:
     title: Failed notifications

@@ -40,6 +40,7 @@ init:
 needs:
   exporter: the prometheus module of the Ceph manager
   versions: Pacific (16.2.7) to Tentacle (20.2)   # older modules do not expose which alarms are raised
+  metrics: [ceph_pg_stale]
 checks:
   up:
     title: Scrapes

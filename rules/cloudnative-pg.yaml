@@ -50,6 +50,7 @@ init:
 needs:
   exporter: CloudNativePG itself, with its default monitoring queries
   versions: 1.20 to 1.30
+  metrics: [cnpg_pg_settings_setting]
 jobs: ${cnpg_job}
 checks:
   up:

@@ -50,6 +50,7 @@ init:
 needs:
   exporter: mysqld_exporter with the collectors global_status and global_variables
   versions: 0.13 to 0.20, with Galera 3 and 4
+  metrics: [mysql_global_variables_read_only]
 jobs: ${galera_job}
 checks:
   up:

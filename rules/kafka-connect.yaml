@@ -35,6 +35,7 @@ init: { kind: platform }
 needs:
   exporter: jmx_exporter with Strimzi's rules
   versions: Kafka 2.5 to 4.3
+  metrics: [kafka_connect_coordinator_last_heartbeat_seconds_ago]
 jobs: ${kafka_connect_job}
 voters: kafka_connect_workers
 for: 2m                   # ours: longer than a restart of a worker takes

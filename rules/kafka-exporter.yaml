@@ -48,6 +48,7 @@ init:
 needs:
   exporter: kafka_exporter
   versions: 1.3 to 1.9
+  metrics: [kafka_topic_partition_current_offset]
 checks:
   up:
     title: Scrapes

@@ -63,6 +63,7 @@ init:
 needs:
   exporter: kube-state-metrics (scraped with honor_labels) and the kubelets
   versions: kube-state-metrics 2.0 to 2.20, Kubernetes 1.17 or newer
+  metrics: [kubelet_volume_stats_used_bytes, kubelet_volume_stats_inodes, kubelet_volume_stats_inodes_used]
 jobs: ${kubernetes_state_job}
 # The other checks expect nobody, since a cluster may lack any kind of workload.
 checks:

@@ -54,6 +54,7 @@ init:
 needs:
   exporter: mysqld_exporter
   versions: 0.14 to 0.20; 0.16 or newer for replicas of MySQL 8.4
+  metrics: [mysql_global_status_innodb_row_lock_current_waits]
 jobs: ${mysql_job}
 changes:
   version: mysql_version_info{job="${mysql_job}"}

@@ -64,6 +64,7 @@ init: { kind: machines }
 needs:
   exporter: windows_exporter
   versions: 0.20 to 0.31
+  metrics: [windows_memory_committed_bytes, windows_memory_commit_limit]
 jobs: ${windows_job}
 checks:
   up:

@@ -35,7 +35,7 @@ components:
     depends-on: { base: { critical: warning, unknown: warning }, part: soft, store: hard }
     at-most: warning
     enabled: true
-    needs: { exporter: web, versions: 1.2 }
+    needs: { exporter: web, versions: 1.2, metrics: [web_queue] }
     voters: { at-least: 4 }
     where: { rack: 7 }
     by: host

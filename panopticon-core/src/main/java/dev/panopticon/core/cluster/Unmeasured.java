@@ -77,6 +77,20 @@ final class Unmeasured {
       clauses.add(
           names(unchecked) + Text.plural(unchecked.size(), " has", " have") + " no working check");
     }
+    clauses.addAll(ofChecks());
+    List<String> jobs = unratedJobs();
+    if (!jobs.isEmpty()) {
+      clauses.add(
+          Text.plural(jobs.size(), "no rule rates the job ", "no rule rates the jobs ")
+              + Text.visible(names(jobs))
+              + " (run `panopticon init --update`)");
+    }
+    return clauses.isEmpty() ? "" : "Not measured: " + String.join("; ", clauses) + ".";
+  }
+
+  /** Returns the clauses about checks that lack their metrics. */
+  private List<String> ofChecks() {
+    List<String> clauses = new ArrayList<>();
     List<String> off = new ArrayList<>();
     List<String> measurable = new ArrayList<>();
     List<String> marked = new ArrayList<>();
@@ -103,14 +117,14 @@ final class Unmeasured {
               + Text.plural(off.size(), " is", " are")
               + " switched off for lack of metrics");
     }
-    List<String> jobs = unratedJobs();
-    if (!jobs.isEmpty()) {
+    MissingMetrics missing = new MissingMetrics(status);
+    if (!missing.checks().isEmpty()) {
       clauses.add(
-          Text.plural(jobs.size(), "no rule rates the job ", "no rule rates the jobs ")
-              + Text.visible(names(jobs))
-              + " (run `panopticon init --update`)");
+          names(missing.checks())
+              + " can miss faults until you collect "
+              + String.join(", ", missing.metrics()));
     }
-    return clauses.isEmpty() ? "" : "Not measured: " + String.join("; ", clauses) + ".";
+    return clauses;
   }
 
   private boolean followsWorkloads() {

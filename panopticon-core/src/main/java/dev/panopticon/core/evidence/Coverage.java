@@ -31,12 +31,16 @@ import java.util.stream.Stream;
  * @param ignored the jobs and parts of jobs that need no rules
  * @param switchedOff the components and checks that are disabled for lack of metrics
  * @param pods the query for the pods that a failed Kubernetes node may account for
+ * @param needed the metrics that the system of each component or template always has
  */
 public record Coverage(
-    List<Check> targets, Set<String> ignored, List<SwitchedOff> switchedOff, Optional<Query> pods) {
+    List<Check> targets,
+    Set<String> ignored,
+    List<SwitchedOff> switchedOff,
+    Optional<Query> pods,
+    Map<String, Set<String>> needed) {
   /** For rules that do not claim to cover a site. */
-  public static final Coverage NONE =
-      new Coverage(List.of(), Set.of(), List.of(), Optional.empty());
+  public static final Coverage NONE = ignoring(List.of(), Set.of());
 
   private static final String JOB = "job";
 
@@ -46,6 +50,11 @@ public record Coverage(
    * @param up the selector of its targets; empty if the check reads another metric
    */
   public record Selection(Selector job, List<Selector> up) {}
+
+  /** Returns a coverage that only tells which targets need rules. */
+  public static Coverage ignoring(List<Check> targets, Set<String> ignored) {
+    return new Coverage(targets, ignored, List.of(), Optional.empty(), Map.of());
+  }
 
   /** Returns the queries that show where pods run, and whether missing metrics have appeared. */
   public Stream<Query> queries() {

@@ -49,8 +49,7 @@ final class Ownerships {
   Ownerships(LoadedCluster rules, Cluster found, Optional<WorkloadOwnerships> workloads) {
     this.rules = rules;
     this.workloads = workloads;
-    this.coverage =
-        new Coverage(List.of(), JobScope.ignored(rules.root()), List.of(), Optional.empty());
+    this.coverage = Coverage.ignoring(List.of(), JobScope.ignored(rules.root()));
     rules.components().forEach(one -> components.put(one.component().id(), one));
     Set<String> discovered = Discoveries.workloads(rules).orElse(Set.of());
     for (Component one : found.components()) {

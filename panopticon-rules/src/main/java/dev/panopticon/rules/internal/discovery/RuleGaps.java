@@ -237,8 +237,7 @@ record RuleGaps(
                     one ->
                         one.checks().stream()
                             .filter(check -> !members.contains(one.id()) || check.isUp())));
-    Coverage coverage =
-        new Coverage(JobScope.targets(scope.where()), scope.ignored(), List.of(), Optional.empty());
+    Coverage coverage = Coverage.ignoring(JobScope.targets(scope.where()), scope.ignored());
     Query query = coverage.targets().get(0).queries().get(0);
     Map<String, List<Target>> byName = new TreeMap<>();
     for (Target target : candidates) {

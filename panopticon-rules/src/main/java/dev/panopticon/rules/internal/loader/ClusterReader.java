@@ -108,7 +108,8 @@ final class ClusterReader {
                     fields.has(JobScope.IGNORED) ? JobScope.targets(where) : List.of(),
                     ignored,
                     unmeasured(rules, components),
-                    unreadyPods(components, where)))
+                    unreadyPods(components, where),
+                    UnmeasuredChecks.neededMetrics(components)))
             .withAbout(about)
             .withHostLabel(hostLabel)
             .withLabels(labels);

@@ -45,6 +45,7 @@ record CommonKeysReader(MappingReader fields, Context context) {
     MappingReader needs = context.reader(fields.section("needs")).allowing(Level.NEEDS);
     needs.text("exporter");
     needs.text("versions");
+    needs.scalars("metrics");
     Map<String, String> links = new LinkedHashMap<>();
     Mapping named = fields.section("links");
     MappingReader texts = context.reader(named);

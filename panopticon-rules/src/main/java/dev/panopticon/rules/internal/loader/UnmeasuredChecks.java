@@ -17,14 +17,37 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the checks with {@code enabled: unmeasured}, and the metrics that they wait for. */
+/**
+ * Finds what a status may have to list as not measured: checks that are switched off, and needed
+ * metrics.
+ */
 final class UnmeasuredChecks {
   private UnmeasuredChecks() {}
 
+  /** Returns the metrics under {@code needs} in the files and checks of each component. */
+  static Map<String, Set<String>> neededMetrics(List<LoadedComponent> components) {
+    Map<String, Set<String>> needed = new HashMap<>();
+    for (LoadedComponent one : components) {
+      List<Mapping> levels = new ArrayList<>(List.of(one.source().map()));
+      one.source().bases().forEach(base -> levels.add(base.keys()));
+      one.checks().forEach(check -> levels.add(check.map()));
+      needed.put(
+          one.component().id(),
+          levels.stream()
+              .flatMap(keys -> keys.section("needs").get("metrics").stream())
+              .flatMap(Node::scalars)
+              .map(name -> name.text().strip())
+              .collect(Collectors.toUnmodifiableSet()));
+    }
+    return needed;
+  }
+
   /**
-   * Returns those of one component.
+   * Returns the checks of one component with {@code enabled: unmeasured}.
    *
    * @param cluster the keys that components inherit
    */

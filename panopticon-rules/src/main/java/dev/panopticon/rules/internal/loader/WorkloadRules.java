@@ -126,9 +126,7 @@ public record WorkloadRules(
                 .collect(Collectors.toSet()),
             backends(components),
             Shapes.read(),
-            ignored.isEmpty()
-                ? target -> false
-                : new Coverage(List.of(), ignored, List.of(), Optional.empty())::ignores,
+            ignored.isEmpty() ? target -> false : Coverage.ignoring(List.of(), ignored)::ignores,
             target -> taken.stream().anyMatch(one -> one.matches(target)),
             target -> read.stream().anyMatch(one -> one.matches(target)));
     return Optional.of(

@@ -136,7 +136,7 @@ final class CheckKeys {
             "witness",
             Notation.BOOLEAN,
             "`false`",
-            "Whether a healthy vote shows that the other members are there, as the link of a "
+            "Whether a healthy vote shows that the other instances are there, as the link of a "
                 + "replica to its primary does. If only their exporters are down, the component "
                 + "is then unknown instead of critical. "));
   }

@@ -21,7 +21,7 @@ final class ClusterKeys {
         Key.optional(
             "fleet",
             Notation.LABEL,
-            "The label that tells the clusters of a store apart. Each of its values becomes a cluster "
+            "The label that tells the clusters of a metrics store apart. Each of its values becomes a cluster "
                 + "with the rules of this file."));
     keys.add(
         Key.optional(

@@ -321,8 +321,8 @@ final class ComponentKeys {
             "membership",
             Notation.PROMQL,
             "What each instance has said about its cluster within a day. Each cluster in a job "
-                + "becomes a component. A sample has a name that the members share in the label "
-                + "`member_of`, or the address of another member in `peer_at`. Any other sample is "
+                + "becomes a component. A sample has a name that its instances share in the label "
+                + "`member_of`, or the address of another instance in `peer_at`. Any other sample is "
                 + "the least number of members: 1 for a single server, and 0 if it is not known."),
         Key.optional("disable", names, "The checks to disable."),
         Key.optional("require-all", names, "The checks that every instance must pass."),

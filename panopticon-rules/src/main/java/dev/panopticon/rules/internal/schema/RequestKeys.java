@@ -58,7 +58,7 @@ final class RequestKeys {
             "With `requests`, fewer failures than this in half an hour are only a warning while "
                 + "other requests succeed. With `steady`, a service with this many requests a "
                 + "second in its quietest hours is critical below a quarter of them. With `durations`, "
-                + "a mean that rises tenfold within minutes is critical from this many seconds, or from ten times `healthy` if that is more."),
+                + "a mean that is ten times what it was within the last day is critical from this many seconds, or from ten times `healthy` if that is more."),
         Key.optional(
             "outliers",
             Either.of(Notation.EXPRESSION, Notation.LIMIT),

@@ -181,7 +181,11 @@ final class SharedKeys {
   static List<Key> ofNeeds() {
     return List.of(
         Key.optional("exporter", Notation.TEXT, "The exporter that provides the metrics."),
-        Key.optional("versions", Notation.TEXT, "The versions that provide the metrics."));
+        Key.optional("versions", Notation.TEXT, "The versions that provide the metrics."),
+        Key.optional(
+            "metrics",
+            new Many(Notation.TEXT, 0, true),
+            "Metrics that a running system always has. If a check with `absent` is healthy although one of its queries for them has no series, the status lists the metric under \"Not measured\"."));
   }
 
   static List<Key> ofLadder() {

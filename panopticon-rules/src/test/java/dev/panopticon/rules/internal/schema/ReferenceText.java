@@ -27,7 +27,7 @@ final class ReferenceText {
       panopticon: 1
       cluster: shop
       components:
-        web:                              # a fleet that scales
+        web:                              # a service that scales
           runbook: https://wiki.example.org/web
           jobs: web                       # adds the check `up`: are the targets of this job up?
           voters: { at-least: 20 }        # at least 20 instances must report

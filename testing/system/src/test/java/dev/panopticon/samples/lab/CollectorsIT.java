@@ -87,6 +87,10 @@ class CollectorsIT {
     softly.assertThat(first.rating()).as(first.explain()).isEqualTo(Rating.HEALTHY);
     softly.assertThat(first.toString()).contains("Not measured", "kubernetes/api-servers");
     softly
+        .assertThat(first.toString().contains("kube_statefulset_replicas"))
+        .as(first.toString())
+        .isEqualTo(collector == Collector.AZURE);
+    softly
         .assertThat(first.component("redis").orElseThrow().component().checks())
         .map(Check::id)
         .contains("ready-pods");

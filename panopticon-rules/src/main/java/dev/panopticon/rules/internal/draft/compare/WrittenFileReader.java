@@ -85,7 +85,7 @@ final class WrittenFileReader {
         mentions(),
         parameters.keys().stream().collect(Collectors.toMap(name -> name, parameters::text)),
         file.where(),
-        new Coverage(List.of(), JobScope.ignored(root), List.of(), Optional.empty()),
+        Coverage.ignoring(List.of(), JobScope.ignored(root)),
         root.has("host-label"),
         isOlder,
         Discoveries.workloads(file).isPresent());
