@@ -37,7 +37,11 @@ final class SeenStatus {
       Rating worst =
           causes.stream().map(Subject::component).map(this::rating).reduce(rating, Rating::worst);
       checks.putAll(shownChecks(now));
-      checks.putAll(waitingChecks(now, worst));
+      // A person who has only seen failed queries knows of no fault.
+      if (worst != Rating.UNKNOWN
+          || now.troubled().stream().anyMatch(one -> one.measured().isAnswered())) {
+        checks.putAll(waitingChecks(now, worst));
+      }
     }
     return new SeenComponent(rating, causes, checks);
   }

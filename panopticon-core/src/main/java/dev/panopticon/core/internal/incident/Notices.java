@@ -103,7 +103,9 @@ record Notices(Observation round, Blame blame, List<TrackedIncident> incidents) 
     }
     Optional<Fault> fault = round.fault(failure.place);
     Instant shownAt = Times.max(failure.returnedAt, fault.map(Fault::since).orElse(failure.since));
-    return fault.filter(Fault::isFirstSeen).isEmpty()
+    // A fault with an unknown start may be old, unless it has ended its component's
+    // acknowledgement.
+    return (own.isPresent() || fault.filter(Fault::isFirstSeen).isEmpty())
         && silencedAt(cause)
             .or(() -> own.map(Acknowledged::at))
             .or(() -> incident.assignee.map(Incident.Assignee::since))

@@ -270,6 +270,13 @@ public final class ActiveAlerts {
     isSent = true;
   }
 
+  /** Records that an Alertmanager has restarted since a request, and may not report later ends. */
+  synchronized void markRestarted(Instant lastSentAt) {
+    resolved.values().stream()
+        .filter(end -> end.at().plus(GroupSummaries.UNREPORTED).isAfter(lastSentAt))
+        .forEach(end -> endedLate.add(end.alert().name()));
+  }
+
   /** Records that an Alertmanager has accepted a notice. */
   synchronized void markAccepted(Notice notice) {
     isSent = true;

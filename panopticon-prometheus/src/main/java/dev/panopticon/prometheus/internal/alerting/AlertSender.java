@@ -177,7 +177,12 @@ public final class AlertSender {
    */
   private ActiveAlerts.Notice toSend(ActiveAlerts.Notice notice, Instant now)
       throws InterruptedException {
-    boolean mayBeLost = !notice.resolved().isEmpty() && (stored.isEmpty() || !hasKeptAlerts(now));
+    Optional<Instant> startedAt =
+        notice.resolved().isEmpty() || stored.isEmpty() ? Optional.empty() : startedAt();
+    boolean mayBeLost = !hasKeptAlerts(startedAt, now);
+    if (!sentAt.equals(Instant.EPOCH) && startedAt.filter(at -> !sentAt.isAfter(at)).isPresent()) {
+      alerts.markRestarted(sentAt);
+    }
     ActiveAlerts.Notice due =
         others.filter(
             notice,
@@ -260,23 +265,26 @@ public final class AlertSender {
             .toList();
     alerts.follow(found, AlertJson.read(silenced), now);
     List<Alert.Name> gone = others.read(found);
-    if (!gone.isEmpty() && hasKeptAlerts(now)) {
+    if (!gone.isEmpty() && hasKeptAlerts(startedAt(), now)) {
       others.haveEnded(gone, now);
     }
   }
 
   /** Returns false if the alerts may have expired, or been lost in a restart of Alertmanager. */
-  private boolean hasKeptAlerts(Instant now) throws InterruptedException {
-    String status;
-    try {
-      status = api.send("GET", "status", new byte[0]).text();
-    } catch (IOException unknown) {
-      return false;
-    }
+  private boolean hasKeptAlerts(Optional<Instant> startedAt, Instant now) {
     return now.isBefore(sentAt.plus(alerts.settings().lifetime()))
-        && JsonValue.array("[" + status + "]").orElse(List.of()).stream()
-            .flatMap(one -> one.get("uptime").instant().stream())
-            .anyMatch(sentAt::isAfter);
+        && startedAt.filter(sentAt::isAfter).isPresent();
+  }
+
+  private Optional<Instant> startedAt() throws InterruptedException {
+    try {
+      String status = api.send("GET", "status", new byte[0]).text();
+      return JsonValue.array("[" + status + "]").orElse(List.of()).stream()
+          .flatMap(one -> one.get("uptime").instant().stream())
+          .findFirst();
+    } catch (IOException unknown) {
+      return Optional.empty();
+    }
   }
 
   /** Returns whether an Alertmanager has an alert for a later fault of one of these components. */

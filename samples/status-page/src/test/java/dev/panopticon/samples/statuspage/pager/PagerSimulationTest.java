@@ -163,6 +163,9 @@ class PagerSimulationTest {
           an acknowledged cause relapses at once    | disk full, wait, wait, disk ok, acknowledge db, wait, disk full
           one lost node follows another             | lose node1, wait, wait, lose node2, wait, return node1
           the same, after a page                    | disk low, lose node1, wait, disk ok, lose node2, wait, return node1
+          a slow query is acknowledged before a fault | timeout disk, wait, lose node1, repair host node1, wait, acknowledge db
+          a brief crash loses an end                | fail probe login, settle, repair probe login, alertmanager crash, alertmanager up, settle, fail probe blog
+          a failing check returns after an acknowledgement | lose node1, rules cut-off, wait, wait, disk low, acknowledge db, wait, rules whole
           the page stops after an acknowledgement   | fail probe blog, wait, wait, acknowledge probe, page down, settle
           """)
   void rareSequence_keepsTheRule(String name, String events) {
