@@ -20,7 +20,8 @@ parameters:
     type: text
     default: cadvisor
     description: the job label of cAdvisor
-    found-by: cadvisor_version_info{cadvisorVersion!=""}    # the one inside a kubelet tells no version
+    # The one inside a kubelet tells no version, and gives its containers a namespace.
+    found-by: cadvisor_version_info{cadvisorVersion!=""} or container_last_seen{name!="",namespace="",metrics_path=""}
 voters: any
 by: [host, name]
 roles:

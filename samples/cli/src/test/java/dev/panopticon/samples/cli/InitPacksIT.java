@@ -523,6 +523,11 @@ class InitPacksIT {
   }
 
   @Test
+  void init_cadvisorWithoutItsVersion_getsItsPack() throws IOException, InterruptedException {
+    assertThat(init("no-version")).contains("classpath:containers.yaml");
+  }
+
+  @Test
   void init_pairsThatCannotBeGrouped_asksForALabel() throws IOException, InterruptedException {
     assertThat(init("ungrouped")).contains("postgres seems to have several clusters");
   }
