@@ -48,6 +48,9 @@ import java.util.function.UnaryOperator;
  */
 public final class Fleet {
 
+  /** A cluster that joins is rated once all its targets have been scraped, and have rates. */
+  private static final Duration FIRST_SCRAPES = Duration.ofMinutes(1);
+
   private final RuleWatch file;
   private final SampleSource source;
   private final Map<String, FleetMember> byValue = new LinkedHashMap<>();
@@ -87,7 +90,9 @@ public final class Fleet {
     selection = now;
     Set<String> values = new LinkedHashSet<>(byValue.keySet());
     values.addAll(fleet.expected());
-    ClusterCensus census = Discoveries.newClusters(fleet, values, source);
+    ClusterCensus census =
+        Discoveries.newClusters(
+            fleet, values, byValue.isEmpty() ? Duration.ZERO : FIRST_SCRAPES, source);
     values.addAll(census.values());
     values.stream()
         .limit(FleetFile.MAX_CLUSTERS)
@@ -171,6 +176,7 @@ public final class Fleet {
                 List.of(),
                 selected.stream().flatMap(one -> one.values().stream()).toList(),
                 Duration.ofMinutes(5),
+                Duration.ZERO,
                 source)
             .values();
       }

@@ -219,12 +219,7 @@ public final class FleetDraft {
 
   /** With an entry, a cluster is no longer measured, so the entry must say where it is smaller. */
   private List<String> smallerSizes(LoadedCluster rules) {
-    ClusterSizes sizes = new ClusterSizes(rules);
-    ClusterSizes.refresh(List.of(sizes), source);
-    return sizes.found().changes(rules).entrySet().stream()
-        .filter(one -> rules.root().section("components").has(one.getKey()))
-        .map(one -> "  " + one.getKey() + ": " + one.getValue().flow())
-        .toList();
+    return ClusterSizes.of(rules, source).entry(rules);
   }
 
   private List<String> byCluster(BiFunction<String, ClusterDraft, List<String>> describe) {

@@ -87,6 +87,13 @@ public final class ClusterSizes {
     }
   }
 
+  /** Counts once. */
+  public static SmallerCluster of(LoadedCluster rules, SampleSource source) {
+    ClusterSizes sizes = new ClusterSizes(rules);
+    refresh(List.of(sizes), source);
+    return sizes.found();
+  }
+
   /** Counts again. Only clusters that still lack targets cause any query. */
   public static void refresh(List<ClusterSizes> clusters, SampleSource source) {
     ask(

@@ -117,12 +117,19 @@ public final class Discoveries {
   /** Asks for the clusters of a fleet that are neither known nor switched off. */
   public static ClusterCensus newClusters(
       FleetFile fleet, Collection<String> known, SampleSource source) {
+    return newClusters(fleet, known, Duration.ZERO, source);
+  }
+
+  /** Asks for those of the new clusters that already had a target some time ago. */
+  public static ClusterCensus newClusters(
+      FleetFile fleet, Collection<String> known, Duration ago, SampleSource source) {
     // A cluster that was lost just before a restart is still missed.
     return ClusterCensus.take(
         fleet.label(),
         fleet.where(),
         Stream.concat(known.stream(), fleet.disabled().stream()).toList(),
         Duration.ofHours(1),
+        ago,
         source);
   }
 
@@ -139,7 +146,17 @@ public final class Discoveries {
                             fleet.expected().stream(),
                             newClusters(fleet, fleet.expected(), source).values().stream())
                         .limit(FleetFile.MAX_CLUSTERS)
-                        .flatMap(value -> fleet.cluster(value, new Problems()).stream()))
+                        .flatMap(
+                            value ->
+                                fleet
+                                    .cluster(value, new Problems())
+                                    .map(
+                                        own ->
+                                            fleet.hasEntry(value)
+                                                ? own
+                                                : fleet.fitted(
+                                                    value, own, ClusterSizes.of(own, source)))
+                                    .stream()))
             .toList();
     return all.isEmpty() ? List.of(rules) : all;
   }

@@ -25,12 +25,13 @@ import java.util.stream.Stream;
  */
 public record ClusterCensus(List<String> values, String failure) {
 
-  /** Asks for the clusters that have had a target within some time. */
+  /** Asks for the clusters that have had a target within a period, which ended some time ago. */
   public static ClusterCensus take(
       String label,
       List<LabelMatcher> where,
       Collection<String> known,
       Duration within,
+      Duration ago,
       SampleSource source) {
     Set<String> excluded = new TreeSet<>(known);
     excluded.add("");
@@ -43,14 +44,15 @@ public record ClusterCensus(List<String> values, String failure) {
         Stream.of(Job.UP, Job.TARGET_INFO)
             .map(metric -> MatcherInserter.insert(where, metric + "{" + matcher + "}"))
             .toList();
+    String offset = ago.isZero() ? "" : " offset " + ago.toSeconds() + "s";
     Answer answer =
         source.probe(
             Query.of(
                 selectors.stream()
                     .map(
                         one ->
-                            "group by (%s) (last_over_time(%s[%dm]))"
-                                .formatted(Names.label(label), one, within.toMinutes()))
+                            "group by (%s) (last_over_time(%s[%dm]%s))"
+                                .formatted(Names.label(label), one, within.toMinutes(), offset))
                     .collect(Collectors.joining(" or "))));
     if (answer instanceof Answer.Failed failed && failed.trouble() == Answer.Trouble.REJECTED) {
       answer = source.probe(Query.of(selectors.get(0))); // saved samples cannot be grouped

@@ -7,9 +7,12 @@ import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Fits the shared rules of a fleet to a cluster that has fewer targets.
@@ -24,8 +27,55 @@ public record SmallerCluster(Map<String, Integer> targets) {
   private static final String AT_LEAST = "at-least";
   private static final String WITH = "with";
 
-  /** Returns the keys that an entry for the cluster would have, by component. */
-  public Map<String, Mapping> changes(LoadedCluster rules) {
+  /** Returns the lines under {@code components} with which an entry says the same. */
+  public List<String> entry(LoadedCluster rules) {
+    Map<String, Mapping> changes = changes(rules);
+    changes.keySet().retainAll(rules.root().section("components").keys());
+    Set<String> removable = new HashSet<>(changes.keySet());
+    rules.components().stream()
+        .filter(one -> !isMissing(one))
+        .forEach(one -> removable.remove(one.component().id()));
+    for (boolean isChanged = true; isChanged; ) {
+      isChanged =
+          removable.removeAll(
+              rules.sources().stream()
+                  .filter(one -> !removable.contains(one.id()))
+                  .flatMap(SmallerCluster::mentions)
+                  .toList());
+    }
+    return changes.entrySet().stream()
+        .map(
+            one ->
+                "  %s: %s"
+                    .formatted(
+                        one.getKey(),
+                        removable.contains(one.getKey())
+                            ? "~"
+                            : one.getValue().flow().replace("\"", "")))
+        .toList();
+  }
+
+  private static Stream<String> mentions(ComponentSource component) {
+    Mapping keys = component.map();
+    return Stream.concat(
+        Stream.of("depends-on", "behind").flatMap(key -> keys.section(key).keys().stream()),
+        Stream.concat(
+                keys.get("members").stream(),
+                component.bind().values().stream().map(Node.Entry::value))
+            .flatMap(Node::scalars)
+            .map(Scalar::text));
+  }
+
+  private boolean isMissing(LoadedComponent component) {
+    return !scrapes(component).isEmpty()
+        && scrapes(component).stream().allMatch(one -> count(component, one) == 0);
+  }
+
+  private static List<LoadedCheck> scrapes(LoadedComponent component) {
+    return component.checks().stream().filter(one -> one.check().isUp()).toList();
+  }
+
+  private Map<String, Mapping> changes(LoadedCluster rules) {
     Map<String, Mapping> changes = new LinkedHashMap<>();
     rules.components().forEach(one -> changes.put(one.component().id(), changes(one)));
     changes.values().removeIf(keys -> keys.keys().isEmpty());
@@ -35,15 +85,13 @@ public record SmallerCluster(Map<String, Integer> targets) {
   /** A missing system stays as a component without checks, because others may depend on it. */
   private Mapping changes(LoadedComponent component) {
     Mapping keys = Mapping.empty(component.source().place());
-    List<LoadedCheck> scrapes =
-        component.checks().stream().filter(one -> one.check().isUp()).toList();
-    if (!scrapes.isEmpty() && scrapes.stream().allMatch(one -> count(component, one) == 0)) {
+    if (isMissing(component)) {
       for (LoadedCheck check : component.checks()) {
         keys = with(keys, List.of("checks", check.check().id(), "enabled"), "false");
       }
       return keys;
     }
-    for (LoadedCheck check : scrapes) {
+    for (LoadedCheck check : scrapes(component)) {
       if (count(component, check) > 0) {
         keys = with(keys, sizeKey(component, check), String.valueOf(count(component, check)));
       }

@@ -12,9 +12,13 @@ import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problems;
 import dev.panopticon.rules.problem.Source;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,6 +65,24 @@ public final class FleetText {
           .anyMatch(one -> one.text().equals("classpath:" + Following.PACK + ".yaml"));
     }
 
+    boolean isWhole() {
+      return value instanceof Mapping keys && (keys.has("extends") || keys.has("jobs"));
+    }
+
+    long switchedOff() {
+      return value.scalars().filter(one -> one.text().equals("unmeasured")).count();
+    }
+
+    /** Returns the sum of its whole numbers, most of which count instances. */
+    long size() {
+      return value
+          .scalars()
+          .map(Scalar::text)
+          .filter(one -> one.matches("[0-9]{1,6}"))
+          .mapToLong(Long::parseLong)
+          .sum();
+    }
+
     Stream<String> needs() {
       return value instanceof Mapping keys
           ? Stream.of(
@@ -75,6 +97,10 @@ public final class FleetText {
   /** The file of one cluster. */
   private record Single(
       Map<String, Block> settings, Map<String, Block> components, String omissions) {
+
+    boolean hasTemplates() {
+      return components.values().stream().anyMatch(Block::isTemplate);
+    }
 
     static Single of(String text) {
       Mapping root = parse(text);
@@ -102,9 +128,14 @@ public final class FleetText {
       String id, String label, Map<String, String> where, Map<String, Draft> drafts) {
     Map<String, Single> files = new LinkedHashMap<>();
     drafts.forEach((value, draft) -> files.put(value, Single.of(DraftText.movable(id, draft))));
-    Map<String, Block> settings = files.values().iterator().next().settings();
-    Map<String, Block> components =
-        shared(files.values().stream().map(Single::components).toList());
+    List<Single> labelled =
+        files.entrySet().stream()
+            .filter(one -> !one.getKey().isEmpty())
+            .map(Map.Entry::getValue)
+            .toList();
+    Single model = model(labelled);
+    Map<String, Block> settings = model.settings();
+    Map<String, Block> components = shared(model, labelled);
     StringBuilder text = new StringBuilder();
     settings.forEach(
         (key, block) ->
@@ -117,7 +148,7 @@ public final class FleetText {
           settings.keySet().stream()
               .filter(key -> !own.settings().containsKey(key))
               .forEach(key -> keys.append(key).append(": ~\n"));
-          String parts = differing(own.components(), components);
+          String parts = differing(own.components(), components) + lacking(own, components);
           keys.append(parts.isEmpty() ? "" : COMPONENTS + ":\n" + parts);
           text.append("  ")
               .append(YamlValues.name(value))
@@ -137,31 +168,71 @@ public final class FleetText {
   }
 
   /**
-   * A component is shared if it is the same everywhere. A template for workloads fits any
-   * Kubernetes, because it only rates what it finds.
+   * Returns the cluster whose rules a later one gets. It has the most of the usual components, and
+   * the fewest checks that are switched off. Among equals it is the largest, because sizes are only
+   * ever lowered.
    */
-  private static Map<String, Block> shared(List<Map<String, Block>> clusters) {
-    boolean areAllKubernetes =
-        clusters.stream().allMatch(own -> own.values().stream().anyMatch(Block::isTemplate));
-    Map<String, Block> all = new LinkedHashMap<>();
-    clusters.forEach(own -> own.forEach(all::putIfAbsent));
-    Map<String, Block> shared = new LinkedHashMap<>(all);
-    shared
+  private static Single model(List<Single> clusters) {
+    return Collections.max(
+        clusters,
+        Comparator.comparingInt((Single one) -> usual(one, clusters).size())
+            .thenComparingLong(
+                one -> -usual(one, clusters).values().stream().mapToLong(Block::switchedOff).sum())
+            .thenComparingLong(
+                one -> usual(one, clusters).values().stream().mapToLong(Block::size).sum()));
+  }
+
+  /** Returns the components of a cluster that at least half of all have, at any size. */
+  private static Map<String, Block> usual(Single cluster, List<Single> all) {
+    Map<String, Block> usual = new LinkedHashMap<>(cluster.components());
+    usual
+        .keySet()
+        .removeIf(
+            id ->
+                2 * all.stream().filter(one -> one.components().containsKey(id)).count()
+                    < all.size());
+    // An entry would add to a change of one workload, instead of replacing it.
+    usual
         .entrySet()
         .removeIf(
             one ->
-                !(areAllKubernetes && one.getValue().isTemplate())
-                    && !clusters.stream()
-                        .allMatch(own -> one.getValue().isLike(own.get(one.getKey()))));
+                !one.getValue().isWhole()
+                    && !all.stream()
+                        .allMatch(
+                            own -> one.getValue().isLike(own.components().get(one.getKey()))));
+    return usual;
+  }
+
+  /**
+   * Returns the usual components with all that they need. A template for workloads fits any
+   * Kubernetes, because it only rates what it finds.
+   */
+  private static Map<String, Block> shared(Single model, List<Single> clusters) {
+    Map<String, Block> all = new LinkedHashMap<>(model.components());
+    clusters.forEach(own -> own.components().forEach(all::putIfAbsent));
+    Set<String> ids = new HashSet<>(usual(model, clusters).keySet());
+    all.entrySet().stream()
+        .filter(one -> model.hasTemplates() && one.getValue().isTemplate())
+        .forEach(one -> ids.add(one.getKey()));
     for (boolean isChanged = true; isChanged; ) {
       isChanged =
-          shared
-              .values()
-              .removeIf(
-                  one ->
-                      one.needs().anyMatch(id -> all.containsKey(id) && !shared.containsKey(id)));
+          ids.addAll(
+              ids.stream()
+                  .flatMap(id -> Stream.ofNullable(all.get(id)))
+                  .flatMap(Block::needs)
+                  .toList());
     }
-    return shared;
+    all.keySet().retainAll(ids);
+    return all;
+  }
+
+  private static String lacking(Single own, Map<String, Block> shared) {
+    return joined(
+        shared.entrySet().stream()
+            .filter(one -> !own.components().containsKey(one.getKey()))
+            .filter(one -> !(own.hasTemplates() && one.getValue().isTemplate()))
+            .map(one -> "  " + one.getKey() + ": ~")
+            .toList());
   }
 
   private static String differing(Map<String, Block> own, Map<String, Block> shared) {
@@ -224,6 +295,18 @@ public final class FleetText {
             "Write its keys on lines of their own, without braces, and try again.");
       }
       lines.set(at - 1, line);
+    }
+    if (depth == path.size()) {
+      // A system that the cluster has gained replaces the line that says it has none.
+      map.stream()
+          .filter(
+              one ->
+                  one.value().isNull()
+                      && components.stream()
+                          .anyMatch(line -> line.startsWith("  " + one.name() + ":")))
+          .map(one -> one.key().place().line() - 1)
+          .sorted(Comparator.reverseOrder())
+          .forEach(index -> lines.remove((int) index));
     }
     StringBuilder added = new StringBuilder();
     for (String key : path.subList(depth, path.size())) {

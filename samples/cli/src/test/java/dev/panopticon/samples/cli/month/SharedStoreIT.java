@@ -277,6 +277,33 @@ class SharedStoreIT {
   }
 
   @Test
+  void init_ofUnequalClusters_sharesWhatMostHave() throws Exception {
+    Path site = Files.createDirectory(folder.resolve("site"));
+    addTarget(Map.of("cluster", "edge", "job", "preview"), 1);
+    addTarget(Map.of("cluster", "prod", "job", "db"), 1);
+    addTarget(Map.of("cluster", "staging", "job", "db"), 1);
+    addTarget(Map.of("job", "hub"), 1);
+    run(site, "init", "--prometheus=" + server.uri());
+    assertThat(run(site, "status", "-v").out()).contains("edge: HEALTHY", "unlabelled: HEALTHY");
+    Path file = site.resolve("cluster.yaml");
+    assertThat(ids(file, "late")).contains("cart", "db").doesNotContain("preview", "hub");
+    assertThat(ids(file, "edge")).doesNotContain("cart", "db");
+
+    addTarget(Map.of("cluster", "edge", "job", "db"), 1);
+    addTarget(Map.of("cluster", "late", "job", "db"), 1);
+    run(site, "init", "--update");
+
+    assertThat(List.of(ids(file, "edge"), ids(file, "late")))
+        .allSatisfy(own -> assertThat(own).contains("db").doesNotContain("cart"));
+  }
+
+  private static List<String> ids(Path file, String cluster) {
+    return RuleFiles.load(file, Map.of("cluster", cluster)).components().stream()
+        .map(Component::id)
+        .toList();
+  }
+
+  @Test
   void systemThatAClusterLacked_isRatedOnceItAppears() throws Exception {
     addTarget(Map.of("cluster", "late", "job", "db"), 1);
     String text =
