@@ -183,7 +183,10 @@ public final class AcknowledgementRepository {
           if (isEarlierRound) {
             return entry;
           }
-          before.add(faults);
+          // It would keep an alert critical for one more round, and without a silence.
+          if (!given.isExpired(now) || !isRenewed(given, now)) {
+            before.add(faults);
+          }
           Entry known = entry.with(faults);
           if (faults.exceededIn(round).isEmpty() && !given.isExpired(now)) {
             return faults.isOverIn(round) ? known.ended(now, "") : known;
@@ -195,6 +198,14 @@ public final class AcknowledgementRepository {
           return rest.map(known::with).orElseGet(() -> known.ended(now, ""));
         });
     return before;
+  }
+
+  private boolean isRenewed(Acknowledgement old, Instant now) {
+    return inEffect().stream()
+        .map(Entry::given)
+        .anyMatch(
+            one ->
+                !one.isExpired(now) && !Collections.disjoint(one.components(), old.components()));
   }
 
   /**

@@ -166,6 +166,8 @@ class PagerSimulationTest {
           a slow query is acknowledged before a fault | timeout disk, wait, lose node1, repair host node1, wait, acknowledge db
           a brief crash loses an end                | fail probe login, settle, repair probe login, alertmanager crash, alertmanager up, settle, fail probe blog
           a failing check returns after an acknowledgement | lose node1, rules cut-off, wait, wait, disk low, acknowledge db, wait, rules whole
+          a gap follows the repair of a cause       | fail cache node3, fail host node3, settle, repair host node3, wait, timeout host
+          the first of two acknowledgements ends    | alertmanager stop, disk full, settle, acknowledge db, settle, disk low, settle, acknowledge db
           the page stops after an acknowledgement   | fail probe blog, wait, wait, acknowledge probe, page down, settle
           """)
   void rareSequence_keepsTheRule(String name, String events) {
