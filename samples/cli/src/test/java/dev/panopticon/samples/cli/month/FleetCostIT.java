@@ -60,6 +60,7 @@ class FleetCostIT {
       assertThat(init.exitCode()).as(init.err()).isZero();
       Files.writeString(folder.resolve("client.yaml"), "deadline: 1m\n", StandardOpenOption.APPEND);
       long few = serve(server.uri(), 3, "1d", 1).requests();
+      serve(server.uri(), 3, "30s", ROUNDS);
       for (int i = 3; i < 100; i++) {
         site.scrapes.sendTo(server.uri(), end, Map.of("cluster", "site-" + i));
       }
@@ -78,7 +79,7 @@ class FleetCostIT {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx360m",
+                "-Xmx340m",
                 "-Xmn40m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
