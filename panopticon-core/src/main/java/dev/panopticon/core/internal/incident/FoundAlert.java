@@ -116,8 +116,10 @@ public record FoundAlert(
 
   private void addUnseenFailures(TrackedIncident home, Instant at) {
     List<TrackedFailure> known = home.announced(alert.component());
+    boolean hasJustEnded =
+        home.ended.stream().anyMatch(one -> one.component().equals(alert.component()));
     Map<String, Rating> named =
-        checks.isEmpty() && known.isEmpty() && alert.group().nodes().isEmpty()
+        checks.isEmpty() && known.isEmpty() && !hasJustEnded && alert.group().nodes().isEmpty()
             ? Map.of("", alert.severity())
             : checks;
     named.forEach(

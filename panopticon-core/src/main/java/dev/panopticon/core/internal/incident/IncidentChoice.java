@@ -91,9 +91,17 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
     return failure.isCritical()
         && failure.notice == Notice.ANNOUNCED
         && incident.severity() == Rating.CRITICAL
-        && isLate(failure, incident.pagedAt)
+        && (isLate(failure, incident.pagedAt) || showsLate(failure, incident))
         && failure.place.nodes().isEmpty()
         && blame.facts(failure.place).stream().noneMatch(incident.alerts::containsKey);
+  }
+
+  /** After a long gap, nothing shows that a failure has lasted since its first sample. */
+  private boolean showsLate(TrackedFailure failure, TrackedIncident incident) {
+    Duration limit = Times.SAME_FAULT.plus(round.holdTime(failure.place));
+    return failure.incident == null
+        && incident.wasAnnounced
+        && !round.isWithin(limit, Times.max(failure.since, incident.pagedAt));
   }
 
   /** Returns whether a failure began too long after a page to be a part of the same fault. */

@@ -168,6 +168,8 @@ class PagerSimulationTest {
           a failing check returns after an acknowledgement | lose node1, rules cut-off, wait, wait, disk low, acknowledge db, wait, rules whole
           a gap follows the repair of a cause       | fail cache node3, fail host node3, settle, repair host node3, wait, timeout host
           the first of two acknowledgements ends    | alertmanager stop, disk full, settle, acknowledge db, settle, disk low, settle, acknowledge db
+          a repaired part waits over a restart      | release flawed, fail probe login, settle, repair probe login, settle, wait, fail cache node2, settle, wait, page down, wait, wait
+          a symptom shows after a long stop         | release flawed, wait, fail probe blog, wait, page down, later, settle
           the page stops after an acknowledgement   | fail probe blog, wait, wait, acknowledge probe, page down, settle
           """)
   void rareSequence_keepsTheRule(String name, String events) {
