@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -188,9 +189,13 @@ final class Blame {
 
   /** Kubernetes reports a lost node without having a target on it, and warns about its pods too. */
   private boolean onlyReportsNodes(String component) {
-    return status.component(component).orElseThrow().troubled().stream()
-        .filter(check -> !status.nodes().missedBy(check).isEmpty())
-        .noneMatch(check -> Signs.isLiveness(check.check()));
+    ComponentStatus own = status.component(component).orElseThrow();
+    Predicate<CheckStatus> missesNode = check -> !status.nodes().missedBy(check).isEmpty();
+    Predicate<CheckStatus> isOfTargets = check -> Signs.isLiveness(check.check());
+    return own.troubled().stream().noneMatch(missesNode.and(isOfTargets))
+        && own.checks().stream()
+            .map(CheckStatus::measured)
+            .anyMatch(missesNode.and(isOfTargets.negate()));
   }
 
   /** Returns whether the lost nodes of a failure are back, and pass its check. */

@@ -170,6 +170,7 @@ class PagerSimulationTest {
           the first of two acknowledgements ends    | alertmanager stop, disk full, settle, acknowledge db, settle, disk low, settle, acknowledge db
           a repaired part waits over a restart      | release flawed, fail probe login, settle, repair probe login, settle, wait, fail cache node2, settle, wait, page down, wait, wait
           a symptom shows after a long stop         | release flawed, wait, fail probe blog, wait, page down, later, settle
+          an older warning is not of a lost node    | lose node3, disk low, wait, timeout web, wait, return node3, wait, answer web, lose node3, settle, return node3
           the page stops after an acknowledgement   | fail probe blog, wait, wait, acknowledge probe, page down, settle
           """)
   void rareSequence_keepsTheRule(String name, String events) {
