@@ -37,19 +37,19 @@ public final class ClusterSizes {
 
   /** The targets of one check. */
   private static final class Targets {
-    private final String selector;
+    private final String matchers;
     private final int written;
     private int most;
     private boolean isPastKnown;
     private boolean isAnswered;
 
-    Targets(String selector, int written) {
-      this.selector = selector;
+    Targets(String matchers, int written) {
+      this.matchers = matchers;
       this.written = written;
     }
 
     Query now() {
-      return Query.of(selector);
+      return Query.of("up{" + matchers + "}");
     }
 
     boolean lacksPast() {
@@ -57,12 +57,12 @@ public final class ClusterSizes {
     }
 
     Query past() {
-      return Query.of(MOST.formatted(selector));
+      return Query.of(MOST.formatted(now().text()));
     }
 
     /** A job that pushes has series, but no past of {@code up}. It keeps its written size. */
     Query anySeries() {
-      return Query.of("group(last_over_time(%s[7d]))".formatted(selector.substring("up".length())));
+      return Query.of("group(last_over_time({%s}[7d]))".formatted(matchers));
     }
   }
 
@@ -76,12 +76,12 @@ public final class ClusterSizes {
       for (LoadedCheck loaded : component.checks()) {
         Check check = loaded.check();
         String selector = ExcusedTargets.withoutAnyExcuse(check.queries().get(0).text()).strip();
-        if (check.isUp()
-            && ReadMetrics.only("up", selector).isPresent()
-            && selector.startsWith("up{")) {
+        List<String> matchers =
+            ReadMetrics.only("up", selector).map(one -> one.labelMatchers()).orElse(List.of());
+        if (check.isUp() && !matchers.isEmpty()) {
           incomplete.put(
               component.component().id() + "/" + check.id(),
-              new Targets(selector, Math.max(1, check.voters().expected())));
+              new Targets(String.join(",", matchers), Math.max(1, check.voters().expected())));
         }
       }
     }
