@@ -79,8 +79,10 @@ final class Failures {
       // If its nodes are back, the check fails for another reason, which is a new failure.
       return blame.areNodesBack(failure.place) ? State.OVER : State.FAILING;
     }
-    if (reading.isHidden() && failure.state == State.PASSING && reading.inEffect().isHealthy()) {
-      return State.OVER; // its repair was seen, and it only waited for its symptoms
+    // A repaired warning ends in a gap. A page goes on waiting, because its symptoms may last.
+    boolean onlyWaitsForSymptoms = failure.state == State.PASSING && reading.inEffect().isHealthy();
+    if (reading.isHidden() && onlyWaitsForSymptoms && !failure.isCritical()) {
+      return State.OVER;
     }
     if (reading.isHidden() || (severity == Rating.WARNING && isExcusedLater(failure))) {
       return State.UNSEEN;
