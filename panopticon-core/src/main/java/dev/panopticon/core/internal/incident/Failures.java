@@ -281,7 +281,7 @@ final class Failures {
     }
   }
 
-  /** What has returned before, or is back at once, comes and goes whatever cause is guessed. */
+  /** A failure that has returned before, or is back at once, is flapping under any cause. */
   private boolean comesAndGoes(TrackedFailure earlier) {
     return earlier.returns > 0 || round.isWithin(Times.MAX_FIRST_PAUSE, earlier.changedAt);
   }

@@ -38,7 +38,7 @@ record Worsening(Observation round) {
 
   /**
    * Returns whether an outage is back after a repair that its team must have seen succeed, because
-   * the outage was long or somebody was working on it.
+   * the outage was long or a person was working on it.
    */
   boolean hasRelapsed(TrackedFailure failure, Instant pagedAt) {
     boolean wasLong =
@@ -54,7 +54,7 @@ record Worsening(Observation round) {
 
   /**
    * Returns whether a partial failure has become total, and notes the share that is now known. The
-   * end of a brief improvement is news only to somebody who has acknowledged the milder failure.
+   * end of a brief improvement is news only to a person who has acknowledged the milder failure.
    */
   boolean hasBecomeTotal(TrackedFailure failure, Instant pagedAt) {
     int known = failure.percent;
