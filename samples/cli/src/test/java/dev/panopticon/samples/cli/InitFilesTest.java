@@ -178,7 +178,16 @@ class InitFilesTest {
   /** The files are those that each release wrote for two of the recorded sites. */
   @ParameterizedTest(name = "{0}")
   @ValueSource(
-      strings = {"d7a2411", "c7ba3f29", "c4e082e0", "bbbda62c", "b684e5e6", "83a17421", "38c291a7"})
+      strings = {
+        "d7a2411",
+        "c7ba3f29",
+        "c4e082e0",
+        "bbbda62c",
+        "b684e5e6",
+        "83a17421",
+        "38c291a7",
+        "4c2e07f1"
+      })
   void addedTo_fileOfARelease_addsOnlyTheNewJob(String release) throws IOException, DraftException {
     Path released = Path.of("src/test/resources/released/init");
     Path same = released.resolve("kubernetes-own.%s.yaml".formatted(release));

@@ -27,16 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
  * first can load, and allows no difference.
  */
 class LastReleaseIT {
-  private static final String LAST_RELEASE = "38c291a7";
+  private static final String LAST_RELEASE = "4c2e07f1";
 
   /** Empty this list when {@link #LAST_RELEASE} changes. */
-  private static final List<Intended> INTENDED =
-      List.of(
-          new Intended(
-              "check-workload.yaml+owned-pods",
-              "owned-pods",
-              Change.WORSE,
-              "a team's complete check of this name was mixed with the one that the pack had gained"));
+  private static final List<Intended> INTENDED = List.of();
 
   private enum Change {
     BETTER,
