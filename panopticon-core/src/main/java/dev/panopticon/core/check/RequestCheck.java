@@ -375,7 +375,7 @@ public final class RequestCheck {
         new TrafficFormula(
             rule,
             definition(rule, inputs),
-            inputs.stream().map(Input::name).toList(),
+            TrafficFormula.places(inputs.stream().map(Input::name).toList()),
             rule instanceof FailureRule ? Optional.of(guard()) : Optional.empty());
     Question question =
         new Question(

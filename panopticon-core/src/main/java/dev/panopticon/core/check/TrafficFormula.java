@@ -23,12 +23,12 @@ import java.util.stream.Stream;
 /**
  * The formula for the value of a request check. It applies the check's rule to rows.
  *
- * @param names the names of the queries, in the order of a row
+ * @param places the place of each query in a row, by its name
  */
 record TrafficFormula(
     TrafficRule rule,
     RequestDefinition definition,
-    List<String> names,
+    Map<String, Integer> places,
     Optional<FailureGuard> guard)
     implements ToDoubleFunction<Row>, TrafficRule.Formula {
 
@@ -95,10 +95,19 @@ record TrafficFormula(
         : Optional.empty();
   }
 
+  /** Returns the place of each name in a row. */
+  static Map<String, Integer> places(List<String> names) {
+    Map<String, Integer> places = new HashMap<>();
+    for (int place = 0; place < names.size(); place++) {
+      places.putIfAbsent(names.get(place), place);
+    }
+    return places;
+  }
+
   @Override
   public TrafficFormula mapQueries(UnaryOperator<String> change) {
     return new TrafficFormula(
-        rule, definition.mapQueries(change), names, guard.map(one -> one.mapQueries(change)));
+        rule, definition.mapQueries(change), places, guard.map(one -> one.mapQueries(change)));
   }
 
   @Override
@@ -118,14 +127,14 @@ record TrafficFormula(
     return new TrafficRule.Numbers() {
       @Override
       public double get(String name) {
-        int place = names.indexOf(name);
-        return place < 0 ? 0 : row.number(place);
+        Integer place = places.get(name);
+        return place == null ? 0 : row.number(place);
       }
 
       @Override
       public boolean has(String name) {
-        int place = names.indexOf(name);
-        return place >= 0 && !row.isAbsent(place);
+        Integer place = places.get(name);
+        return place != null && !row.isAbsent(place);
       }
     };
   }

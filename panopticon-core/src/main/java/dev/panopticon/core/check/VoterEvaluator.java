@@ -292,7 +292,10 @@ final class VoterEvaluator {
           return Vote.SILENT;
         }
       }
-      return measure() && valid() == Truth.HOLDS ? banded() : Vote.SILENT;
+      // With an idle condition, isIdle has just computed the value.
+      boolean hasValue =
+          (idle == null || measure == null) ? measure() : !Double.isNaN(row.number(inputs));
+      return hasValue && valid() == Truth.HOLDS ? banded() : Vote.SILENT;
     }
 
     /** Without traffic, a latency is NaN. So this comes before the test for NaN. */

@@ -107,8 +107,8 @@ final class VoterSamples {
     if (onVoter) {
       for (int i = 0; i < others.size(); i++) {
         Map<Object, List<Sample>> byKey = others.get(i).byKey();
-        List<Sample> samples = byKey.values().stream().flatMap(List::stream).limit(2).toList();
-        if (samples.size() == 1
+        if (byKey.size() == 1
+            && byKey.values().iterator().next().size() == 1
             && others.get(i).nameless().isEmpty()
             && !byVoter.containsKey(byKey.keySet().iterator().next())) {
           strayed.add(question.names().get(i + 1));
@@ -172,8 +172,13 @@ final class VoterSamples {
       Question.Input input, List<String> by, Snapshot snapshot) {
     Map<Object, List<Sample>> gathered = new LinkedHashMap<>();
     for (Query query : input.alternatives()) {
-      if (snapshot.answer(query) instanceof Answer.Samples answer) {
-        group(staleSamples.usable(answer.samples(), input), by).forEach(gathered::putIfAbsent);
+      if (snapshot.answer(query) instanceof Answer.Samples answer && !answer.samples().isEmpty()) {
+        Map<Object, List<Sample>> own = group(staleSamples.usable(answer.samples(), input), by);
+        if (gathered.isEmpty()) {
+          gathered = own;
+        } else {
+          own.forEach(gathered::putIfAbsent);
+        }
       }
     }
     return gathered;

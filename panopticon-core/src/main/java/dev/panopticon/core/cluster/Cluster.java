@@ -6,6 +6,9 @@ import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.ProbeSteps;
+import dev.panopticon.core.evidence.ReadJobs;
+import dev.panopticon.core.internal.lazy.Memoized;
+import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.internal.plan.PlannedQueries;
 import dev.panopticon.core.internal.plan.QuerySet;
 import dev.panopticon.core.rating.Rating;
@@ -25,6 +28,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -56,6 +60,9 @@ public final class Cluster {
   private final List<Component> order;
 
   private final Topology topology;
+  private final Supplier<Collection<Query>> plan = new Memoized<>(this::newPlan);
+  private final Supplier<NeededReads> neededReads = new Memoized<>(() -> new NeededReads(this));
+  private final Supplier<ReadJobs> readJobs = new Memoized<>(this::newReadJobs);
 
   /**
    * The settings of a cluster. They are only changed before the cluster that holds them is created.
@@ -473,7 +480,8 @@ public final class Cluster {
    * their queries: a source then reads all of them.
    */
   public Set<Query> queries() {
-    return new QuerySet(plan());
+    // A replay holds every version of a cluster, so this must not make each keep a plan.
+    return new QuerySet(newPlan());
   }
 
   /**
@@ -485,6 +493,26 @@ public final class Cluster {
    * <p>The collection is immutable. A copy of it has no plan, so all of its queries are read.
    */
   public Collection<Query> plan() {
+    return plan.get();
+  }
+
+  NeededReads neededReads() {
+    return neededReads.get();
+  }
+
+  /** Returns the jobs that the checks read, without the basic checks of unrated jobs. */
+  ReadJobs readJobs() {
+    return readJobs.get();
+  }
+
+  private ReadJobs newReadJobs() {
+    return new ReadJobs(
+        components.values().stream()
+            .filter(one -> !CatchAll.includes(one.id()))
+            .flatMap(one -> one.checks().stream()));
+  }
+
+  private Collection<Query> newPlan() {
     return PlannedQueries.of(
         Stream.concat(
                 components.values().stream().flatMap(component -> component.checks().stream()),

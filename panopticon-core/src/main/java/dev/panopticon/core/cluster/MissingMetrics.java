@@ -3,15 +3,15 @@ package dev.panopticon.core.cluster;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.evidence.Signs;
-import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Finds the checks that are healthy although a metric that they need is not collected. */
 final class MissingMetrics {
@@ -19,12 +19,10 @@ final class MissingMetrics {
   private final Set<String> checks = new LinkedHashSet<>();
 
   MissingMetrics(ClusterStatus status) {
-    Map<String, Set<String>> needed = status.cluster().coverage().needed();
-    // A discovered component has no entry, and may come from any template.
-    Set<String> ofAny = needed.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+
     for (ComponentStatus component : status.components()) {
       String id = component.component().id();
-      Set<String> own = needed.getOrDefault(id, ofAny);
+      Map<Query, List<String>> own = status.cluster().neededReads().of(id);
       // A system that is down loses its metrics too.
       if (own.isEmpty()
           || component.checks().stream()
@@ -42,9 +40,11 @@ final class MissingMetrics {
     }
   }
 
-  private static List<String> missingIn(CheckStatus check, Set<String> needed, Snapshot snapshot) {
+  private static List<String> missingIn(
+      CheckStatus check, Map<Query, List<String>> needed, Snapshot snapshot) {
     Question question = check.check().question();
     if (question.absent().isEmpty()
+        || Collections.disjoint(needed.keySet(), check.check().queries())
         || !check.measured().rating().isHealthy()
         || check.isRecorded()
         || !check.maintenance().isEmpty()
@@ -58,7 +58,7 @@ final class MissingMetrics {
                 snapshot.answer(query) instanceof Answer.Samples found
                     && found.samples().isEmpty()
                     && !found.isPartial())
-        .flatMap(query -> needed.stream().filter(name -> ReadMetrics.reads(name, query.text())))
+        .flatMap(query -> needed.getOrDefault(query, List.of()).stream())
         .toList();
   }
 

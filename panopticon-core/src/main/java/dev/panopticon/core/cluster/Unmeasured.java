@@ -4,10 +4,8 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
-import dev.panopticon.core.evidence.ReadJobs;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.SwitchedOff;
-import dev.panopticon.core.internal.lazy.WeakCache;
 import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.internal.traffic.FailureGuard;
@@ -25,7 +23,6 @@ import java.util.stream.Stream;
 /** Finds what counts as healthy only because nothing was measured. */
 final class Unmeasured {
   private static final int MAX_NAMED = 8;
-  private static final WeakCache<Cluster, ReadJobs> SELECTIONS = new WeakCache<>();
 
   private final ClusterStatus status;
 
@@ -155,19 +152,12 @@ final class Unmeasured {
     if (cluster.coverage().targets().isEmpty()) {
       return List.of();
     }
-    ReadJobs read =
-        SELECTIONS.get(
-            cluster,
-            key ->
-                new ReadJobs(
-                    key.components().stream()
-                        .filter(one -> !CatchAll.includes(one.id()))
-                        .flatMap(one -> one.checks().stream())));
+
     return cluster
         .coverage()
         .unrated(
             status.scenario().snapshot(),
-            read,
+            cluster.readJobs(),
             id -> cluster.isDisabled(id) || isRatedByCallers(id) || isRemovedOrStarting(id));
   }
 

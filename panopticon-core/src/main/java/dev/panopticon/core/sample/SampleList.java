@@ -42,24 +42,27 @@ public final class SampleList extends AbstractList<Sample> implements RandomAcce
     values = new double[size];
     names = new String[size][];
     begins = new int[size];
-    texts = new String[samples.stream().mapToInt(sample -> sample.labels().size()).sum()];
+    int labels = 0;
+    for (Sample sample : samples) {
+      labels += sample.labels().size();
+    }
+    texts = new String[labels];
     long[] ofEach = new long[size];
     Map<List<String>, String[]> known = new HashMap<>();
     int place = 0;
     int begin = 0;
+    boolean hasOneTime = true;
     for (Sample sample : samples) {
       values[place] = sample.value();
       ofEach[place] = sample.epochMillis();
+      hasOneTime &= ofEach[place] == ofEach[0];
       begins[place] = begin;
       String[] before = place == 0 ? new String[0] : names[place - 1];
       names[place] = sample.labels().names(before, known);
       begin = sample.labels().copyValues(texts, begin);
       place++;
     }
-    times =
-        Arrays.stream(ofEach).allMatch(time -> time == ofEach[0])
-            ? Arrays.copyOf(ofEach, Math.min(1, size))
-            : ofEach;
+    times = hasOneTime ? Arrays.copyOf(ofEach, Math.min(1, size)) : ofEach;
   }
 
   /** Creates a subset that shares the label values of the full list. */

@@ -52,11 +52,14 @@ public final class PodHosts {
 
   /** A node exporter that is down has no metrics, and is known only by its name. */
   private static String podAt(String host, Labels target) {
-    return PodNames.LABELS.stream()
-        .map(target::value)
-        .filter(pod -> !pod.isEmpty() && !pod.contains("node-exporter"))
-        .filter(pod -> host.equals(pod) || Addresses.isIp(host))
-        .findFirst()
-        .orElse(NO_POD);
+    for (String label : PodNames.LABELS) {
+      String pod = target.value(label);
+      if (!pod.isEmpty()
+          && !pod.contains("node-exporter")
+          && (host.equals(pod) || Addresses.isIp(host))) {
+        return pod;
+      }
+    }
+    return NO_POD;
   }
 }

@@ -9,11 +9,13 @@ import java.util.AbstractCollection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -27,6 +29,7 @@ import java.util.function.Function;
 public final class PlannedQueries extends AbstractCollection<Query> {
   private final Set<Query> all = new LinkedHashSet<>();
   private final Map<Query, Age> unconditional = new LinkedHashMap<>();
+  private final Map<Stage, List<Query>> byStage = new EnumMap<>(Stage.class);
   private final List<RequestPlan> requests = new ArrayList<>();
 
   private PlannedQueries() {}
@@ -46,14 +49,14 @@ public final class PlannedQueries extends AbstractCollection<Query> {
               () -> check.queries().forEach(query -> planned.require(query, age(check, query))));
     }
     others.forEach(query -> planned.require(query, Age.NOW));
-    return planned;
+    return planned.staged();
   }
 
   /** Plans queries that are all needed, but whose answers may have some age. */
   public static PlannedQueries of(Collection<Query> queries, Function<Query, Age> age) {
     PlannedQueries planned = new PlannedQueries();
     queries.forEach(query -> planned.require(query, age.apply(query)));
-    return planned;
+    return planned.staged();
   }
 
   /**
@@ -91,6 +94,23 @@ public final class PlannedQueries extends AbstractCollection<Query> {
   private void require(Query query, Age age) {
     all.add(query);
     unconditional.merge(query, age, Age::stricter);
+  }
+
+  /** Sorts the queries that every fetch sends into their stages. This completes the plan. */
+  private PlannedQueries staged() {
+    for (Stage stage : Stage.values()) {
+      byStage.put(stage, new ArrayList<>());
+    }
+    unconditional.forEach((query, age) -> unconditional(QueryPlan.stage(query, age)).add(query));
+    for (RequestPlan plan : requests) {
+      unconditional(Stage.PRESENT).addAll(plan.present());
+      plan.present().forEach(query -> require(query, Age.NOW));
+    }
+    return this;
+  }
+
+  List<Query> unconditional(Stage stage) {
+    return Objects.requireNonNull(byStage.get(stage));
   }
 
   Map<Query, Age> unconditional() {

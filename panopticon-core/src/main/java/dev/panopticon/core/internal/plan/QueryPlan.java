@@ -32,18 +32,15 @@ public final class QueryPlan {
   public QueryPlan(List<? extends Collection<Query>> queriesOfEachCluster) {
     for (Collection<Query> queries : queriesOfEachCluster) {
       PlannedQueries planned = PlannedQueries.from(queries);
-      planned.unconditional().forEach((query, age) -> require(stage(query, age), query, age));
-      for (RequestPlan plan : planned.requests()) {
-        requests.add(plan);
-        plan.queries(Stage.PRESENT).forEach(query -> require(Stage.PRESENT, query, Age.NOW));
+      planned
+          .unconditional()
+          .forEach((query, age) -> unconditionalAges.merge(query, age, Age::stricter));
+      for (Stage stage : Stage.values()) {
+        unconditional(stage).addAll(planned.unconditional(stage));
       }
+      requests.addAll(planned.requests());
     }
     steady().forEach(plan -> substitutes.put(plan.yesterday(), plan.bound()));
-  }
-
-  private void require(Stage stage, Query query, Age age) {
-    unconditional(stage).add(query);
-    unconditionalAges.merge(query, age, Age::stricter);
   }
 
   private List<SteadyPlan> steady() {

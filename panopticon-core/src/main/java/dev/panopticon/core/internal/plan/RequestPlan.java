@@ -38,6 +38,9 @@ sealed interface RequestPlan permits WindowPlan, SteadyPlan {
     return PlannedQueries.age(check(), query);
   }
 
+  /** Returns the queries of the first stage, which are always sent. */
+  List<Query> present();
+
   default Stream<Input> inputs(Stage stage) {
     return check().question().inputs().stream().filter(input -> stage(input) == stage);
   }
@@ -50,9 +53,11 @@ sealed interface RequestPlan permits WindowPlan, SteadyPlan {
    * Returns a failed answer of the first stage. The check is then unknown whatever else is read.
    */
   default Optional<Answer> failure(Snapshot current) {
-    return queries(Stage.PRESENT).stream()
-        .map(current::answer)
-        .filter(Answer.Failed.class::isInstance)
-        .findFirst();
+    for (Query query : present()) {
+      if (current.answer(query) instanceof Answer.Failed failed) {
+        return Optional.of(failed);
+      }
+    }
+    return Optional.empty();
   }
 }

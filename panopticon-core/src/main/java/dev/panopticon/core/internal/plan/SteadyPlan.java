@@ -17,14 +17,26 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * The plan of a check on steady traffic.
- *
- * @param yesterday the query for the usual traffic
- * @param bound a cheaper query, which stands in for it while traffic is at least half as high
- */
-record SteadyPlan(Check check, SteadyRule rule, Query yesterday, Query bound)
-    implements RequestPlan {
+/** The plan of a check on steady traffic. */
+final class SteadyPlan implements RequestPlan {
+  private final Check check;
+  private final SteadyRule rule;
+  private final Query yesterday;
+  private final Query bound;
+  private final List<Query> present;
+  private final List<Query> aboutThePast;
+
+  private SteadyPlan(Check check, SteadyRule rule, Query yesterday, Query bound) {
+    this.check = check;
+    this.rule = rule;
+    this.yesterday = yesterday;
+    this.bound = bound;
+    this.present = queries(Stage.PRESENT);
+    this.aboutThePast =
+        Stream.concat(queries(Stage.LOW_TRAFFIC).stream(), queries(Stage.EXCUSES).stream())
+            .toList();
+  }
+
   static Optional<RequestPlan> of(Check check, SteadyRule rule) {
     Optional<Query> bound =
         check
@@ -55,9 +67,28 @@ record SteadyPlan(Check check, SteadyRule rule, Query yesterday, Query bound)
     return isExpensiveExcuse ? Stage.EXCUSES : Stage.PRESENT;
   }
 
+  @Override
+  public Check check() {
+    return check;
+  }
+
+  @Override
+  public List<Query> present() {
+    return present;
+  }
+
+  /** Returns the query for the usual traffic. */
+  Query yesterday() {
+    return yesterday;
+  }
+
+  /** Returns a cheaper query, which stands in for that while traffic is at least half as high. */
+  Query bound() {
+    return bound;
+  }
+
   List<Query> aboutThePast() {
-    return Stream.concat(queries(Stage.LOW_TRAFFIC).stream(), queries(Stage.EXCUSES).stream())
-        .toList();
+    return aboutThePast;
   }
 
   @Override

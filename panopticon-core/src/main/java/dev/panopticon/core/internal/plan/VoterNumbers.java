@@ -12,11 +12,11 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Replicas;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The results that are known so far for the voters of one request check. For failures and latency,
@@ -42,8 +42,8 @@ final class VoterNumbers {
 
   VoterNumbers(Check check, TrafficRule rule, Replicas replicas) {
     this.rule = rule;
-    this.voterLabels =
-        Stream.concat(check.voters().by().stream(), replicas.labels().stream()).toList();
+    this.voterLabels = new ArrayList<>(check.voters().by());
+    voterLabels.addAll(replicas.labels());
   }
 
   /** Collects the answers to the queries of a check. */
@@ -63,6 +63,9 @@ final class VoterNumbers {
     boolean isCount = !name.equals(TrafficRule.TARGETS) && !name.equals(FailureRule.RETRIED);
     if (answer instanceof Answer.Samples all && (isSteady || isCount)) {
       isPartial |= all.isPartial();
+      if (all.samples().isEmpty()) {
+        return;
+      }
       Map<Labels, Double> sums = new HashMap<>();
       for (Sample sample : all.samples()) {
         Labels voter = isSteady ? sample.labels().only(voterLabels) : sample.labels();
@@ -92,9 +95,14 @@ final class VoterNumbers {
     if (isPartial) {
       return Need.CURRENT_RESULT;
     }
-    return voters.values().stream()
-        .map(results -> rule.need(name, new Results(results)))
-        .max(Need::compareTo)
-        .orElseGet(() -> rule.need(name, new Results(Map.of())));
+    if (voters.isEmpty()) {
+      return rule.need(name, new Results(Map.of()));
+    }
+    Need most = Need.NOTHING;
+    for (Map<String, Double> results : voters.values()) {
+      Need need = rule.need(name, new Results(results));
+      most = need.compareTo(most) > 0 ? need : most;
+    }
+    return most;
   }
 }

@@ -10,6 +10,7 @@ import dev.panopticon.core.internal.traffic.Window;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
@@ -18,7 +19,7 @@ import java.util.function.Function;
 /**
  * The plan of a check on failures or latency, which counts requests in windows of several lengths.
  */
-record WindowPlan(Check check, TrafficRule rule) implements RequestPlan {
+final class WindowPlan implements RequestPlan {
   private static final String ALL_FAILURES = Window.LONG.name(Window.FAILED);
 
   private static final Set<String> OF_LONGER_WINDOWS =
@@ -30,6 +31,28 @@ record WindowPlan(Check check, TrafficRule rule) implements RequestPlan {
           Window.MEDIUM.name(Window.SECONDS),
           FailureRule.FAILING,
           FailureRule.RETRIED);
+
+  private final Check check;
+  private final TrafficRule rule;
+  private final List<Query> present;
+  private final List<Input> ofLongerWindows;
+
+  WindowPlan(Check check, TrafficRule rule) {
+    this.check = check;
+    this.rule = rule;
+    this.present = queries(Stage.PRESENT);
+    this.ofLongerWindows = inputs(Stage.LONGER_WINDOWS).toList();
+  }
+
+  @Override
+  public Check check() {
+    return check;
+  }
+
+  @Override
+  public List<Query> present() {
+    return present;
+  }
 
   @Override
   public Stage stage(Input input) {
@@ -60,11 +83,13 @@ record WindowPlan(Check check, TrafficRule rule) implements RequestPlan {
 
   private Map<Query, Need> needs(Function<String, Need> byName) {
     Map<Query, Need> needs = new LinkedHashMap<>();
-    for (Input input : inputs(Stage.LONGER_WINDOWS).toList()) {
+    for (Input input : ofLongerWindows) {
       Need need = byName.apply(input.name());
-      input
-          .alternatives()
-          .forEach(query -> needs.merge(query, need, BinaryOperator.maxBy(Need::compareTo)));
+      if (need != Need.NOTHING) {
+        input
+            .alternatives()
+            .forEach(query -> needs.merge(query, need, BinaryOperator.maxBy(Need::compareTo)));
+      }
     }
     return needs;
   }

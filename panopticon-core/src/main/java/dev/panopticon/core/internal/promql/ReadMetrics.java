@@ -7,7 +7,9 @@ import dev.panopticon.core.internal.promql.PromqlLexer.Token;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +19,8 @@ import java.util.stream.Stream;
 public final class ReadMetrics {
   /** With more values to look for, it is quicker to parse a query. */
   private static final int MAX_SEARCHED = 10;
+
+  private static final Pattern NUMERIC_ESCAPE = Pattern.compile("\\\\[xuU0-7]");
 
   private ReadMetrics() {}
 
@@ -62,7 +66,17 @@ public final class ReadMetrics {
 
   /** Returns whether a query reads a metric. */
   public static boolean reads(String metric, String query) {
-    return names(query).anyMatch(metric::equals);
+    return !among(Set.of(metric), query).isEmpty();
+  }
+
+  /** Returns those of some metrics that a query reads. */
+  public static List<String> among(Set<String> metrics, String query) {
+    // Without a numeric escape, a name can only be written as it is. That spares most queries the
+    // parser.
+    boolean mayRead =
+        metrics.stream().anyMatch(query::contains)
+            || (query.indexOf('\\') >= 0 && NUMERIC_ESCAPE.matcher(query).find());
+    return mayRead ? names(query).filter(metrics::contains).distinct().toList() : List.of();
   }
 
   /** Returns the selector that a query consists of, if it is one of this metric. */

@@ -88,9 +88,13 @@ public record FailureRule(
   }
 
   private static boolean isBeyondChance(Window in, double limit, int tolerated, Numbers numbers) {
+    double failed = in.failed(numbers);
+    if (failed == 0) {
+      return false;
+    }
     double allowed = limit * in.requests(numbers);
     double deviation = Math.sqrt(allowed * (1 - limit));
-    return in.failed(numbers) > allowed + DEVIATIONS * deviation + tolerated * (1 - limit);
+    return failed > allowed + DEVIATIONS * deviation + tolerated * (1 - limit);
   }
 
   /** Failures that are retried, or only a handful, are a warning while other requests succeed. */

@@ -37,9 +37,7 @@ public record Window(Duration length, Map<String, String> names) {
 
   private static Map<String, String> namesLike(String pattern) {
     return Stream.of(REQUESTS, FAILED, SECONDS, LatencyRule.QUICK)
-        .collect(
-            Collectors.toUnmodifiableMap(
-                counted -> counted, counted -> pattern.replace("%s", counted)));
+        .collect(Collectors.toMap(counted -> counted, counted -> pattern.replace("%s", counted)));
   }
 
   /** Returns the short window. */

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 
 /** Asks only for the queries that a plan needs, one stage after the other. */
 public record StagedQueries(QueryPlan plan, QueryAges ages) {
+  private static final Answer NO_SAMPLES = Answer.of();
+
   /** Prepares a fetch. The ages of its queries are noted as they become due. */
   public StagedQueries(QueryPlan plan) {
     this(plan, new QueryAges());
@@ -66,16 +68,22 @@ public record StagedQueries(QueryPlan plan, QueryAges ages) {
 
   /** Gives each skipped query the answer of its substitute, its check's failure, or no samples. */
   public Snapshot complete(Snapshot sent, Set<Query> queries) {
-    Map<Query, Answer> failures = plan.failures(sent);
+    boolean hasFailure =
+        sent.answers().isEmpty()
+            || sent.answers().values().stream().anyMatch(Answer.Failed.class::isInstance);
+    Map<Query, Answer> failures = hasFailure ? plan.failures(sent) : Map.of();
     Map<Query, Answer> answers = new LinkedHashMap<>(sent.answers());
     for (Query query : queries) {
-      Query substitute = plan.substitutes().getOrDefault(query, query);
-      answers.putIfAbsent(
+      answers.computeIfAbsent(
           query,
-          sent.answers().getOrDefault(substitute, failures.getOrDefault(query, Answer.of())));
+          skipped ->
+              sent.answers()
+                  .getOrDefault(
+                      plan.substitutes().getOrDefault(skipped, skipped),
+                      failures.getOrDefault(skipped, NO_SAMPLES)));
     }
     Snapshot complete = sent.with(answers);
-    Map<Query, Answer> standIns = plan.withoutUnreadPast(complete);
+    Map<Query, Answer> standIns = hasFailure ? plan.withoutUnreadPast(complete) : Map.of();
     answers.putAll(standIns);
     return standIns.isEmpty() ? complete : sent.with(answers);
   }
