@@ -7,6 +7,7 @@ import dev.panopticon.rules.internal.inventory.TargetCensus;
 import dev.panopticon.rules.internal.inventory.WorkloadCensus;
 import dev.panopticon.rules.internal.loader.FamilyRules;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The discovery of Kubernetes workloads. A {@link WorkloadCensus} asks the source, {@link
@@ -14,9 +15,18 @@ import java.util.Optional;
  * are built if the findings have changed.
  *
  * @param census the memory of the rounds so far; empty until a source was asked
+ * @param settled the last census that was seen to leave the findings unchanged
  */
 record WorkloadDiscovery(
-    FamilyRules rules, Optional<WorkloadCensus> census, WorkloadComponents components) {
+    FamilyRules rules,
+    Optional<WorkloadCensus> census,
+    WorkloadComponents components,
+    AtomicReference<Census> settled) {
+
+  private WorkloadDiscovery(
+      FamilyRules rules, Optional<WorkloadCensus> census, WorkloadComponents components) {
+    this(rules, census, components, new AtomicReference<>(Census.NONE));
+  }
 
   /**
    * Returns the discovery of rules that have just been loaded, if they have templates for
@@ -51,16 +61,20 @@ record WorkloadDiscovery(
                     && !one.isAheadOf(first.snapshot().at()));
     WorkloadCensus memory = running.orElseGet(WorkloadCensus::new);
     Census now = memory.take(questions(), first, source);
+    boolean isContinued = running.isPresent() && previous.rules == rules;
+    if (isContinued && now.equals(previous.settled.get())) {
+      return previous;
+    }
     WorkloadFindings findings =
         WorkloadFindings.of(rules, now, running.map(any -> previous.components.findings()));
 
+    if (isContinued && findings.equals(previous.components.findings())) {
+      previous.settled.set(now);
+      return previous;
+    }
     Optional<WorkloadComponents> reusable =
         Optional.of(previous.components).filter(any -> previous.rules == rules);
-    return running.isPresent()
-            && reusable.isPresent()
-            && findings.equals(previous.components.findings())
-        ? previous
-        : new WorkloadDiscovery(
-            rules, Optional.of(memory), new WorkloadComponents(rules, now, findings, reusable));
+    return new WorkloadDiscovery(
+        rules, Optional.of(memory), new WorkloadComponents(rules, now, findings, reusable));
   }
 }

@@ -155,4 +155,16 @@ public final class Owners {
     }
     return Optional.empty();
   }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Owners owners
+        && listed.equals(owners.listed)
+        && controllers.equals(owners.controllers);
+  }
+
+  @Override
+  public int hashCode() {
+    return listed.hashCode();
+  }
 }

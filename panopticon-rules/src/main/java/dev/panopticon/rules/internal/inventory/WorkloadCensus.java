@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the workloads of one site from round to round. Thread-safe.
@@ -26,6 +27,21 @@ public final class WorkloadCensus {
   private final SeenBackends backends = new SeenBackends();
   private Instant lastRound = Instant.MIN;
   private boolean hasReadPast;
+  private @Nullable Scraped scraped;
+
+  /** The scrapes of each workload, with all that they follow from. */
+  private record Scraped(
+      List<Target> targets,
+      Owners owners,
+      Questions questions,
+      Map<WorkloadName, Set<Scrape>> all,
+      Map<WorkloadName, Set<Scrape>> answering) {
+    boolean isOf(List<Target> otherTargets, Owners otherOwners, Questions otherQuestions) {
+      return targets.equals(otherTargets)
+          && owners.equals(otherOwners)
+          && questions.equals(otherQuestions);
+    }
+  }
 
   /**
    * Returns whether it has seen a much later time, as when a replay starts from a running watch.
@@ -93,11 +109,20 @@ public final class WorkloadCensus {
   /** Notes how each workload is scraped, and returns the scrapes that answer. */
   private Collection<Set<Scrape>> scrapes(
       List<Target> targets, Owners owners, Questions questions, Instant now) {
-    questions
-        .scrapes(targets, owners)
+    if (scraped == null || !scraped.isOf(targets, owners, questions)) {
+      scraped =
+          new Scraped(
+              targets,
+              owners,
+              questions,
+              questions.scrapes(targets, owners),
+              questions.scrapes(targets.stream().filter(Target::isUp).toList(), owners));
+    }
+    Map<WorkloadName, Set<Scrape>> answering = scraped.answering();
+    scraped
+        .all()
         .forEach((name, own) -> Objects.requireNonNull(known.get(name)).isScrapedBy(own, now));
-    Map<WorkloadName, Set<Scrape>> answering =
-        questions.scrapes(targets.stream().filter(Target::isUp).toList(), owners);
+
     answering.keySet().forEach(name -> Objects.requireNonNull(known.get(name)).answers(now));
     return answering.values();
   }
