@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.function.Function;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,29 +33,22 @@ import org.jspecify.annotations.Nullable;
  * and caches the parsed expressions.
  */
 public final class ExpressionCompiler {
+  private static final int MAX_SHARED = 2_000;
+  private static final int MAX_SHARED_LENGTH = 200;
+  private static final ErrorListener IGNORED = (code, offset, length, message, instead) -> {};
+
+  /** The syntax trees of short expressions, which each member, reload and cluster needs again. */
+  private static final Map<String, SyntaxTree> SHARED = new ConcurrentHashMap<>();
+
   private final Problems problems;
   private @Nullable ExpressionParser parser;
-
-  /** The syntax trees that an earlier compiler has parsed. */
-  private final Map<String, SyntaxTree> inherited;
 
   /** The syntax trees by text. Large clusters repeat the same expressions many times. */
   private final Map<String, SyntaxTree> parsed = new HashMap<>();
 
   /** Creates a compiler that adds its errors to the given problems. */
   public ExpressionCompiler(Problems problems) {
-    this(problems, Map.of());
-  }
-
-  private ExpressionCompiler(Problems problems, Map<String, SyntaxTree> inherited) {
     this.problems = problems;
-    this.inherited = inherited;
-  }
-
-  /** Returns a thread-safe factory of compilers that reuse what this one has parsed so far. */
-  public Function<Problems, ExpressionCompiler> factory() {
-    Map<String, SyntaxTree> known = new HashMap<>(parsed);
-    return others -> new ExpressionCompiler(others, known);
   }
 
   /** Compiles a condition. If it is a chain of {@code &&}, the operands become its parts. */
@@ -78,7 +71,7 @@ public final class ExpressionCompiler {
    * tree may contain {@link Unsupported} nodes.
    */
   public Optional<ExpressionNode> parse(String text) {
-    return tree(text, (code, offset, length, message, instead) -> {}).map(SyntaxTree::root);
+    return tree(text, IGNORED).map(SyntaxTree::root);
   }
 
   /**
@@ -203,7 +196,7 @@ public final class ExpressionCompiler {
   }
 
   private Optional<SyntaxTree> tree(String text, ErrorListener errors) {
-    SyntaxTree known = inherited.containsKey(text) ? inherited.get(text) : parsed.get(text);
+    SyntaxTree known = parsed.containsKey(text) ? parsed.get(text) : SHARED.get(text);
     if (known != null) {
       return Optional.of(known.withErrors(errors));
     }
@@ -212,6 +205,12 @@ public final class ExpressionCompiler {
     }
     Optional<SyntaxTree> tree = parser.parse(text, errors);
     tree.ifPresent(found -> parsed.put(text, found));
+    if (tree.isPresent() && text.length() <= MAX_SHARED_LENGTH) {
+      if (SHARED.size() >= MAX_SHARED) {
+        SHARED.clear();
+      }
+      SHARED.put(text, tree.get().withErrors(IGNORED));
+    }
     return tree;
   }
 }

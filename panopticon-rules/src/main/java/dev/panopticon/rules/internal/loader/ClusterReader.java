@@ -218,13 +218,7 @@ final class ClusterReader {
         families,
         components,
         disabled,
-        new MemberReader(
-            changes,
-            parameters,
-            defaults,
-            hostLabel,
-            context.compiler().factory(),
-            /* isLenient= */ false),
+        new MemberReader(changes, parameters, defaults, hostLabel, /* isLenient= */ false),
         unratedWithin,
         workloads);
   }

@@ -14,14 +14,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 
 /**
  * Reads one member of a family from the keys of its template. The member's name is the value of a
  * string parameter, and so is escaped wherever it is used. Thread-safe.
  *
  * @param defaults the keys that components inherit from the cluster
- * @param compilers creates compilers that know the expressions of the templates
  * @param isLenient whether changes to what a template lacks are skipped
  */
 public record MemberReader(
@@ -29,7 +27,6 @@ public record MemberReader(
     ParameterScopes parameters,
     Mapping defaults,
     String hostLabel,
-    Function<Problems, ExpressionCompiler> compilers,
     boolean isLenient) {
   /**
    * Returns a member, which is only usable if no error is reported.
@@ -71,7 +68,7 @@ public record MemberReader(
       ParameterScope scope, Map<String, WrittenQuery> written, Problems problems) {
     return new Context(
         problems,
-        compilers.apply(problems),
+        new ExpressionCompiler(problems),
         scope,
         new SizeBudget(problems),
         written,
@@ -84,7 +81,7 @@ public record MemberReader(
    * template.
    */
   MemberReader lenient() {
-    return new MemberReader(changes, parameters, defaults, hostLabel, compilers, true);
+    return new MemberReader(changes, parameters, defaults, hostLabel, true);
   }
 
   /**

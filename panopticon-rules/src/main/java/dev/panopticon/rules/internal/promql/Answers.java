@@ -15,6 +15,12 @@ import java.util.stream.Stream;
 
 /** Reads the answers to queries, where a failure needs no handling of its own. */
 public final class Answers {
+  /**
+   * If all answers of a fetch are empty, a source reads a day of their series to find out why. In a
+   * search that is an ordinary result, so it includes this query. A constant would not count.
+   */
+  public static final Query NEVER_EMPTY = Query.of("absent(panopticon_no_such_metric)");
+
   private Answers() {}
 
   /** Returns the samples of an answer, or none if the query failed. */

@@ -35,14 +35,14 @@ final class IndentationHint {
    */
   static final class UnusualSpace {
     private static final Pattern BEGIN = Pattern.compile("([\\p{Zs}]+)([^\\s:]+)");
-    private static final Pattern ODD = Pattern.compile("[\\p{Zs}&&[^ ]]");
+
     private static final int WIDE = 0x3000;
 
     private UnusualSpace() {}
 
     /** Returns the mistake of each such line, but of those within quoted texts and blocks. */
     static List<YamlHint> find(Source source, LineIndex lines, String text) {
-      if (!ODD.matcher(text).find()) {
+      if (!isIn(text)) {
         return List.of();
       }
       NavigableMap<Integer, YamlHint> found = new TreeMap<>();
@@ -54,6 +54,16 @@ final class IndentationHint {
         removeThoseInTexts(found, lines, text);
       }
       return new ArrayList<>(found.values());
+    }
+
+    private static boolean isIn(String text) {
+      for (int i = 0; i < text.length(); i++) {
+        if (text.charAt(i) > '~'
+            && Character.getType(text.charAt(i)) == Character.SPACE_SEPARATOR) {
+          return true;
+        }
+      }
+      return false;
     }
 
     private static Optional<YamlHint> at(Source source, int number) {

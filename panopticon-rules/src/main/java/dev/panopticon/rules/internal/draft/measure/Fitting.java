@@ -4,6 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.part.Draft;
@@ -26,6 +27,9 @@ import java.util.stream.Collectors;
 /** Adjusts a draft to what the queries of its own checks return. */
 public final class Fitting {
   private static final int MAX_UNFINISHED = 5;
+
+  private static final String REFILLING =
+      "samples have just resumed after a gap, so run init --force in five minutes";
 
   private Fitting() {}
 
@@ -81,8 +85,10 @@ public final class Fitting {
               "if your collector has a list of allowed metrics, add: "
                   + String.join(", ", metrics.missing()));
     }
+    boolean isRefilling =
+        snapshot.answers().values().stream().anyMatch(one -> one.gap() == Answer.Gap.REFILLING);
     for (String what : unfinished(limits, loaded, snapshot)) {
-      fitted = fitted.omitting(what, ServerQueries.UNANSWERED);
+      fitted = fitted.omitting(what, isRefilling ? REFILLING : ServerQueries.UNANSWERED);
     }
     return fitted;
   }

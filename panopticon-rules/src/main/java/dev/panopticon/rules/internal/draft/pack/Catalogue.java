@@ -1,5 +1,7 @@
 package dev.panopticon.rules.internal.draft.pack;
 
+import dev.panopticon.rules.internal.loader.source.Packs;
+import java.lang.ref.SoftReference;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -18,16 +20,26 @@ import java.util.stream.Stream;
  */
 public record Catalogue(List<Pack> packs, Map<String, String> skipped) {
 
+  private static volatile SoftReference<Parsed> last = new SoftReference<>(null);
+
+  private record Parsed(Map<String, String> texts, Catalogue catalogue) {}
+
   /** Copies the collections. */
   public Catalogue {
     packs = List.copyOf(packs);
     skipped = Collections.unmodifiableMap(new LinkedHashMap<>(skipped));
   }
 
-  /** Reads the packs. */
+  /** Reads the packs. They are only parsed again if their texts have changed. */
   public static Catalogue read() {
-    List<Pack> packs = PackReader.all();
-    return new Catalogue(packs, PackReader.skipped(packs));
+    Map<String, String> texts = Packs.texts();
+    Parsed known = last.get();
+    if (known == null || !known.texts().equals(texts)) {
+      List<Pack> packs = PackReader.all();
+      known = new Parsed(texts, new Catalogue(packs, PackReader.skipped(packs)));
+      last = new SoftReference<>(known);
+    }
+    return known.catalogue();
   }
 
   /** Returns the pack of a name. */

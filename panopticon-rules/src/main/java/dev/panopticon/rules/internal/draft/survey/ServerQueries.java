@@ -8,6 +8,7 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
+import dev.panopticon.rules.internal.promql.Answers;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,12 +24,6 @@ public final class ServerQueries {
   /** The reason why something is left out of a file that works without it. */
   public static final String UNANSWERED =
       "a query failed or took too long, so try init --force with a longer --deadline";
-
-  /**
-   * If all answers of a fetch are empty, a source reads a day of their series to find out why. Here
-   * that is an ordinary result, so each fetch includes this query. A constant would not count.
-   */
-  private static final Query NEVER_EMPTY = Query.of("absent(panopticon_no_such_metric)");
 
   private static final String NAMESPACE = "namespace";
 
@@ -98,7 +93,8 @@ public final class ServerQueries {
     Map<String, Query> asked = new LinkedHashMap<>();
     queries.forEach(query -> asked.put(query, Query.of(MatcherInserter.insert(matchers, query))));
     Snapshot snapshot =
-        source.fetch(Stream.concat(asked.values().stream(), Stream.of(NEVER_EMPTY)).toList());
+        source.fetch(
+            Stream.concat(asked.values().stream(), Stream.of(Answers.NEVER_EMPTY)).toList());
     Map<String, List<Sample>> answers = new LinkedHashMap<>();
     for (Map.Entry<String, Query> query : asked.entrySet()) {
       answers.put(query.getKey(), samples(snapshot.answer(query.getValue())));

@@ -6,7 +6,9 @@ import java.io.InputStream;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -96,5 +98,22 @@ public final class Packs {
       return List.of(); // then none is suggested
     }
     return names;
+  }
+
+  /** Returns the text of each listed pack, which is empty if it cannot be read. */
+  public static Map<String, String> texts() {
+    Map<String, String> texts = new HashMap<>();
+    names().forEach(name -> texts.computeIfAbsent(name, Packs::text));
+    return texts;
+  }
+
+  private static String text(String name) {
+    try (InputStream bytes = isName(name) ? open(name).orElse(null) : null) {
+      return bytes == null
+          ? ""
+          : new String(bytes.readNBytes(FileParser.MAX_BYTES + 1), StandardCharsets.UTF_8);
+    } catch (IOException unreadable) {
+      return "";
+    }
   }
 }
