@@ -118,7 +118,6 @@ import java.util.stream.Stream;
  * <p>An empty result has no timestamp, so a cached one is only detected by its headers.
  */
 public final class PrometheusSource implements SampleSource, AutoCloseable {
-  private static final Duration HISTORY_TIME = Duration.ofSeconds(3);
 
   private final List<Upstream> servers;
   private final FetchOptions options;
@@ -236,6 +235,18 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
   }
 
   /**
+   * Returns a copy with a time limit for each call of {@link #history}. The default is 3 seconds,
+   * because a watch delays a new alert while it looks up what changed. Raise it for a replay, whose
+   * causes should not depend on how busy the server is. The {@linkplain #withDeadline deadline of a
+   * fetch} applies too.
+   *
+   * @throws IllegalArgumentException if the deadline is not between 1 millisecond and 1 day
+   */
+  public PrometheusSource withHistoryDeadline(Duration deadline) {
+    return with(options.withHistoryDeadline(deadline));
+  }
+
+  /**
    * Returns a copy that sends at most this many concurrent queries to a server. The default is 16.
    *
    * <p>The limit applies to all fetches of the returned source and of the copies that are made from
@@ -272,6 +283,9 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
    * <p>Each query gets the samples that it would get alone. If a merged query fails, or its result
    * is incomplete or has a warning, its queries are split into two groups, which are sent
    * separately. That does not happen if the server is slow.
+   *
+   * <p>Small unrelated queries are also joined with {@code or}, up to 12 in a request. They are
+   * sent separately if that request fails, has a warning, or takes a tenth of the deadline.
    */
   public PrometheusSource withQueryMerging(boolean isEnabled) {
     return with(options.withQueryMerging(isEnabled));
@@ -512,11 +526,15 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
     return usable.isEmpty() ? Optional.empty() : Optional.of(new PrometheusSource(usable, options));
   }
 
-  /** Sends range queries, which may take 3 seconds or the deadline, whichever is shorter. */
+  /**
+   * Sends range queries, which must end within the {@linkplain #withHistoryDeadline history
+   * deadline}.
+   */
   @Override
   public Stream<Snapshot> history(Set<Query> queries, Instant from, Instant to, Duration step) {
     long endNanos =
-        options.retries().nanos() + Math.min(options.deadline().toNanos(), HISTORY_TIME.toNanos());
+        options.retries().nanos()
+            + Math.min(options.deadline().toNanos(), options.historyDeadline().toNanos());
     return forThePast().stream()
         .map(source -> source.replay(Steps.between(from, to, step), () -> endNanos))
         .flatMap(replay -> replay.plainSnapshots(queries));

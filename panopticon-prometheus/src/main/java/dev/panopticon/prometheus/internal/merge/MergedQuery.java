@@ -2,16 +2,19 @@ package dev.panopticon.prometheus.internal.merge;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.StoreLimits;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.SampleList;
 import dev.panopticon.prometheus.internal.merge.QueryTemplate.Member;
 import dev.panopticon.prometheus.internal.merge.Widening.Widened;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * One query that is sent in place of several, its members. A query that has no partner is the only
@@ -33,9 +38,12 @@ public final class MergedQuery {
   private final Query query;
   private final List<List<Integer>> variables;
   private final List<Member> members;
+  private final List<Query> queries;
 
   /** The variables in which the members differ, by their index. */
   private final Map<Integer, Widened> keys;
+
+  private final Supplier<Boolean> isJoinable = new Memoized<>(() -> JoinedQuery.accepts(query()));
 
   private MergedQuery(
       Query query,
@@ -46,20 +54,19 @@ public final class MergedQuery {
     this.variables = variables;
     this.members = members;
     this.keys = keys;
+    this.queries = members.stream().map(Member::query).toList();
   }
 
   /** Returns few queries whose members are the given queries, each exactly once. */
   public static List<MergedQuery> of(Set<Query> queries) {
-    List<MergedQuery> merged = new ArrayList<>();
-    QueryTemplate.group(queries)
-        .forEach(
-            (template, members) -> {
-              // Adjacent queries then share values, so fewer unwanted combinations are selected.
-              members.sort(MergedQuery::compare);
-              int count = (members.size() + MAX_MEMBERS - 1) / MAX_MEMBERS;
-              merged.addAll(inParts(template.variables(), members, count));
-            });
-    return merged;
+    return new Merges().of(queries);
+  }
+
+  /** Merges the queries of one template. */
+  static List<MergedQuery> of(QueryTemplate template, List<Member> members) {
+    // Adjacent queries then share values, so fewer unwanted combinations are selected.
+    List<Member> sorted = members.stream().sorted(MergedQuery::compare).toList();
+    return inParts(template.variables(), sorted, (sorted.size() + MAX_MEMBERS - 1) / MAX_MEMBERS);
   }
 
   /** Returns a query that is sent as it is written. */
@@ -144,7 +151,12 @@ public final class MergedQuery {
 
   /** Returns the queries that it answers. */
   public List<Query> members() {
-    return members.stream().map(Member::query).toList();
+    return queries;
+  }
+
+  /** Returns whether it may be a part of a {@link JoinedQuery}. */
+  public boolean isJoinable() {
+    return isJoinable.get();
   }
 
   /** Returns whether it has several members. */
@@ -162,12 +174,14 @@ public final class MergedQuery {
    * split. Azure Monitor, for example, ignores case in matchers and may answer in another case.
    */
   public boolean hasUnaskedValue(Answer answer) {
-    if (answer instanceof Answer.Samples all) {
+    if (answer instanceof Answer.Samples all && !all.samples().isEmpty()) {
+      SampleList samples = SampleList.copyOf(all.samples());
       for (Map.Entry<Integer, Widened> key : keys.entrySet()) {
         String label = key.getValue().key();
         Set<String> asked =
             members.stream().map(one -> one.values().get(key.getKey())).collect(Collectors.toSet());
-        if (!all.samples().stream().allMatch(one -> asked.contains(one.labels().value(label)))) {
+        if (!IntStream.range(0, samples.size())
+            .allMatch(i -> asked.contains(samples.label(i, label)))) {
           return true;
         }
       }
@@ -181,7 +195,11 @@ public final class MergedQuery {
    */
   public List<Answer> split(Answer answer) {
     if (!isMerged() || !(answer instanceof Answer.Samples all)) {
-      return members.stream().map(member -> answer).toList();
+      return Collections.nCopies(members.size(), answer);
+    }
+    Answer empty = all.with(List.of()).withHints(List.of());
+    if (all.samples().isEmpty()) {
+      return Collections.nCopies(members.size(), empty);
     }
     List<String> added =
         keys.values().stream().filter(Widened::isKeyAdded).map(Widened::key).toList();
@@ -193,7 +211,8 @@ public final class MergedQuery {
       Labels labels = sample.labels();
       // The samples of one series of a range query follow each other, and share their labels.
       if (previous == null || !labels.equals(previous)) {
-        List<String> values = keys.values().stream().map(key -> labels.value(key.key())).toList();
+        List<String> values = new ArrayList<>(keys.size());
+        keys.values().forEach(key -> values.add(labels.value(key.key())));
         own = byValues.computeIfAbsent(values, key -> new ArrayList<>());
         original = labels.without(added);
         previous = labels;
@@ -203,9 +222,10 @@ public final class MergedQuery {
     }
     List<Answer> answers = new ArrayList<>();
     for (Member member : members) {
-      List<Sample> samples =
-          byValues.get(keys.keySet().stream().map(member.values()::get).toList());
-      answers.add(samples == null ? all.with(List.of()).withHints(List.of()) : all.with(samples));
+      List<String> values = new ArrayList<>(keys.size());
+      keys.keySet().forEach(index -> values.add(member.values().get(index)));
+      List<Sample> samples = byValues.get(values);
+      answers.add(samples == null ? empty : all.with(samples));
     }
     return answers;
   }

@@ -68,8 +68,7 @@ public final class DataHistory {
       Set<Query> queries = snapshots.get(i).answers().keySet();
       // A search of the past often finds nothing, which needs no explanation.
       Snapshot all = snapshots.get(i);
-      if (all.with(AnswerMaps.of(queries.stream().filter(isReadNow).toList(), all::answer))
-          .isEmpty()) {
+      if (hasNothingNow(all, isReadNow)) {
         open.put(i, pastByQueries.computeIfAbsent(queries, DataHistory::past));
       }
     }
@@ -113,6 +112,22 @@ public final class DataHistory {
                 !part.apply(past.getValue()).stream()
                     .allMatch(query -> isEmpty(found.get(past.getKey()).answer(query))));
     return found;
+  }
+
+  /** The first answer with samples usually decides, which saves copying all the others. */
+  private static boolean hasNothingNow(Snapshot all, Predicate<Query> isReadNow) {
+    Set<Query> queries = all.answers().keySet();
+    boolean hasSeries =
+        queries.stream()
+            .anyMatch(
+                query ->
+                    all.answer(query) instanceof Answer.Samples found
+                        && !found.samples().isEmpty()
+                        && isReadNow.test(query)
+                        && !ScrapedJobs.selectors(query).isEmpty());
+    return !hasSeries
+        && all.with(AnswerMaps.of(queries.stream().filter(isReadNow).toList(), all::answer))
+            .isEmpty();
   }
 
   private static boolean isEmpty(Answer answer) {

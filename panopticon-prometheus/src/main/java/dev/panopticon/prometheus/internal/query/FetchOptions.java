@@ -13,6 +13,7 @@ import java.time.Duration;
  * @param clock this machine's clock
  * @param replicaLabels the labels that may tell equal servers apart
  * @param mergesQueries whether queries that differ only in label values are sent as one
+ * @param historyDeadline for one call that reads the history
  */
 public record FetchOptions(
     Tenant tenant,
@@ -21,7 +22,9 @@ public record FetchOptions(
     Clock clock,
     RetryPolicy retries,
     ReplicaLabels replicaLabels,
-    boolean mergesQueries) {
+    boolean mergesQueries,
+    Duration historyDeadline) {
+  private static final Duration DEFAULT_HISTORY_DEADLINE = Duration.ofSeconds(3);
   private static final Duration DEFAULT_DEADLINE = Duration.ofSeconds(10);
   private static final Duration MIN_DEADLINE = Duration.ofMillis(1);
   private static final Duration MAX_DEADLINE = Duration.ofDays(1);
@@ -30,6 +33,7 @@ public record FetchOptions(
   public FetchOptions {
     requireInRange("the deadline", deadline);
     requireInRange("the request deadline", requestDeadline);
+    requireInRange("the history deadline", historyDeadline);
   }
 
   /** Rejects a duration that is not between 1 millisecond and 1 day. */
@@ -48,7 +52,8 @@ public record FetchOptions(
         Clock.systemUTC(),
         RetryPolicy.atRandom(),
         ReplicaLabels.known(),
-        true);
+        true,
+        DEFAULT_HISTORY_DEADLINE);
   }
 
   /** Returns how requests are authorized. */
@@ -59,42 +64,76 @@ public record FetchOptions(
   /** Returns these options for another tenant. */
   public FetchOptions withTenant(Tenant changed) {
     return new FetchOptions(
-        changed, deadline, requestDeadline, clock, retries, replicaLabels, mergesQueries);
+        changed,
+        deadline,
+        requestDeadline,
+        clock,
+        retries,
+        replicaLabels,
+        mergesQueries,
+        historyDeadline);
   }
 
   /** Returns these options with another deadline for a whole snapshot. */
   public FetchOptions withDeadline(Duration changed) {
     return new FetchOptions(
-        tenant, changed, requestDeadline, clock, retries, replicaLabels, mergesQueries);
+        tenant,
+        changed,
+        requestDeadline,
+        clock,
+        retries,
+        replicaLabels,
+        mergesQueries,
+        historyDeadline);
   }
 
   /** Returns these options with another deadline for each request. */
   public FetchOptions withRequestDeadline(Duration changed) {
     return new FetchOptions(
-        tenant, deadline, changed, clock, retries, replicaLabels, mergesQueries);
+        tenant, deadline, changed, clock, retries, replicaLabels, mergesQueries, historyDeadline);
   }
 
   /** Returns these options with another clock. */
   public FetchOptions withClock(Clock changed) {
     return new FetchOptions(
-        tenant, deadline, requestDeadline, changed, retries, replicaLabels, mergesQueries);
+        tenant,
+        deadline,
+        requestDeadline,
+        changed,
+        retries,
+        replicaLabels,
+        mergesQueries,
+        historyDeadline);
   }
 
   /** Returns these options with another retry policy. */
   public FetchOptions withRetries(RetryPolicy changed) {
     return new FetchOptions(
-        tenant, deadline, requestDeadline, clock, changed, replicaLabels, mergesQueries);
+        tenant,
+        deadline,
+        requestDeadline,
+        clock,
+        changed,
+        replicaLabels,
+        mergesQueries,
+        historyDeadline);
   }
 
   /** Returns these options with other labels that may tell equal servers apart. */
   public FetchOptions withReplicaLabels(ReplicaLabels changed) {
     return new FetchOptions(
-        tenant, deadline, requestDeadline, clock, retries, changed, mergesQueries);
+        tenant, deadline, requestDeadline, clock, retries, changed, mergesQueries, historyDeadline);
   }
 
   /** Returns these options with the merging of queries turned on or off. */
   public FetchOptions withQueryMerging(boolean changed) {
     return new FetchOptions(
-        tenant, deadline, requestDeadline, clock, retries, replicaLabels, changed);
+        tenant, deadline, requestDeadline, clock, retries, replicaLabels, changed, historyDeadline);
+  }
+
+  /** Returns a copy with another time limit for reading the history. */
+  public FetchOptions withHistoryDeadline(Duration changed) {
+    return new FetchOptions(
+        tenant, deadline, requestDeadline, clock, retries, replicaLabels, mergesQueries, changed);
   }
 }

@@ -6,9 +6,11 @@ import dev.panopticon.core.internal.promql.RangeDurations;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.prometheus.internal.exchange.MemoryBudget;
+import dev.panopticon.prometheus.internal.merge.JoinedQuery;
 import dev.panopticon.prometheus.internal.merge.MergedQuery;
 import dev.panopticon.prometheus.internal.query.RetryPolicy.Outcome;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * problem only affects the queries that cause it. Its members are sent alone instead if the problem
  * seems to affect all of them, or if its answer cannot be split. Expensive queries that all seem to
  * fail are not sent alone. The first answer to a query counts.
+ *
+ * <p>The parts of a joined query are sent separately as soon as it is slow, or its answer is more
+ * than plain samples. The exception is a server that is down or limits the rate of requests.
  */
 final class PendingAnswers {
   private static final Query PROBE = Query.of("1");
@@ -53,6 +58,11 @@ final class PendingAnswers {
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile boolean hasServerAnswered;
 
+  private final JoinPolicy joins;
+
+  /** The joined queries that wait for an answer, with the time at which they were sent. */
+  private final Map<JoinedQuery, Long> joinedSince = new ConcurrentHashMap<>();
+
   /** The answer to a query and, if it is timed, to the query for its times. */
   private record Result(Answer values, Optional<Answer> times, boolean wantsLessWork) {
     Result(Answer values, Optional<Answer> times) {
@@ -61,6 +71,10 @@ final class PendingAnswers {
 
     boolean isClean() {
       return isClean(values) && times.map(Result::isClean).orElse(true);
+    }
+
+    boolean hasHints() {
+      return values instanceof Answer.Samples all && !all.hints().isEmpty();
     }
 
     boolean failsLike(Result other) {
@@ -103,7 +117,9 @@ final class PendingAnswers {
       Duration slow,
       LongSupplier nanos,
       BiFunction<Query, MemoryBudget, Outcome> send,
-      Consumer<List<Runnable>> queue) {
+      Consumer<List<Runnable>> queue,
+      JoinPolicy joins) {
+    this.joins = joins;
     this.queries = queries;
     this.slow = slow;
     this.nanos = nanos;
@@ -115,11 +131,21 @@ final class PendingAnswers {
   }
 
   /** Queues a request for each of these. */
-  void ask(List<MergedQuery> requests) {
-    ask(requests, null);
+  void ask(List<JoinedQuery> joined, List<MergedQuery> others) {
+    List<Runnable> tasks = new ArrayList<>();
+    for (JoinedQuery one : joined) {
+      List<Query> members = one.parts().stream().flatMap(part -> part.members().stream()).toList();
+      tasks.add(() -> run(members, () -> answer(one)));
+    }
+    tasks.addAll(tasks(others, null));
+    queue.accept(tasks);
   }
 
-  private void ask(List<MergedQuery> requests, @Nullable Halved parent) {
+  private void ask(List<MergedQuery> requests) {
+    queue.accept(tasks(requests, null));
+  }
+
+  private List<Runnable> tasks(List<MergedQuery> requests, @Nullable Halved parent) {
     for (MergedQuery request : requests) {
       if (request.isMerged()) {
         merged.addAll(request.members());
@@ -127,7 +153,9 @@ final class PendingAnswers {
         merged.remove(request.query());
       }
     }
-    queue.accept(requests.stream().<Runnable>map(request -> () -> run(request, parent)).toList());
+    return requests.stream()
+        .<Runnable>map(request -> () -> run(request.members(), () -> answer(request, parent)))
+        .toList();
   }
 
   private void askAlone(Collection<Query> members) {
@@ -144,28 +172,85 @@ final class PendingAnswers {
   }
 
   /** Turns even a JVM error, such as running out of memory, into a failed answer. */
-  private void run(MergedQuery request, @Nullable Halved parent) {
+  private void run(List<Query> members, Runnable request) {
     try {
-      if (!request.members().stream().allMatch(results::containsKey)) {
-        answer(request, parent);
+      if (!members.stream().allMatch(results::containsKey)) {
+        request.run();
       }
     } catch (RuntimeException | Error error) {
       Answer failed = Answer.failed("the answer could not be read: " + error);
-      request
-          .members()
-          .forEach(one -> results.putIfAbsent(one, new Result(failed, Optional.empty())));
+      members.forEach(one -> results.putIfAbsent(one, new Result(failed, Optional.empty())));
     }
     if (results.size() == queries.size()) {
       done.complete(null);
     }
   }
 
+  /** Also sends the parts of the joined queries that are overdue. Call it while waiting. */
+  void separateSlowJoins() {
+    joinedSince.forEach(
+        (joined, began) -> {
+          if (isSlow(began) && joinedSince.remove(joined) != null) {
+            joins.pause(nanos.getAsLong());
+            ask(joined.parts());
+          }
+        });
+  }
+
+  private boolean isSlow(long beganNanos) {
+    return nanos.getAsLong() - beganNanos > slow.toNanos();
+  }
+
+  private void answer(JoinedQuery joined) {
+    MemoryBudget budget = memory.part();
+    joinedSince.put(joined, nanos.getAsLong());
+    Result result = send(joined.query(), budget);
+    boolean isSeparated = joinedSince.remove(joined) == null;
+    Optional<List<Answer>> answers =
+        result.values() instanceof Answer.Samples all ? joined.split(all) : Optional.empty();
+    List<MergedQuery> open = joined.parts();
+    if (answers.isPresent() && result.isClean()) {
+      open = accept(joined.parts(), answers.get(), result.hasHints());
+    } else {
+      budget.giveAllBack();
+      joins.pause(nanos.getAsLong());
+      if (!isSeparated && !maySmallerOnesHelp(result)) {
+        open.forEach(part -> split(part, result).forEach(results::putIfAbsent));
+        return;
+      }
+    }
+    if (!isSeparated && !open.isEmpty()) {
+      ask(open);
+    }
+  }
+
+  /**
+   * Keeps the answers to the parts of a joined query, and returns the parts that must be sent
+   * again. A hint does not say which part it is about.
+   */
+  private List<MergedQuery> accept(
+      List<MergedQuery> parts, List<Answer> answers, boolean hasHints) {
+    List<MergedQuery> open = new ArrayList<>();
+    for (int i = 0; i < parts.size(); i++) {
+      MergedQuery part = parts.get(i);
+      Answer answer = answers.get(i);
+      if (hasHints || part.hasUnaskedValue(answer)) {
+        open.add(part);
+      } else {
+        joins.record(part.query(), answer, /* isSlow= */ false);
+        split(part, new Result(answer, Optional.empty())).forEach(results::putIfAbsent);
+      }
+    }
+    return open;
+  }
+
   private void answer(MergedQuery request, @Nullable Halved parent) {
     MemoryBudget part = memory.part();
     long began = nanos.getAsLong();
     Result result = send(request.query(), part);
-    boolean isOverloaded =
-        FailoverFetch.isMissing(result.values()) && nanos.getAsLong() - began > slow.toNanos();
+    boolean isSlow = isSlow(began);
+    joins.record(request.query(), result.values(), isSlow);
+    boolean isOverloaded = FailoverFetch.isMissing(result.values()) && isSlow;
     if (request.hasUnaskedValue(result.values())
         || result.times().filter(request::hasUnaskedValue).isPresent()) {
       part.giveAllBack();
@@ -198,7 +283,8 @@ final class PendingAnswers {
     } else if (request.members().stream().anyMatch(merged::contains)) {
       List<MergedQuery> halves = request.halves();
       AtomicBoolean isProbed = parent == null ? new AtomicBoolean() : parent.isProbed();
-      ask(halves, new Halved(request, result, new AtomicInteger(halves.size()), isProbed));
+      queue.accept(
+          tasks(halves, new Halved(request, result, new AtomicInteger(halves.size()), isProbed)));
     }
   }
 

@@ -109,7 +109,8 @@ public final class QueryRequests {
   }
 
   boolean isLong(Query query) {
-    return encoded(query).length() > MAX_ENCODED_IN_ADDRESS;
+    return query.text().length() > MAX_ENCODED_IN_ADDRESS
+        || encoded(query).length() > MAX_ENCODED_IN_ADDRESS;
   }
 
   private String form(Query query, List<Parameter> optional) {

@@ -26,6 +26,10 @@ public final class ScopedProbes {
   private static final int MAX_VALUES = 20;
 
   private final List<LabelMatcher> matchers = new ArrayList<>();
+
+  /** The start of a matcher on each of those labels. */
+  private final List<String> selections = new ArrayList<>();
+
   private volatile boolean hasFailure;
   private volatile boolean hasSamples;
 
@@ -36,6 +40,7 @@ public final class ScopedProbes {
       // All clusters must have the label, but the series that a probe reads may lack it.
       if (values.add("")) {
         matchers.add(new LabelMatcher(label, List.copyOf(values)));
+        selections.add(label + "=");
       }
     }
   }
@@ -72,7 +77,12 @@ public final class ScopedProbes {
   }
 
   private boolean isProbe(Query query) {
-    return matchers.stream().noneMatch(one -> query.text().contains(one.label() + "="));
+    for (String selection : selections) {
+      if (query.text().contains(selection)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns a probe for these clusters only, unless that would make it too long. */

@@ -11,6 +11,7 @@ import dev.panopticon.prometheus.internal.exchange.CancellableRequest;
 import dev.panopticon.prometheus.internal.exchange.FailureMessages;
 import dev.panopticon.prometheus.internal.exchange.MemoryBudget;
 import dev.panopticon.prometheus.internal.exchange.Server;
+import dev.panopticon.prometheus.internal.merge.JoinedQuery;
 import dev.panopticon.prometheus.internal.merge.MergedQuery;
 import dev.panopticon.prometheus.internal.query.FailoverFetch.Upstream;
 import dev.panopticon.prometheus.internal.query.OptionalParameters.Parameter;
@@ -24,6 +25,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +47,9 @@ final class ServerFetch {
   /** The number of deadlines that queries in the background may take. */
   private static final int BACKGROUND_DEADLINES = 3;
 
+  /** A joined query that hangs keeps its place in the queue, and its parts need others. */
+  private static final int MIN_IN_FLIGHT_FOR_JOINS = 8;
+
   private final FetchOptions options;
   private final HttpClient client;
   private final Upstream upstream;
@@ -52,6 +57,13 @@ final class ServerFetch {
   private final Duration timeout;
   private final FailureMessages messages;
   private final boolean isBackground;
+
+  /** The first requests for some queries. */
+  private record Requests(List<JoinedQuery> joined, List<MergedQuery> others) {
+    static Requests asWritten(Set<Query> queries) {
+      return new Requests(List.of(), queries.stream().map(MergedQuery::alone).toList());
+    }
+  }
 
   /**
    * Returns a fetch that has not begun.
@@ -120,24 +132,35 @@ final class ServerFetch {
    * Leaves no request and no thread behind.
    */
   Map<Query, Answer> ask(QueryRequests requests, Set<Query> queries) {
-    List<MergedQuery> alone = queries.stream().map(MergedQuery::alone).toList();
-    List<MergedQuery> merged =
-        options.mergesQueries() && queries.size() > 1 ? MergedQuery.of(queries) : alone;
-    boolean isMerged =
-        merged.size() < alone.size()
-            && upstream.merging().isConfirmed(probe -> askAlone(requests, probe));
-    return ask(requests, queries, isMerged ? merged : alone);
+    if (options.mergesQueries() && queries.size() > 1) {
+      MergeSupport support = upstream.merging();
+      List<MergedQuery> merged = new ArrayList<>(support.merges().of(queries));
+
+      List<MergedQuery> small =
+          mayJoin(requests) ? support.joins().choose(merged, options.retries().nanos()) : List.of();
+      merged.removeAll(Set.copyOf(small));
+      if (merged.size() < queries.size()
+          && support.isConfirmed(probe -> askAlone(requests, probe))) {
+        return ask(requests, queries, new Requests(JoinedQuery.of(small), merged));
+      }
+    }
+    return ask(requests, queries, Requests.asWritten(queries));
+  }
+
+  /** Over many steps, {@code or} costs the server more than a request does. */
+  private boolean mayJoin(QueryRequests requests) {
+    return requests.steps().first().equals(requests.steps().last())
+        && upstream.queue().limit() >= MIN_IN_FLIGHT_FOR_JOINS;
   }
 
   Answer askAlone(QueryRequests requests, Query query) {
-    return ask(requests, Set.of(query), List.of(MergedQuery.alone(query)))
+    return ask(requests, Set.of(query), Requests.asWritten(Set.of(query)))
         .values()
         .iterator()
         .next();
   }
 
-  private Map<Query, Answer> ask(
-      QueryRequests requests, Set<Query> queries, List<MergedQuery> toSend) {
+  private Map<Query, Answer> ask(QueryRequests requests, Set<Query> queries, Requests toSend) {
     try (OpenRequests open = new OpenRequests(requests);
         RequestQueue.Batch batch =
             upstream.queue().newBatch(options.tenant(), options.retries()::nanos, isBackground)) {
@@ -147,7 +170,8 @@ final class ServerFetch {
               (isBackground ? options.deadline() : timeout).dividedBy(10),
               options.retries()::nanos,
               (query, memory) -> options.retries().ask(() -> open.ask(query, memory), endNanos),
-              batch::add);
+              batch::add,
+              upstream.merging().joins());
       options.tenant().wakeOnClose(answers.done());
       try {
         return answers.answers(Answer.failed(whyMissing(answers, batch, toSend)));
@@ -160,11 +184,10 @@ final class ServerFetch {
   }
 
   /** Waits for all queries, and returns the cause to report for those that have not finished. */
-  private String whyMissing(
-      PendingAnswers answers, RequestQueue.Batch batch, List<MergedQuery> toSend) {
+  private String whyMissing(PendingAnswers answers, RequestQueue.Batch batch, Requests toSend) {
     try {
       if (!answers.done().isDone()) {
-        answers.ask(toSend);
+        answers.ask(toSend.joined(), toSend.others());
       }
       if (!await(answers.done(), Math.min(HEAD_START.toNanos(), left())) && left() > 0) {
         boolean unused = await(answers, batch, left());
@@ -181,6 +204,7 @@ final class ServerFetch {
       throws InterruptedException {
     long end = System.nanoTime() + nanos;
     for (long rest = nanos; rest > 0; rest = end - System.nanoTime()) {
+      answers.separateSlowJoins();
       batch.widen();
       if (await(answers.done(), Math.min(rest, WAIT_STEP.toNanos()))) {
         return true;
@@ -216,7 +240,8 @@ final class ServerFetch {
     }
 
     /** Asks one query once, or again without the parameters that the server does not know. */
-    Outcome ask(Query query, MemoryBudget memory) {
+    Outcome ask(Query written, MemoryBudget memory) {
+      Query query = toSend(written);
       List<Parameter> optional = upstream.parameters().at(options.retries().nanos());
       Outcome whole = ask(query, optional, memory);
       // Fresh samples of all targets would not show that a long range is complete.
@@ -226,6 +251,19 @@ final class ServerFetch {
               && !RangeDurations.hasLongRange(ExcusedTargets.withoutFilter(query.text()))
           ? askOtherStores(query, optional, memory).orElse(whole)
           : whole;
+    }
+
+    /**
+     * A rewritten query must not need POST if the written one does not, as a proxy may refuse that.
+     */
+    private Query toSend(Query written) {
+      Query cheaper =
+          options.mergesQueries() && upstream.merging().isConfirmed()
+              ? NegatedClasses.rewrite(written)
+              : written;
+      return cheaper.equals(written) || requests.isLong(cheaper) == requests.isLong(written)
+          ? cheaper
+          : written;
     }
 
     /** The answer counts as partial even without a warning, which a frontend may have dropped. */

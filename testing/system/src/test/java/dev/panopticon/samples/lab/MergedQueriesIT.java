@@ -11,6 +11,7 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.prometheus.internal.merge.JoinedQuery;
 import dev.panopticon.prometheus.internal.merge.MergedQuery;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.testing.GeneratedPods;
@@ -222,6 +223,7 @@ class MergedQueriesIT {
       Compared compared = compare(server, List.of(queries));
 
       assertThat(compared.merged()).isGreaterThan(queries.size() * 99 / 100);
+      assertThat(compared.joined()).isGreaterThan(OF_PACKS.size() / 2);
       // The servers have no samples of earlier hours and days.
       long ofNow =
           queries.stream()
@@ -236,7 +238,7 @@ class MergedQueriesIT {
   @ParameterizedTest
   @MethodSource("servers")
   void generatedQueries_getTheSameSamples(String server) {
-    RandomQueries random = new RandomQueries(Long.getLong("merge.seed", 36));
+    RandomQueries random = new RandomQueries(Long.getLong("seed", 36));
     List<Set<Query>> groups = new ArrayList<>();
     int count = TestSize.of(TestSize.ofSoakTest(3_000));
     while (groups.size() < count) {
@@ -257,6 +259,36 @@ class MergedQueriesIT {
 
     Compared compared = compare(server, groups);
     assertThat(compared.withSamples()).isGreaterThan(count * 2);
+    assertThat(compared.joined()).isGreaterThan(count / 2);
+  }
+
+  @Test
+  void negatedClasses_thatASourceRewrites_selectTheSameSamples() throws Exception {
+    RemoteWrite request = new RemoteWrite(NOW);
+    for (String name : List.of("A", "a", "ü", "-", ".", "A-b", "bA.c", "bAAAA", "x-bAAAü")) {
+      request.add("named", Map.of("name", name), AGE, 0, age -> 1);
+    }
+    send(request, "named_series", SERVERS.keySet());
+    List<Query> queries =
+        Stream.of("[^-]", "[^-]+", "[^.].*", "x-[^-]{5}", "(?i)B[^.]+", "[^.]+[.]c")
+            .flatMap(
+                pattern ->
+                    Stream.of("=~", "!~")
+                        .map(
+                            operator -> Query.of("named{name%s'%s'}".formatted(operator, pattern))))
+            .toList();
+
+    for (String server : SERVERS.keySet()) {
+      Snapshot rewritten = ask(server, true, queries);
+      Snapshot written = ask(server, false, queries);
+      assertThat(queries)
+          .allSatisfy(
+              query ->
+                  assertThat(text(rewritten.answer(query)))
+                      .as("%s: %s", server, query)
+                      .isNotEmpty()
+                      .isEqualTo(text(written.answer(query))));
+    }
   }
 
   @Test
@@ -316,8 +348,9 @@ class MergedQueriesIT {
    *
    * @param merged those whose merged query was answered
    * @param withSamples those of them that have samples
+   * @param joined the merged queries that were also compared as parts of joined ones
    */
-  private record Compared(int merged, int withSamples) {}
+  private record Compared(int merged, int withSamples, int joined) {}
 
   /** Splits the answers itself, because a source would hide a failed merge by halving it. */
   private static Compared compare(String server, List<Set<Query>> groups) {
@@ -350,7 +383,36 @@ class MergedQueriesIT {
       }
     }
     assertThat(differences).as(server).isEmpty();
-    return new Compared(merged, withSamples);
+    return new Compared(merged, withSamples, compareJoined(server, merges, together));
+  }
+
+  /** Joins the queries that have plain answers, and returns how many that are. */
+  private static int compareJoined(String server, List<MergedQuery> queries, Snapshot apart) {
+    List<MergedQuery> parts =
+        queries.stream()
+            .filter(MergedQuery::isJoinable)
+            .filter(
+                one ->
+                    apart.answer(one.query()) instanceof Answer.Samples all
+                        && all.warnings().isEmpty())
+            .toList();
+    List<JoinedQuery> joins = JoinedQuery.of(parts);
+    Snapshot joined = ask(server, false, joins.stream().map(JoinedQuery::query).toList());
+    for (JoinedQuery join : joins) {
+      assertThat(joined.answer(join.query()))
+          .as("%s: %s", server, join.query())
+          .isInstanceOfSatisfying(
+              Answer.Samples.class,
+              all ->
+                  assertThat(join.split(all).orElseThrow())
+                      .as("%s: %s", server, join.query())
+                      .map(MergedQueriesIT::text)
+                      .containsExactlyElementsOf(
+                          join.parts().stream()
+                              .map(part -> text(apart.answer(part.query())))
+                              .toList()));
+    }
+    return parts.size();
   }
 
   @ParameterizedTest
@@ -456,7 +518,7 @@ class MergedQueriesIT {
 
   /** Uses a replay of one step, so that all queries are evaluated at the same instant. */
   private static Snapshot ask(String server, boolean merges, Collection<Query> queries) {
-    try (PrometheusSource source = source(server).withQueryMerging(merges).withMaxInFlight(4)) {
+    try (PrometheusSource source = source(server).withQueryMerging(merges).withMaxInFlight(8)) {
       return source.range(NOW, NOW, STEP).snapshots(queries).findFirst().orElseThrow();
     }
   }

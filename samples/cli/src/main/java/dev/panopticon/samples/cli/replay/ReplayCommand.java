@@ -2,6 +2,7 @@ package dev.panopticon.samples.cli.replay;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
@@ -126,13 +127,14 @@ public final class ReplayCommand implements Callable<Integer> {
     }
     requireFewSteps(Duration.between(first, last));
     PrometheusSource prometheus = server.openPrometheus();
+    PatientHistory past = new PatientHistory(prometheus);
     List<ClusterTimeline> timelines = new ArrayList<>();
     ReloadedRules files = rules.loadWithWarnings();
     Map<String, ClusterStatus> latest = new HashMap<>();
     for (Cluster cluster : files.clusters(prometheus)) {
       NotificationCount pager = new NotificationCount();
       Consumer<Round> listener = pager.andThen(round -> latest.put(cluster.id(), round.status()));
-      Timeline timeline = replay(cluster, prometheus, first, last, listener);
+      Timeline timeline = replay(cluster, prometheus, past, first, last, listener);
       timelines.add(new ClusterTimeline(cluster, timeline, pager.rows()));
     }
     // Reading the rules again is only needed to name the parameters.
@@ -149,12 +151,14 @@ public final class ReplayCommand implements Callable<Integer> {
                             ? Map.of()
                             : CheckSetting.of(files.explain(timelines.indexOf(one), prometheus))),
                 one -> TimelineJson.print(one.cluster(), one.timeline(), one.pager())));
+    if (isAnswered.get()) {
+      past.warning().ifPresent(shell.err()::println);
+    }
     // The server may have other series today than at the end of the period.
     files.compare(
         latest.values(),
         queries ->
-            prometheus
-                .history(Set.copyOf(queries), last, last, step)
+            past.history(Set.copyOf(queries), last, last, step)
                 .findFirst()
                 .orElseGet(() -> new Snapshot(last, Map.of())));
     files.warnings().forEach(shell.err()::println);
@@ -187,6 +191,7 @@ public final class ReplayCommand implements Callable<Integer> {
   private Timeline replay(
       Cluster cluster,
       PrometheusSource prometheus,
+      SampleSource past,
       Instant first,
       Instant last,
       Consumer<Round> listener) {
@@ -203,7 +208,7 @@ public final class ReplayCommand implements Callable<Integer> {
           prometheus.range(first, last, step)::snapshot,
           step,
           tracked -> {
-            Round round = changes.lookUpChanges(tracked, prometheus, () -> false);
+            Round round = changes.lookUpChanges(tracked, past, () -> false);
             listener.accept(round);
             return round;
           });
