@@ -62,6 +62,7 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
   private final MaintenanceRepository maintenance;
   private final ActionRepository actions;
   private final TroubleRepository troubles;
+  private final TrackerStateRepository tracker;
   private TrackerState remembered = TrackerState.empty();
   private boolean isMigrated;
   private int rounds;
@@ -90,6 +91,7 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
     transitions = new TransitionRepository(database);
     incidents = new IncidentRepository(database);
     troubles = new TroubleRepository(database);
+    tracker = new TrackerStateRepository(database);
     actions = new ActionRepository(database);
     acknowledgements = new AcknowledgementRepository(database, actions);
     maintenance = new MaintenanceRepository(database, actions);
@@ -103,7 +105,7 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
   /** If loading fails, for example on a full disk, it is retried in each round. */
   private void load() {
     try {
-      remembered = TrackerStateRepository.read(database);
+      remembered = tracker.read();
       maintenance.load();
       acknowledgements.load();
 
@@ -189,6 +191,8 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
       problem = "";
     } catch (RuntimeException bad) {
       ratings.rereadLast();
+      numbers.forgetLast();
+      tracker.forgetLast();
       present = Optional.empty();
       failures++;
       problem = String.valueOf(bad.getMessage());
@@ -245,7 +249,7 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
         || failures > 0
         || !round.transitions().isEmpty()
         || !round.incidentEvents().isEmpty()) {
-      TrackerStateRepository.save(database, round.state());
+      tracker.save(round.state());
     }
     maintenance.save(now);
     Runnable committed = acknowledgements.save(now);
@@ -344,11 +348,15 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
     return maintenance;
   }
 
-  /** Saves what happened to acknowledgements since the last round, and closes the database. */
+  /** Saves the latest acknowledgements and state of the tracker, and closes the database. */
   @Override
   public void close() {
     try {
-      database.write(() -> acknowledgements.save(clock.instant()));
+      database.write(
+          () -> {
+            acknowledgements.save(clock.instant());
+            tracker.flush();
+          });
     } catch (ArchiveException unsaved) {
       LOG.warn("the latest changes to acknowledgements are lost: {}", unsaved.getMessage());
     }

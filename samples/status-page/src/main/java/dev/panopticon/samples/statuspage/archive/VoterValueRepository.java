@@ -8,6 +8,7 @@ import dev.panopticon.core.watch.Subject;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,13 +16,18 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The past values of at most six voters of each check, at intervals and whenever the rating of a
  * voter changes. Thread-safe.
+ *
+ * <p>Most values stay the same, and are written only once a minute. One row records each time in
+ * between, at which they are repeated when they are read. An empty row ends that.
  */
 public final class VoterValueRepository {
   private static final int MAX_VOTERS = 6;
@@ -29,9 +35,23 @@ public final class VoterValueRepository {
 
   private static final Duration INCIDENT_MARGIN = Duration.ofMinutes(5);
 
+  private static final Duration REPEATED_FOR = Duration.ofMinutes(1);
+
+  /** The subject of the rows that only record a time. */
+  private static final String TIMES = "*";
+
   private final Database database;
+  private final Map<String, Row> written = new HashMap<>();
   private final Map<String, List<Object>> rated = new HashMap<>();
   private Instant last = Instant.EPOCH;
+
+  private record Row(Instant at, String voters) {
+    boolean isRepeatedAt(Instant time) {
+      return time.isAfter(at)
+          && (voters.isEmpty()
+              || time.toEpochMilli() - at.toEpochMilli() < REPEATED_FOR.toMillis());
+    }
+  }
 
   VoterValueRepository(Database database) {
     this.database = database;
@@ -55,16 +75,29 @@ public final class VoterValueRepository {
     for (ComponentStatus component : status.components()) {
       for (CheckStatus check : component.checks()) {
         String subject = Subject.check(component.component().id(), check.check().id()).toString();
-        String voters = hasChanged(subject, check) || isDue ? voters(check) : "";
-        if (!voters.isEmpty()) {
-          rows.add(new @Nullable Object[] {subject, at, voters});
+        if (hasChanged(subject, check) || isDue) {
+          String voters = voters(check);
+          Row before = written.get(subject);
+          if (!isDue
+              || before == null
+              || !before.voters().equals(voters)
+              || !before.isRepeatedAt(at)) {
+            written.put(subject, new Row(at, voters));
+            rows.add(new @Nullable Object[] {subject, at, voters});
+          }
         }
       }
     }
     database.updateAll("merge into numbers values (?, ?, ?)", rows);
     if (isDue) {
+      database.update("merge into numbers values (?, ?, '')", TIMES, at);
       last = at;
     }
+  }
+
+  /** Writes all values again, as the last round was not saved. */
+  void forgetLast() {
+    written.clear();
   }
 
   /** Returns whether a rating changed since the last round, so that no spike is left out. */
@@ -100,14 +133,23 @@ public final class VoterValueRepository {
    * deciding check, with a margin on each side. Part of a transaction.
    */
   void deleteBefore(Instant before) throws SQLException {
+    deleteBefore(before, "n.subject <> ?", "d.subject = n.subject");
+    deleteBefore(before, "n.subject = ?", "true");
+  }
+
+  private void deleteBefore(Instant before, String ofRows, String ofIncidents) throws SQLException {
     database.update(
-        "delete from numbers n where at < ? and not exists (select 1 from incident_detail d"
-            + " join incident i on i.id = d.incident where d.subject = n.subject and n.at"
-            + " between from_at - (coalesce(to_at, ?) - from_at) / 4 - ?"
-            + " and coalesce(to_at + (to_at - from_at) / 4 + ?, n.at))",
+        """
+        delete from numbers n where at < ? and %s and not exists (
+          select 1 from incident_detail d join incident i on i.id = d.incident where %s
+          and n.at between from_at - (coalesce(to_at, ?) - from_at) / 4 - ?
+          and coalesce(to_at + (to_at - from_at) / 4 + ?, n.at))
+        """
+            .formatted(ofRows, ofIncidents),
         before,
+        TIMES,
         before,
-        INCIDENT_MARGIN.toMillis(),
+        INCIDENT_MARGIN.plus(REPEATED_FOR).toMillis(),
         INCIDENT_MARGIN.toMillis());
   }
 
@@ -116,20 +158,30 @@ public final class VoterValueRepository {
    * were saved last. Long lines are reduced to the minimum and maximum of each section.
    */
   public Map<String, List<Point>> lines(Subject check, Instant from, Instant to) {
-    List<Map.Entry<Instant, String>> rows =
-        database.read(
-            "select at, voters from numbers where subject = ? and at between ? and ? order by at",
-            row -> Map.entry(Instant.ofEpochMilli(row.getLong(1)), row.getString(2)),
-            check.toString(),
-            from,
-            to);
-    Map<String, List<Point>> lines = new LinkedHashMap<>();
-    for (int place = rows.size() - 1; place >= 0; place--) {
-      add(rows.get(place), lines);
+    NavigableMap<Instant, Row> stored = new TreeMap<>();
+    read(check.toString(), from.minus(REPEATED_FOR), to).forEach(row -> stored.put(row.at(), row));
+    NavigableMap<Instant, Row> rows =
+        new TreeMap<>(stored.tailMap(from.truncatedTo(ChronoUnit.MILLIS)));
+    for (Row time : read(TIMES, from, to)) {
+      Map.Entry<Instant, Row> earlier = stored.floorEntry(time.at());
+      if (earlier != null && earlier.getValue().isRepeatedAt(time.at())) {
+        rows.put(time.at(), new Row(time.at(), earlier.getValue().voters()));
+      }
     }
+    Map<String, List<Point>> lines = new LinkedHashMap<>();
+    rows.descendingMap().values().forEach(row -> add(row, lines));
     lines.values().forEach(points -> points.sort(Comparator.comparing(Point::at)));
     lines.replaceAll((voter, points) -> thinned(points));
     return lines;
+  }
+
+  private List<Row> read(String subject, Instant from, Instant to) {
+    return database.read(
+        "select at, voters from numbers where subject = ? and at between ? and ?",
+        row -> new Row(Instant.ofEpochMilli(row.getLong(1)), row.getString(2)),
+        subject,
+        from,
+        to);
   }
 
   /** Returns the minimum and maximum of each section, and the last point. */
@@ -148,14 +200,14 @@ public final class VoterValueRepository {
     return List.copyOf(kept);
   }
 
-  private static void add(Map.Entry<Instant, String> row, Map<String, List<Point>> lines) {
-    for (String line : row.getValue().lines().toList()) {
+  private static void add(Row row, Map<String, List<Point>> lines) {
+    for (String line : row.voters().lines().toList()) {
       int space = line.indexOf(' ');
       String voter = line.substring(space + 1);
       if (lines.containsKey(voter) || lines.size() < MAX_VOTERS) {
         lines
             .computeIfAbsent(voter, unused -> new ArrayList<>())
-            .add(new Point(row.getKey(), Double.parseDouble(line.substring(0, space))));
+            .add(new Point(row.at(), Double.parseDouble(line.substring(0, space))));
       }
     }
   }

@@ -21,7 +21,11 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -137,6 +141,45 @@ class ArchiveTest extends ArchiveFixture {
       assertThat(incidents.get(1).peak().rootCauses()).containsExactly("disk");
       assertThat(archive.incidents().since(at(31))).hasSize(1);
     }
+  }
+
+  @Test
+  void numbers_thatStayTheSame_areReadForEachRound_alsoAfterARestart() {
+    List<VoterValueRepository.Point> expected = new ArrayList<>();
+    try (Archive archive = open()) {
+      for (int second = 0; second <= 180; second += 15) {
+        boolean isSilent = second == 90 || second == 105;
+        take(archive, second, isSilent ? "silent" : "healthy");
+        if (!isSilent && second >= 30) {
+          expected.add(new VoterValueRepository.Point(at(second), 3));
+        }
+      }
+    }
+
+    try (Archive archive = open()) {
+      assertThat(archive.numbers().lines(Subject.check("disk", "c"), at(30), at(300)).values())
+          .containsExactly(expected);
+    }
+  }
+
+  @Test
+  void calmStateAndEqualNumbers_areWrittenOnceAMinute() {
+    Database database = Database.inMemory();
+    List<Instant> saved = new ArrayList<>();
+    try (Archive archive =
+        Archive.of(database, Duration.ofMinutes(1), Clock.fixed(at(200), ZoneOffset.UTC))) {
+      for (int second = 0; second <= 120; second += 15) {
+        take(archive, second, second <= 75 ? "healthy" : "critical");
+        saved.add(new TrackerStateRepository(database).read().at().orElseThrow());
+      }
+      assertThat(
+              database.read(
+                  "select at from numbers where subject = 'disk/c'",
+                  row -> Instant.ofEpochMilli(row.getLong(1))))
+          .containsExactlyInAnyOrder(at(0), at(60), at(90));
+    }
+
+    assertThat(saved.stream().distinct()).containsExactly(at(0), at(60), at(90), at(105), at(120));
   }
 
   @Test
