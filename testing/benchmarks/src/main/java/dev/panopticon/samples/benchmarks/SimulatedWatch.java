@@ -6,6 +6,7 @@ import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.prometheus.SourceClock;
+import dev.panopticon.samples.lab.UndatedRelay;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -112,6 +112,7 @@ final class SiteHistory {
 
   private final Instrumentation kind;
   private final Set<String> failing;
+  private final List<String> clusters;
   private final List<Series> series = new ArrayList<>();
   private final Map<Curve, double[]> values = new HashMap<>();
   private final Map<String, Label> labels = new HashMap<>();
@@ -136,10 +137,12 @@ final class SiteHistory {
   }
 
   SiteHistory(Instrumentation kind, int services) {
-    this(kind, services, false);
+    this(kind, services, false, List.of());
   }
 
-  private SiteHistory(Instrumentation kind, int services, boolean isOnKubernetes) {
+  private SiteHistory(
+      Instrumentation kind, int services, boolean isOnKubernetes, List<String> clusters) {
+    this.clusters = clusters;
     this.kind = kind;
     this.failing = failingJobs(services);
     int hosts = Math.max(INSTANCES, services / 2);
@@ -164,7 +167,12 @@ final class SiteHistory {
 
   /** Returns a site whose services are deployments in one namespace, each with a ServiceMonitor. */
   static SiteHistory onKubernetes(Instrumentation kind, int services) {
-    SiteHistory site = new SiteHistory(kind, services, true);
+    return onKubernetes(kind, services, List.of());
+  }
+
+  /** Returns a copy of that site for each of these clusters, if there are any. */
+  static SiteHistory onKubernetes(Instrumentation kind, int services, List<String> clusters) {
+    SiteHistory site = new SiteHistory(kind, services, true, clusters);
     site.addGauges("up 1\nkube_namespace_created 1.6e9", STATE_METRICS);
     site.addGauges(
         "up 1\naggregator_unavailable_apiservice,name=v1.apps 0", "job=apiserver,instance=api:443");
@@ -270,6 +278,13 @@ final class SiteHistory {
   }
 
   private void add(String metric, String own, Curve curve) {
+    if (clusters.isEmpty()) {
+      addSeries(metric, own, curve);
+    }
+    clusters.forEach(cluster -> addSeries(metric, own + ",cluster=" + cluster, curve));
+  }
+
+  private void addSeries(String metric, String own, Curve curve) {
     Stream<Label> all =
         Stream.of(("__name__=" + metric + "," + own).split(",", -1))
             .map(pair -> labels.computeIfAbsent(pair, SiteHistory::label));

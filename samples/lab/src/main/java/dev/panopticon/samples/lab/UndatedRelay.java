@@ -1,4 +1,4 @@
-package dev.panopticon.samples.benchmarks;
+package dev.panopticon.samples.lab;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,20 +12,22 @@ import java.util.concurrent.Executors;
  * Passes connections on to a local server, and renames the header {@code Date}. A source with a
  * simulated clock would otherwise reject the responses as outdated.
  */
-final class UndatedRelay implements AutoCloseable {
+public final class UndatedRelay implements AutoCloseable {
   private static final String HEADER = "\r\nDate";
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final ServerSocket listener;
   private final URI server;
 
-  UndatedRelay(URI server) throws IOException {
+  /** Starts to listen on a free port. */
+  public UndatedRelay(URI server) throws IOException {
     this.server = server;
     this.listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     threads.execute(this::accept);
   }
 
-  URI uri() {
+  /** Returns its own address. */
+  public URI uri() {
     return URI.create("http://127.0.0.1:" + listener.getLocalPort());
   }
 

@@ -1,0 +1,64 @@
+package dev.panopticon.samples.benchmarks;
+
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.prometheus.SourceClock;
+import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.rules.draft.ClusterDraft;
+import dev.panopticon.rules.draft.DraftException;
+import dev.panopticon.samples.lab.UndatedRelay;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.util.Map;
+
+/**
+ * Takes one step on the recorded campus for each line of input, and prints its result in one line.
+ * The first step writes the rules as {@code init} does, and each further one is a poll.
+ */
+public final class CampusWatch {
+  private static final Instant CALM = Instant.parse("2026-12-31T14:03:00Z");
+
+  private CampusWatch() {}
+
+  /**
+   * Runs until its input ends.
+   *
+   * @param args the address of a Prometheus with the recording
+   */
+  public static void main(String[] args) throws IOException, DraftException {
+    run(URI.create(args[0]), System.out);
+  }
+
+  private static void run(URI server, PrintStream out) throws IOException, DraftException {
+    if (System.in.read() < 0) {
+      return;
+    }
+    String rules = init(server);
+    out.println(rules.lines().toList());
+    try (SimulatedWatch watch = new SimulatedWatch(load(rules), server, CALM)) {
+      while (System.in.read() >= 0) {
+        out.println(watch.round(1).explain().lines().toList());
+      }
+    }
+  }
+
+  private static String init(URI server) throws IOException, DraftException {
+    try (UndatedRelay relay = new UndatedRelay(server);
+        PrometheusSource source =
+            SourceClock.set(
+                PrometheusSource.at(relay.uri()).withDeadline(ExportCost.PATIENCE), () -> CALM)) {
+      ClusterDraft first = ClusterDraft.of("campus", source, Map.of());
+      Cluster loaded = load(first.text());
+      return first.fittedTo(loaded, source.fetch(loaded.plan())).text();
+    }
+  }
+
+  private static Cluster load(String rules) throws IOException {
+    try (TempFolder folder = TempFolder.create()) {
+      return RuleFiles.load(Files.writeString(folder.path().resolve("cluster.yaml"), rules));
+    }
+  }
+}
