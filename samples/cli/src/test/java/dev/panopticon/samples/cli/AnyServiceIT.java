@@ -420,7 +420,9 @@ class AnyServiceIT {
   }
 
   private PrometheusSource source() {
-    return PrometheusSource.at(prometheus.uri()).withDeadline(Duration.ofMinutes(1));
+    return PrometheusSource.at(prometheus.uri())
+        .withDeadline(Duration.ofMinutes(1))
+        .withHistoryDeadline(Duration.ofMinutes(1));
   }
 
   private static Snapshot fetch(PrometheusSource source, Collection<Query> queries, Instant at) {

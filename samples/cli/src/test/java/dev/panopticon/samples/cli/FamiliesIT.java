@@ -13,12 +13,15 @@ import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.samples.cli.ServiceSamples.Calls;
 import dev.panopticon.samples.cli.ServiceSamples.Life;
 import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.samples.lab.UndatedRelay;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.SourceClocks;
 import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +51,7 @@ class FamiliesIT {
   private static final String SPRING = "spring-services";
 
   private ServerProcess prometheus;
+  private UndatedRelay relay;
   private PrometheusSource source;
 
   /** Returns the calls of user, web, checkout, payment and ledger, which form a chain. */
@@ -127,7 +131,10 @@ class FamiliesIT {
             "--web.listen-address=127.0.0.1:" + port,
             "--web.enable-remote-write-receiver");
     prometheus = ServerProcess.start(command, port, "/-/ready", data.resolve("log"));
-    source = PrometheusSource.at(prometheus.uri()).withDeadline(Duration.ofMinutes(1));
+    relay = new UndatedRelay(prometheus.uri());
+    source =
+        SourceClocks.pin(
+            PrometheusSource.at(relay.uri()).withDeadline(Duration.ofMinutes(1)), Instant.now());
     ServiceSamples samples = new ServiceSamples();
     events().forEach(event -> addEvent(samples, (String) event.get()[0], (String) event.get()[1]));
     addStacks(samples);
@@ -278,9 +285,10 @@ class FamiliesIT {
   }
 
   @AfterAll
-  void stop() {
+  void stop() throws IOException {
     if (prometheus != null) {
       source.close();
+      relay.close();
       prometheus.close();
     }
   }

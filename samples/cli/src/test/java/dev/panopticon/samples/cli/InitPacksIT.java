@@ -23,8 +23,10 @@ import dev.panopticon.rules.internal.draft.pack.Catalogue;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.samples.lab.UndatedRelay;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.RemoteWrite;
+import dev.panopticon.testing.SourceClocks;
 import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.net.URL;
@@ -130,6 +132,7 @@ class InitPacksIT {
 
   @TempDir private Path folder;
   private ServerProcess prometheus;
+  private UndatedRelay relay;
 
   @BeforeAll
   void start(@TempDir Path data) throws IOException, InterruptedException {
@@ -143,11 +146,13 @@ class InitPacksIT {
             "--web.listen-address=127.0.0.1:" + port,
             "--web.enable-remote-write-receiver");
     prometheus = ServerProcess.start(command, port, "/-/ready", data.resolve("log"));
+    relay = new UndatedRelay(prometheus.uri());
   }
 
   @AfterAll
-  void stop() {
+  void stop() throws IOException {
     if (prometheus != null) {
+      relay.close();
       prometheus.close();
     }
   }
@@ -358,7 +363,8 @@ class InitPacksIT {
   }
 
   private PrometheusSource server() {
-    return PrometheusSource.at(prometheus.uri()).withDeadline(Duration.ofMinutes(1));
+    return SourceClocks.pin(
+        PrometheusSource.at(relay.uri()).withDeadline(Duration.ofMinutes(1)), Instant.now());
   }
 
   private Cluster load(ClusterDraft draft) throws IOException {
@@ -378,13 +384,14 @@ class InitPacksIT {
             .findFirst()
             .orElse(now)
             .getEpochSecond();
-    RemoteWrite request = new RemoteWrite(now.plusSeconds(60));
+    // A command has the real clock, so the samples reach into the future.
+    RemoteWrite request = new RemoteWrite(now.plusSeconds(540));
     for (Sample sample : samples) {
       Map<String, String> labels = new HashMap<>(sample.labels().asMap());
       labels.put("scene", scene);
       boolean isMoment = Math.abs(sample.value() - scrape) < Duration.ofDays(400).toSeconds();
       double value = isMoment ? sample.value() - scrape + now.getEpochSecond() : sample.value();
-      request.add(sample.labels().metric(), labels, 120, 0, age -> value);
+      request.add(sample.labels().metric(), labels, 600, 0, age -> value);
     }
     request.sendTo(prometheus.uri());
   }

@@ -98,7 +98,7 @@ class EtcdIT {
           DrillRules.load("etcd-five.yaml"),
           PrometheusSource.at(prometheus.uri()),
           Integer.getInteger("drills.random"),
-          Long.getLong("drills.seed", System.nanoTime()));
+          Long.getLong("seed", 1));
     }
   }
 

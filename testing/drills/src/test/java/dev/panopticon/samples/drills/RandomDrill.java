@@ -25,7 +25,7 @@ final class RandomDrill {
   /** Injects a number of faults; the same seed repeats them, if the system behaves the same. */
   static void run(
       TestedSystem system, Cluster cluster, SampleSource source, int faults, long seed) {
-    System.out.println(cluster.about().title() + ", at random, -Ddrills.seed=" + seed);
+    System.out.println(cluster.about().title() + ", at random, -Dseed=" + seed);
     Random random = new Random(seed);
     try (Watch watch = Panopticon.of(cluster, source).every(Drill.ROUND).start()) {
       RandomDrill drill = new RandomDrill(system, watch);

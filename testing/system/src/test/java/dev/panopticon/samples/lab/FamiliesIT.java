@@ -20,6 +20,8 @@ import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Polling;
 import dev.panopticon.testing.RemoteWrite;
+import dev.panopticon.testing.SourceClocks;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,6 +69,7 @@ class FamiliesIT {
       """;
 
   private static ServerProcess server;
+  private static UndatedRelay relay;
 
   @BeforeAll
   static void start(@TempDir Path temp) throws Exception {
@@ -77,12 +80,13 @@ class FamiliesIT {
             temp,
             ServerProcess.freePort(),
             "--web.enable-remote-write-receiver");
+    relay = new UndatedRelay(server.uri());
     RemoteWrite series = new RemoteWrite(NOW);
     for (String app : List.of("cart", STRANGE)) {
       series.add("replicas", Map.of("env", "prod", "app", app), 2 * HOUR, 0, age -> 1);
     }
     series.add("replicas", Map.of("env", "prod", "app", "dead"), 2 * HOUR, HOUR, age -> 1);
-    series.add("replicas", Map.of("env", "test", "app", "first"), 60, 0, age -> 1);
+
     series.add(
         "calls_total",
         Map.of("env", "prod", "client", "cart", "server", "dead"),
@@ -106,8 +110,13 @@ class FamiliesIT {
   }
 
   @AfterAll
-  static void stop() {
+  static void stop() throws IOException {
+    relay.close();
     server.close();
+  }
+
+  private static PrometheusSource pinned() {
+    return SourceClocks.pin(PrometheusSource.at(relay.uri()).withDeadline(Polling.PATIENCE), NOW);
   }
 
   private static Cluster rules(String env, String query, String remember) {
@@ -117,7 +126,7 @@ class FamiliesIT {
   @ParameterizedTest
   @ValueSource(strings = {"replicas", "replicas > 0"})
   void evaluate_serviceDiedAnHourAgo_remembersItAndItsCaller(String query) {
-    ClusterStatus status = rules("prod", query, "1d").evaluate(PrometheusSource.at(server.uri()));
+    ClusterStatus status = rules("prod", query, "1d").evaluate(pinned());
 
     assertThat(status.components())
         .map(one -> one.component().id() + " " + one.rating().word())
@@ -128,9 +137,7 @@ class FamiliesIT {
 
   @Test
   void evaluate_serverRejectsTheQuery_isUnknown() {
-    ClusterStatus status =
-        rules("prod", "replicas * on (env) replicas", "0s")
-            .evaluate(PrometheusSource.at(server.uri()));
+    ClusterStatus status = rules("prod", "replicas * on (env) replicas", "0s").evaluate(pinned());
 
     assertThat(status.rating()).isEqualTo(Rating.UNKNOWN);
     assertThat(status.explain()).contains("the discovery of members failed");
@@ -142,8 +149,7 @@ class FamiliesIT {
     Timeline timeline =
         Timeline.discovering(
             rules("prod", "replicas", "30m"),
-            PrometheusSource.at(server.uri()).range(NOW.minusSeconds(2 * HOUR), NOW, step)
-                ::snapshots,
+            pinned().range(NOW.minusSeconds(2 * HOUR), NOW, step)::snapshots,
             step);
 
     assertThat(timeline.time(Subject.component("dead"), Rating.CRITICAL))
@@ -156,7 +162,7 @@ class FamiliesIT {
 
   @Test
   void evaluate_targetIsDownForLongerThanItIsRemembered_isStillAMember() {
-    ClusterStatus status = scraped("").evaluate(PrometheusSource.at(server.uri()));
+    ClusterStatus status = scraped("").evaluate(pinned());
 
     assertThat(status.components())
         .map(one -> one.component().id() + " " + one.rating().word())
@@ -165,7 +171,7 @@ class FamiliesIT {
 
   @Test
   void discover_searchForADeadMemberFails_isUnknownUntilItSucceeds() {
-    PrometheusSource source = PrometheusSource.at(server.uri());
+    PrometheusSource source = pinned();
     Cluster rules = scraped("");
 
     Cluster blind =
@@ -187,7 +193,7 @@ class FamiliesIT {
 
   @Test
   void discover_laterRounds_doNotReadThePastAgain() {
-    PrometheusSource source = PrometheusSource.at(server.uri());
+    PrometheusSource source = pinned();
     Cluster rules = scraped("");
     Cluster first = rules.discover(source);
     List<Query> asked = new ArrayList<>();
@@ -207,7 +213,7 @@ class FamiliesIT {
 
   @Test
   void discover_reloadedQueryLeavesAMemberOut_removesItDespiteItsTarget() {
-    PrometheusSource source = PrometheusSource.at(server.uri());
+    PrometheusSource source = pinned();
 
     Cluster reloaded = scraped("down").discover(source, scraped("").discover(source));
 
@@ -220,10 +226,7 @@ class FamiliesIT {
     Duration step = Duration.ofMinutes(1);
     Timeline timeline =
         Timeline.discovering(
-            scraped(""),
-            PrometheusSource.at(server.uri()).range(NOW.minusSeconds(2 * HOUR), NOW, step)
-                ::snapshots,
-            step);
+            scraped(""), pinned().range(NOW.minusSeconds(2 * HOUR), NOW, step)::snapshots, step);
 
     assertThat(timeline.time(Subject.component("down"), Rating.CRITICAL))
         .isGreaterThan(Duration.ofMinutes(57));
@@ -233,14 +236,19 @@ class FamiliesIT {
 
   @Test
   void watch_newServiceWithoutReplicas_isRatedWithoutAnEdit() throws Exception {
+    // A watch needs a running clock, so these samples reach into the future.
+    Instant end = Instant.now().plusSeconds(540);
+    RemoteWrite first = new RemoteWrite(end);
+    first.add("replicas", Map.of("env", "test", "app", "first"), 600, 0, age -> 1);
+    first.sendTo(server.uri());
     try (Watch watch =
         Panopticon.of(rules("test", "replicas", "1d"), PrometheusSource.at(server.uri()))
             .every(Duration.ofMillis(100))
             .start()) {
       Polling.await().until(() -> watch.status().rating() == Rating.HEALTHY);
 
-      RemoteWrite series = new RemoteWrite(NOW);
-      series.add("replicas", Map.of("env", "test", "app", "second"), 0, 0, age -> 0);
+      RemoteWrite series = new RemoteWrite(end);
+      series.add("replicas", Map.of("env", "test", "app", "second"), 540, 0, age -> 0);
       series.sendTo(server.uri());
 
       Polling.await().until(() -> watch.status().rating() == Rating.CRITICAL);

@@ -18,7 +18,9 @@ import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Polling;
 import dev.panopticon.testing.RemoteWrite;
+import dev.panopticon.testing.SourceClocks;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -93,10 +95,7 @@ class RequestsIT {
   /** For each server, the status of each round from the second 0 on. */
   private static final List<List<ClusterStatus>> WATCHES = new ArrayList<>();
 
-  /**
-   * For each server, the ratings of three fetches. These precede the replays, after which the
-   * samples may be stale.
-   */
+  /** For each server, the ratings of three fetches at the end. */
   private static final List<List<Map<String, Rating>>> FETCHES = new ArrayList<>();
 
   private static Cluster cluster;
@@ -127,14 +126,15 @@ class RequestsIT {
     SAMPLES.add("written_last", Map.of(), 30, 0, age -> 1);
     for (ServerProcess server : SERVERS) {
       SAMPLES.sendTo(server.uri());
-      try (PrometheusSource source = source(server)) {
+      try (UndatedRelay relay = new UndatedRelay(server.uri());
+          PrometheusSource source = SourceClocks.pin(source(relay.uri()), END.plusSeconds(1))) {
         Polling.await().until(() -> isFilled(server, source));
         FETCHES.add(
             IntStream.range(0, 3).mapToObj(i -> byComponent(cluster.evaluate(source))).toList());
       }
     }
     for (ServerProcess server : SERVERS) {
-      try (PrometheusSource source = source(server)) {
+      try (PrometheusSource source = source(server.uri())) {
         StatusTracker tracker = StatusTracker.create();
         WATCHES.add(
             source
@@ -146,8 +146,8 @@ class RequestsIT {
     }
   }
 
-  private static PrometheusSource source(ServerProcess server) {
-    return PrometheusSource.at(server.uri()).withDeadline(Duration.ofMinutes(2));
+  private static PrometheusSource source(URI server) {
+    return PrometheusSource.at(server).withDeadline(Duration.ofMinutes(2));
   }
 
   private static boolean isFilled(ServerProcess server, PrometheusSource source)

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compares directly scraped samples with those of a real Prometheus. */
 class ScrapeIT {
   private static final int TEXTS = Integer.getInteger("scrape.texts", TestSize.of(400));
-  private static final long SEED = Long.getLong("scrape.seed", 20261128);
+  private static final long SEED = Long.getLong("seed", 20261128);
   private static final int PATTERNS = Integer.getInteger("scrape.patterns", TestSize.of(1000));
   private static final Path REGULAR_EXPRESSIONS =
       Path.of("../../panopticon-core/src/test/resources")

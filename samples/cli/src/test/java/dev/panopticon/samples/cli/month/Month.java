@@ -19,6 +19,7 @@ final class Month {
 
   private static final int HISTORY_MINUTES = 120;
   private static final int EVENT_MINUTES = 20;
+  private static final int MAX_RECOVERY_MINUTES = 8;
   private static final int MIN_RECOVERY_MINUTES = 6;
 
   private final Site site;
@@ -64,7 +65,9 @@ final class Month {
     Instant from = now();
     script.run();
     long minutes = Duration.between(from, now()).toMinutes();
-    site.run(Math.max(EVENT_MINUTES - minutes, MIN_RECOVERY_MINUTES));
+    long rest = Math.max(EVENT_MINUTES - minutes, MIN_RECOVERY_MINUTES);
+    // An event that takes no time is a lasting change, whose effects may come late.
+    site.run(TestSize.isQuick() && minutes > 0 ? Math.min(rest, MAX_RECOVERY_MINUTES) : rest);
     events.add(new Event(nextNumber++ + ". " + title, expected, from, now()));
   }
 

@@ -21,9 +21,11 @@ import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.samples.cli.CommandRun;
 import dev.panopticon.samples.cli.month.ThanosProxy.Fault;
 import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.samples.lab.UndatedRelay;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Polling;
 import dev.panopticon.testing.RemoteWrite;
+import dev.panopticon.testing.SourceClocks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +66,7 @@ class SharedStoreIT {
   @TempDir private Path folder;
   private ServerProcess server;
   private ThanosProxy thanos;
+  private UndatedRelay relay;
   private PrometheusSource source;
 
   @BeforeEach
@@ -77,7 +80,10 @@ class SharedStoreIT {
             "--web.enable-remote-write-receiver",
             "--storage.tsdb.min-block-duration=200h");
     thanos = new ThanosProxy(server.uri());
-    source = PrometheusSource.at(thanos.uri()).withDeadline(Duration.ofMinutes(2));
+    relay = new UndatedRelay(thanos.uri());
+    source =
+        SourceClocks.pin(
+            PrometheusSource.at(relay.uri()).withDeadline(Duration.ofMinutes(2)), Instant.now());
     RemoteWrite samples = new RemoteWrite(Instant.now().plusSeconds(540));
     for (String name : NAMES) {
       for (String instance : List.of(name + "1:80", name + "2:80")) {
@@ -97,8 +103,9 @@ class SharedStoreIT {
   }
 
   @AfterEach
-  void stop() {
+  void stop() throws IOException {
     source.close();
+    relay.close();
     thanos.close();
     server.close();
   }
@@ -122,8 +129,11 @@ class SharedStoreIT {
   @Test
   void clusterThatHangs_blindsNoOther_andOnlyGetsTrialsUntilItAnswers() throws IOException {
     List<Cluster> clusters = clusters();
-    assertThat(ratings(clusters, source)).isEqualTo(ALONE);
-    PrometheusSource impatient = source.withDeadline(Duration.ofSeconds(20));
+
+    // The pauses after failures only end on a running clock.
+    PrometheusSource impatient =
+        PrometheusSource.at(thanos.uri()).withDeadline(Duration.ofSeconds(20));
+    assertThat(ratings(clusters, impatient.withDeadline(Duration.ofMinutes(2)))).isEqualTo(ALONE);
 
     for (int round = 0; round < 2; round++) {
       thanos.set("staging", Fault.HANGS);

@@ -42,7 +42,10 @@ final class SiteServer implements AutoCloseable {
             ServerProcess.freePort(),
             "--web.enable-remote-write-receiver",
             "--storage.tsdb.min-block-duration=200h"); // accepts one whole series after the other
-    source = PrometheusSource.at(server.uri()).withDeadline(Duration.ofMinutes(5));
+    source =
+        PrometheusSource.at(server.uri())
+            .withDeadline(Duration.ofMinutes(5))
+            .withHistoryDeadline(Duration.ofMinutes(5));
     try {
       site.scrapes.sendTo(server.uri());
     } catch (Throwable failure) {

@@ -1,4 +1,4 @@
-package dev.panopticon.samples.lab;
+package dev.panopticon.samples.statuspage.days;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,12 +9,15 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.prometheus.Replay;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
-import dev.panopticon.samples.lab.EventScore.Verdict;
+import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.samples.statuspage.days.EventScore.Verdict;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Recordings;
 import java.io.IOException;
@@ -37,7 +40,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Scores the recorded game days as a new user would meet them: a draft at a calm moment, no edits,
- * then a watch. {@code -Ddays=long,cluster} chooses some of the days.
+ * then a watch. Some events are followed on to the pager. {@code -Ddays=long,cluster} chooses some
+ * of the days.
  */
 class RecordedDaysIT {
   /** The events that are not yet rated rightly. Remove one when it is. */
@@ -109,12 +113,27 @@ class RecordedDaysIT {
     SoftAssertions softly = new SoftAssertions();
     try (ServerProcess server = serve(lane);
         PrometheusSource source =
-            PrometheusSource.at(server.uri()).withDeadline(Duration.ofMinutes(5))) {
-      List<ClusterStatus> statuses =
-          watch(
-              lane, draft(lane.day(), Instant.ofEpochSecond(lane.calm()), source, folder), source);
+            PrometheusSource.at(server.uri())
+                .withDeadline(Duration.ofMinutes(5))
+                .withHistoryDeadline(Duration.ofMinutes(5))) {
+      Cluster rules = draft(lane.day(), Instant.ofEpochSecond(lane.calm()), source, folder);
+      List<Round> rounds = watch(lane, rules, Instant.ofEpochSecond(lane.calm()), source);
+      List<ClusterStatus> statuses = rounds.stream().map(Round::status).toList();
       assertVerdicts(lane, statuses.stream().map(ScoredRound::of).toList(), softly);
       assertSentences(lane, statuses, source, softly);
+      switch (lane.day() + "/" + lane.name()) {
+        case "cluster/cluster" -> {
+          // The pods of a node fail one after the other, so it matters when the rounds fall.
+          ExpectedPages.deadNodeIsOneIncident(rounds, softly);
+          ExpectedPages.deadNodeIsOneIncident(
+              watch(lane, rules, Instant.ofEpochSecond(lane.calm() + 7), source), softly);
+        }
+        case "cluster/shop" -> ExpectedPages.frozenStoreIsOneIncident(rounds, softly);
+        case "long/billing" -> ExpectedPages.longFaultIsNotRepeatedForASecondOne(rounds, softly);
+        case "long/search" ->
+            ExpectedPages.flappingStoreAndOutageInAGapAreOneIncidentEach(rounds, softly);
+        default -> {}
+      }
     }
     softly.assertAll();
   }
@@ -197,20 +216,23 @@ class RecordedDaysIT {
     return RuleFiles.load(Files.writeString(folder.resolve("cluster.yaml"), draft.text()));
   }
 
-  private static List<ClusterStatus> watch(
-      RecordedLane lane, Cluster cluster, PrometheusSource source) {
-    Replay replay =
-        source.range(
-            Instant.ofEpochSecond(lane.calm()), Instant.ofEpochSecond(lane.end()), INTERVAL);
-    List<ClusterStatus> statuses = new ArrayList<>();
-    Timeline.discovering(
+  private static List<Round> watch(
+      RecordedLane lane, Cluster cluster, Instant first, PrometheusSource source) {
+    Replay replay = source.range(first, Instant.ofEpochSecond(lane.end()), INTERVAL);
+    StatusTracker changes = StatusTracker.create();
+    List<Round> rounds = new ArrayList<>();
+    Timeline.revising(
         cluster,
         queries ->
             replay.snapshots(queries).map(one -> lane.isAway(one.at()) ? unanswered(one) : one),
         replay::snapshot,
         INTERVAL,
-        round -> statuses.add(round.status()));
-    return statuses;
+        tracked -> {
+          Round round = changes.lookUpChanges(tracked, source, () -> false);
+          rounds.add(round);
+          return round;
+        });
+    return rounds;
   }
 
   private static Snapshot unanswered(Snapshot snapshot) {

@@ -1,4 +1,4 @@
-package dev.panopticon.samples.lab;
+package dev.panopticon.samples.statuspage.days;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +10,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.prometheus.Replay;
+import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Recordings;
 import dev.panopticon.testing.TestSize;

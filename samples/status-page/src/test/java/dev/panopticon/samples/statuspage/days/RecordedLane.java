@@ -1,4 +1,4 @@
-package dev.panopticon.samples.lab;
+package dev.panopticon.samples.statuspage.days;
 
 import dev.panopticon.core.rating.Rating;
 import java.io.IOException;
@@ -56,7 +56,7 @@ record RecordedLane(
 
   /** Reads the lanes of a day. Its events are listed in the order of time. */
   static List<RecordedLane> of(String day) throws IOException {
-    Path folder = Path.of("../recorded-days", day);
+    Path folder = Path.of("../../testing/recorded-days", day);
     Map<?, ?> truth = new Yaml().load(Files.readString(folder.resolve("truth.json")));
     List<RecordedLane> lanes = new ArrayList<>();
     for (Map.Entry<?, ?> entry : ((Map<?, ?>) truth.get("recordings")).entrySet()) {

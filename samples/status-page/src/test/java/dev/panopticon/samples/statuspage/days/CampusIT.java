@@ -1,4 +1,4 @@
-package dev.panopticon.samples.lab;
+package dev.panopticon.samples.statuspage.days;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,15 +7,13 @@ import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.AlertDelivery;
 import dev.panopticon.prometheus.Alertmanager;
 import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Recordings;
 import java.net.InetAddress;
@@ -25,15 +23,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +44,7 @@ class CampusIT {
 
   @BeforeAll
   static void replay(@TempDir Path folder) throws Exception {
-    Recordings.unpack(Path.of("../recorded-days/campus/cluster.tar.xz"), folder);
+    Recordings.unpack(Path.of("../../testing/recorded-days/campus/cluster.tar.xz"), folder);
     try (ServerProcess server =
             ServerProcess.startPrometheus(
                 Generation.CURRENT.prometheus(),
@@ -58,7 +53,9 @@ class CampusIT {
                 ServerProcess.freePort(),
                 Recordings.RETENTION);
         PrometheusSource source =
-            PrometheusSource.at(server.uri()).withDeadline(Duration.ofMinutes(5))) {
+            PrometheusSource.at(server.uri())
+                .withDeadline(Duration.ofMinutes(5))
+                .withHistoryDeadline(Duration.ofMinutes(5))) {
       Cluster cluster = RecordedDaysIT.draft("campus", at("14:03"), source, folder);
       watch(cluster, source, "14:03", "14:40");
       watch(cluster, source, "15:00", "15:10");
@@ -67,26 +64,13 @@ class CampusIT {
 
   private static void watch(Cluster cluster, PrometheusSource source, String from, String to) {
     StatusTracker changes = StatusTracker.create();
-    // The source's own history gives up after a few seconds, which a busy machine may need.
-    SampleSource patient =
-        new SampleSource() {
-          @Override
-          public Snapshot fetch(Collection<Query> queries) {
-            return source.fetch(queries);
-          }
 
-          @Override
-          public Stream<Snapshot> history(
-              Set<Query> queries, Instant first, Instant last, Duration step) {
-            return source.range(first, last, step).snapshots(queries);
-          }
-        };
     Timeline.revising(
         cluster,
         source.range(at(from), at(to), INTERVAL)::snapshots,
         INTERVAL,
         tracked -> {
-          Round round = changes.lookUpChanges(tracked, patient, () -> false);
+          Round round = changes.lookUpChanges(tracked, source, () -> false);
           ROUNDS.put(round.status().at(), round);
           return round;
         });

@@ -1,13 +1,13 @@
-package dev.panopticon.samples.lab;
+package dev.panopticon.samples.statuspage.days;
 
 import static dev.panopticon.core.rating.Rating.CRITICAL;
 import static dev.panopticon.core.rating.Rating.HEALTHY;
 
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.samples.lab.RecordedLane.Event;
-import dev.panopticon.samples.lab.ScoredRound.Blamed;
-import dev.panopticon.samples.lab.ScoredRound.CheckId;
-import dev.panopticon.samples.lab.ScoredRound.View;
+import dev.panopticon.samples.statuspage.days.RecordedLane.Event;
+import dev.panopticon.samples.statuspage.days.ScoredRound.Blamed;
+import dev.panopticon.samples.statuspage.days.ScoredRound.CheckId;
+import dev.panopticon.samples.statuspage.days.ScoredRound.View;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package dev.panopticon.samples.lab;
+package dev.panopticon.samples.statuspage.days;
 
 import static dev.panopticon.core.rating.Rating.HEALTHY;
 
