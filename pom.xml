@@ -82,8 +82,10 @@
     <!-- Huge pages save processor time on Linux. Other systems do not know the option. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</tests.jvm>
 
-    <!-- JVMs for the quick tests of a module. Each takes seconds to warm up, so most samples use one. -->
-    <tests.forks>2</tests.forks>
+    <!-- JVMs for the *Test classes of a module. Each takes seconds to warm up. -->
+    <tests.forks>1</tests.forks>
+    <!-- The profiles checks and system run these classes too. -->
+    <tests.excluded>${maven.multiModuleProjectDirectory}/config/slow-tests.txt</tests.excluded>
 
     <!-- A module is published unless this is true, as it is below samples. -->
     <maven.deploy.skip>false</maven.deploy.skip>
@@ -451,6 +453,7 @@
         <configuration>
           <useModulePath>false</useModulePath>
           <forkCount>${tests.forks}</forkCount>
+          <excludesFile>${tests.excluded}</excludesFile>
           <argLine>${tests.jvm}</argLine>
           <systemPropertyVariables>
             <tests.size>${tests.size}</tests.size>
@@ -532,6 +535,8 @@
       </modules>
       <properties>
         <checks.active>true</checks.active>
+        <tests.forks>2</tests.forks>
+        <tests.excluded/>
       </properties>
       <build>
         <plugins>
@@ -643,6 +648,8 @@
       </modules>
       <properties>
         <tests.size>FULL</tests.size>
+        <tests.forks>2</tests.forks>
+        <tests.excluded/>
       </properties>
       <build>
         <plugins>
@@ -685,9 +692,36 @@
         <maven.source.skip>true</maven.source.skip>
       </properties>
     </profile>
+    <!-- mvn verify -Dtests.path=FOLDER    gives the *Test classes this PATH, to show that they need no other programs -->
+    <profile>
+      <id>limited-path</id>
+      <activation>
+        <property>
+          <name>tests.path</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <PATH>${tests.path}</PATH>
+                <CURRENT_SERVERS>${tests.path}</CURRENT_SERVERS>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- mvn -Pcompiled -Djvm=JDK/bin/java test    runs the tests that the last build compiled on another JDK -->
     <profile>
       <id>compiled</id>
+      <properties>
+        <tests.forks>2</tests.forks>
+        <tests.excluded/>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -25,6 +25,5 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <tests.forks>1</tests.forks>
   </properties>
 </project>

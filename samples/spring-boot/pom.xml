@@ -14,7 +14,6 @@
 
   <properties>
     <spring-boot.version>4.1.2</spring-boot.version>
-    <tests.forks>2</tests.forks>
   </properties>
 
   <dependencyManagement>

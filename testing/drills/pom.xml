@@ -131,7 +131,7 @@
 
   <profiles>
     <!--
-      On a very busy machine, scrapes time out and the drills take much longer. These dependencies only make a parallel
+      On a very busy machine, scrapes time out and the drills take much longer. This dependency only makes a parallel
       build finish the other slow modules first.
     -->
     <profile>
@@ -140,19 +140,6 @@
         <dependency>
           <groupId>dev.panopticon</groupId>
           <artifactId>panopticon-system-tests</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>dev.panopticon</groupId>
-          <artifactId>panopticon-benchmarks</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

@@ -69,4 +69,55 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!--
+      On a very busy machine, scrapes time out and these tests take much longer. These dependencies only make a parallel
+      build finish the other slow modules first.
+    -->
+    <profile>
+      <id>release</id>
+      <dependencies>
+        <dependency>
+          <groupId>dev.panopticon</groupId>
+          <artifactId>panopticon-cli</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>dev.panopticon</groupId>
+          <artifactId>panopticon-status-page</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>dev.panopticon</groupId>
+          <artifactId>panopticon-benchmarks</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
