@@ -125,7 +125,7 @@ class TenantsTest {
   void fetch_besideSlowTenants_isAnswered() {
     int expected = 0;
     for (int share : List.of(8, 4, 2, 1)) {
-      PrometheusSource slow = base.withHeader(TENANT, "slow-" + share);
+      PrometheusSource slow = base.withHeader(TENANT, "slow-" + share).withQueryMerging(false);
       var unused = threads.submit(() -> slow.fetch(MANY));
       int sum = expected += share;
       Polling.await().until(() -> hanging.get() == sum);
