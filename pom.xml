@@ -719,7 +719,6 @@
     <profile>
       <id>compiled</id>
       <properties>
-        <tests.forks>2</tests.forks>
         <tests.excluded/>
       </properties>
       <build>

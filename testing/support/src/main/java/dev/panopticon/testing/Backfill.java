@@ -23,7 +23,6 @@ public final class Backfill {
                 Programs.require("promtool", "prometheus").toString(),
                 "tsdb",
                 "create-blocks-from",
-                "--max-block-duration=54h", // it reads the whole file for each block
                 "openmetrics",
                 file.toString(),
                 folder.resolve("data").toString())

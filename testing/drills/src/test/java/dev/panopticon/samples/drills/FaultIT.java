@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class FaultTest {
+class FaultIT {
   @TempDir Path folder;
   private Sleepers sleepers;
 
