@@ -123,6 +123,36 @@ class LinkerTest {
     assertThat(linker.ofAddress(url, routes).only().orElse("")).isEqualTo(owner);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ' ',
+      textBlock =
+          """
+          /api/v[0-9]+/orders /api/v12/orders/7 shop/cart
+          /api/v[0-9]+/orders /API/v1/orders shop/cart
+          /api/v[0-9]+/orders /api/v1/users shop/storefront
+          /api/(cart|basket) /api/basket shop/cart
+          /api/(cart|basket) /api/users shop/storefront
+          /users/\\d+/cart$ /users/7/cart shop/cart
+          /users/\\d+/cart$ /users/7/carts shop/storefront
+          /[a-z]{2}/cart /de/cart shop/cart
+          /[a-z]{2}/cart / shop/storefront
+          /cart/* /cart/items shop/cart
+          /cart/* /cartoons shop/storefront
+          /*/cart /de/cart shop/cart
+          /cart/(?!help) /cart/items shop/cart
+          /cart/(?!help) /search shop/storefront
+          /cart/(a+)+b" /search shop/storefront
+          """)
+  void address_matchesThePatternOfAnIngress(String pattern, String path, String owner) {
+    Map<Route, Instant> routes =
+        Map.of(
+            route("shop.example.org", "/", "www"), Instant.EPOCH,
+            route("shop.example.org", pattern, "cart"), Instant.EPOCH);
+
+    assertThat(linker.ofAddress("https://shop.example.org" + path, routes).only()).contains(owner);
+  }
+
   private static Route route(String host, String path, String service) {
     return Route.of(
         Labels.of(
