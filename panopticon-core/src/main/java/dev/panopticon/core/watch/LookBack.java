@@ -8,6 +8,7 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Votes;
@@ -31,7 +32,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds out when the faults of a single status started, by replaying the recent past of its failing
- * checks through a tracker.
+ * checks through a tracker. Probes are replayed even if they pass, because one that keeps failing
+ * now and then is a fault too.
  *
  * @hidden
  */
@@ -47,7 +49,7 @@ public final class LookBack {
 
   private final ClusterStatus status;
 
-  /** The cluster without the checks that are healthy or unanswered now. */
+  /** The cluster with only the checks that are replayed. */
   private final Cluster failing;
 
   /** The times of the first snapshots after gaps. A fault that appears then may be older. */
@@ -78,7 +80,7 @@ public final class LookBack {
    */
   public static ClusterStatus of(
       ClusterStatus status, boolean appliesHoldTimes, Past past, BooleanSupplier isLate) {
-    if (checks(status).noneMatch(LookBack::isFailing)) {
+    if (checks(status).noneMatch(LookBack::isReplayed)) {
       return status;
     }
     LookBack lookBack = new LookBack(status);
@@ -101,8 +103,9 @@ public final class LookBack {
     return status.components().stream().flatMap(component -> component.checks().stream());
   }
 
-  private static boolean isFailing(CheckStatus check) {
-    return !check.rating().isHealthy() && check.isAnswered();
+  private static boolean isReplayed(CheckStatus check) {
+    return check.isAnswered()
+        && (!check.rating().isHealthy() || Signs.isBlackboxProbe(check.check()));
   }
 
   /** Keeps the dependencies, because a symptom can end the hold time of its cause. */
@@ -110,7 +113,7 @@ public final class LookBack {
     Component component = status.component();
     Component.Builder builder = Component.builder(component.id()).position(component.position());
     status.checks().stream()
-        .filter(LookBack::isFailing)
+        .filter(LookBack::isReplayed)
         .forEach(check -> builder.check(check.check()));
     component.dependencies().forEach(edge -> builder.dependsOn(edge.on(), edge.impact()));
     component.group().ifPresent(builder::group);
@@ -186,7 +189,7 @@ public final class LookBack {
   /** Estimates the number of series. Instances that are missing now may have had some earlier. */
   private long series() {
     Map<Query, Integer> series = new HashMap<>();
-    for (CheckStatus check : checks(status).filter(LookBack::isFailing).toList()) {
+    for (CheckStatus check : checks(status).filter(LookBack::isReplayed).toList()) {
       int expected = check.votes().map(Votes::expected).orElse(0);
       for (Query query : check.check().queries()) {
         Answer answer = status.scenario().snapshot().answer(query);
@@ -205,8 +208,8 @@ public final class LookBack {
   }
 
   /**
-   * Returns the status with the ratings that need the past: those of stalls, and optionally of hold
-   * times.
+   * Returns the status with the ratings that need the past: those of stalls and flaky probes, and
+   * optionally of hold times.
    */
   private ClusterStatus rated(
       Round last, Map<Subject, Set<String>> stalls, boolean appliesHoldTimes) {
@@ -218,6 +221,11 @@ public final class LookBack {
       CheckStatus measured = checks.get(subject);
       CheckStatus inEffect = tracked.get(subject);
       if (measured == null || inEffect == null) {
+        continue;
+      }
+      if (measured.rating().isHealthy() && !inEffect.rating().isHealthy()) {
+        checks.put(subject, inEffect);
+        isChanged = true;
         continue;
       }
       Set<String> stalled = stalls.getOrDefault(subject, Set.of());
