@@ -98,6 +98,10 @@ tests:
     set: { redis_up: 0 }
     remove: redis_instance_info
     expect: { redis/up: healthy, redis/reachable: critical, redis/replication: critical, redis/replication/d2: silent, redis/has-master: critical, redis/one-master: warning, redis/saved: warning }
+  everyday event, the master was restarted, and its old series has no staleness marker:
+    parameters: *three
+    add: { 'redis_instance_info{job="redis",instance="d1:9121",role="master",run_id="b7",maxmemory_policy="noeviction"}': 1 }
+    expect: { cluster: healthy, redis/one-master: healthy }
   outage, two masters:
     parameters: *three
     add: { 'redis_instance_info{job="redis",instance="d2:9121",role="master"}': 1 }

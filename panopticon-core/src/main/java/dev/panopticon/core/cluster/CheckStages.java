@@ -30,7 +30,13 @@ final class CheckStages {
   private final UnaryOperator<String> nodeName;
 
   CheckStages(Change.Scenario scenario) {
-    this.scenario = scenario;
+    this.scenario =
+        new Change.Scenario(
+            scenario.cluster(),
+            scenario.cluster().withoutEndedSeries(scenario.snapshot()),
+            scenario.given(),
+            scenario.remarks(),
+            scenario.maintenance());
     this.cluster = scenario.cluster();
     List<String> inMaintenance =
         scenario.maintenance().stream()

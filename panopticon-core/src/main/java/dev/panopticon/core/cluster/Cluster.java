@@ -8,6 +8,7 @@ import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.ProbeSteps;
 import dev.panopticon.core.evidence.ReadJobs;
 import dev.panopticon.core.internal.lazy.Memoized;
+import dev.panopticon.core.internal.machine.ReplacedPods;
 import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.internal.plan.PlannedQueries;
 import dev.panopticon.core.internal.plan.QuerySet;
@@ -62,6 +63,8 @@ public final class Cluster {
   private final Topology topology;
   private final Supplier<Collection<Query>> plan = new Memoized<>(this::newPlan);
   private final Supplier<NeededReads> neededReads = new Memoized<>(() -> new NeededReads(this));
+  private final Supplier<CountedTargets> countedTargets =
+      new Memoized<>(() -> CountedTargets.of(this));
   private final Supplier<ReadJobs> readJobs = new Memoized<>(this::newReadJobs);
 
   /**
@@ -521,6 +524,18 @@ public final class Cluster {
         Stream.concat(
                 components.values().stream().flatMap(Cluster::clues), settings.coverage.queries())
             .toList());
+  }
+
+  /**
+   * Returns a snapshot without the series that have ended, although no staleness marker says so.
+   */
+  Snapshot withoutEndedSeries(Snapshot snapshot) {
+    Snapshot counted = countedTargets.get().once(snapshot);
+    return settings
+        .coverage
+        .replaced()
+        .map(query -> ReplacedPods.removeFrom(counted, query))
+        .orElse(counted);
   }
 
   /** Returns the queries that help to name a cause, but change no rating. */

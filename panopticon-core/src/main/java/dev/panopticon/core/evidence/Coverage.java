@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param ignored the jobs and parts of jobs that need no rules
  * @param switchedOff the components and checks that are disabled for lack of metrics
  * @param pods the query for the pods that a failed Kubernetes node may account for
+ * @param replaced the query for the pods whose samples have outlived them
  * @param needed the metrics that the system of each component or template always has
  */
 public record Coverage(
@@ -38,6 +39,7 @@ public record Coverage(
     Set<String> ignored,
     List<SwitchedOff> switchedOff,
     Optional<Query> pods,
+    Optional<Query> replaced,
     Map<String, Set<String>> needed) {
   /** For rules that do not claim to cover a site. */
   public static final Coverage NONE = ignoring(List.of(), Set.of());
@@ -53,13 +55,13 @@ public record Coverage(
 
   /** Returns a coverage that only tells which targets need rules. */
   public static Coverage ignoring(List<Check> targets, Set<String> ignored) {
-    return new Coverage(targets, ignored, List.of(), Optional.empty(), Map.of());
+    return new Coverage(targets, ignored, List.of(), Optional.empty(), Optional.empty(), Map.of());
   }
 
   /** Returns the queries that show where pods run, and whether missing metrics have appeared. */
   public Stream<Query> queries() {
     return Stream.concat(
-        pods.stream(),
+        Stream.concat(pods.stream(), replaced.stream()),
         switchedOff.stream().flatMap(one -> one.needed().stream()).flatMap(List::stream));
   }
 

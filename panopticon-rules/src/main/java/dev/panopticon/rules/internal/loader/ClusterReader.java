@@ -6,6 +6,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.SwitchedOff;
+import dev.panopticon.core.internal.machine.ReplacedPods;
 import dev.panopticon.core.internal.machine.UnreadyPods;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.MatcherInserter;
@@ -108,7 +109,8 @@ final class ClusterReader {
                     fields.has(JobScope.IGNORED) ? JobScope.targets(where) : List.of(),
                     ignored,
                     unmeasured(rules, components),
-                    unreadyPods(components, where),
+                    ofPods(UnreadyPods.QUERY, components, where),
+                    ofPods(ReplacedPods.QUERY, components, where),
                     UnmeasuredChecks.neededMetrics(components)))
             .withAbout(about)
             .withHostLabel(hostLabel)
@@ -162,9 +164,9 @@ final class ClusterReader {
         .toList();
   }
 
-  /** Nodes have no namespace, so the query covers all of them. */
-  private static Optional<Query> unreadyPods(
-      List<LoadedComponent> components, List<LabelMatcher> where) {
+  /** Returns a query if the site is a Kubernetes. It covers all namespaces, as nodes have none. */
+  private static Optional<Query> ofPods(
+      String query, List<LoadedComponent> components, List<LabelMatcher> where) {
     List<LabelMatcher> ofSite =
         where.stream().filter(one -> !Conventions.NAMESPACE_LABELS.contains(one.label())).toList();
     return components.stream()
@@ -173,7 +175,7 @@ final class ClusterReader {
                 one.source().map().has(Stacks.KEY)
                     && one.parameters().values().containsKey("kubernetes_state_job"))
         .findAny()
-        .map(any -> Query.of(MatcherInserter.insert(ofSite, UnreadyPods.QUERY)));
+        .map(any -> Query.of(MatcherInserter.insert(ofSite, query)));
   }
 
   private About about() {
