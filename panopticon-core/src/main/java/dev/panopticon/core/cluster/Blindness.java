@@ -92,10 +92,11 @@ final class Blindness {
     List<String> refused = failing(checks, ExporterSignal.CONNECTION);
     String start = "cannot see " + name(component) + ": ";
     if (!refused.isEmpty()) {
-      // An exporter that cannot connect may be right. Only a dependent that needs the system
-      // disproves it.
+      // An exporter that cannot connect may be right. A dependent that needs the system disproves
+      // it. A guessed one does so only together with Kubernetes.
       return witnesses
           .of(component.id(), Impact.hard()::equals)
+          .or(() -> witnesses.ofAllUsers(component).filter(any -> FailedScrapes.areReady(checks)))
           .map(
               one ->
                   start + exporters(refused, " cannot connect", " cannot connect") + serves(one));

@@ -1,7 +1,9 @@
 package dev.panopticon.core.cluster;
 
+import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
+import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.CheckClauses;
 import dev.panopticon.core.evidence.ProbeSteps;
 import dev.panopticon.core.evidence.RecentChange;
@@ -131,6 +133,9 @@ final class ComponentFaults {
         && status.troubled().stream().anyMatch(status::isRefilling)) {
       return name + " is back, but not all of its metrics are yet";
     }
+    if (failing.isEmpty() && rating.isHealthy()) {
+      return name + " is healthy again";
+    }
     if (failing.isEmpty() || rating.isWorseThan(failing.get(0).rating())) {
       return rating.isWorseThan(status.own())
           ? "%s was %s when it was last seen, and its queries now fail"
@@ -249,6 +254,9 @@ final class ComponentFaults {
     }
     List<CheckStatus> checks = new ArrayList<>(failing.subList(0, Math.min(1, failing.size())));
     if (checks.stream().anyMatch(check -> check.measured().isBlind())) {
+      if (failing.stream().anyMatch(ComponentFaults::isRefusedExporter)) {
+        return "First: read the log of the exporter. Its address or its login is probably wrong.";
+      }
       return status.component().position().proxies().isEmpty()
               && status.component().checks().stream().noneMatch(Signs::isReadiness)
           ? "First: read the log of the exporter, and start it if it has stopped."
@@ -278,6 +286,11 @@ final class ComponentFaults {
         .filter(completed -> !completed.equals(general))
         .findFirst()
         .orElse(general);
+  }
+
+  private static boolean isRefusedExporter(CheckStatus check) {
+    return check.check().exporter().orElse(null) == ExporterSignal.CONNECTION
+        && check.measured().voters().stream().anyMatch(VoterStatus::provesFault);
   }
 
   /** Starts a sentence, but keeps the spelling of a name such as {@code etcd}. */

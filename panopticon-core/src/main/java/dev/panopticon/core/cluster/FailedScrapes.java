@@ -73,16 +73,21 @@ record FailedScrapes(
   }
 
   private Optional<String> kubernetes(Component component) {
-    List<CheckStatus> pods =
-        checksOf(component).stream().filter(one -> Signs.isReadiness(one.check())).toList();
     boolean areReady =
-        pods.isEmpty()
-            ? hasReadyTargets(component)
-            : pods.stream()
-                .allMatch(one -> one.rating().isHealthy() && Signs.votes(one).healthy() > 0);
+        component.checks().stream().anyMatch(Signs::isReadiness)
+            ? areReady(checksOf(component))
+            : hasReadyTargets(component);
     return areReady && !hasFailingCaller(component)
         ? Optional.of("Kubernetes says that its pods are ready")
         : Optional.empty();
+  }
+
+  /** Returns whether a component has checks on its pods, and these show them to be ready. */
+  static boolean areReady(List<CheckStatus> checks) {
+    List<CheckStatus> pods = checks.stream().filter(one -> Signs.isReadiness(one.check())).toList();
+    return !pods.isEmpty()
+        && pods.stream()
+            .allMatch(one -> one.rating().isHealthy() && Signs.votes(one).healthy() > 0);
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Signs;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds the components that users are seen to do without: a dependent is seen working, and no
@@ -19,6 +21,7 @@ final class Witnesses {
   private final BitSet suspects = new BitSet();
 
   private final BitSet working = new BitSet();
+  private final BitSet hurt = new BitSet();
   private final Cluster cluster;
   private final Topology topology;
 
@@ -28,6 +31,7 @@ final class Witnesses {
     for (Component component : cluster.components()) {
       List<CheckStatus> own = checks.apply(component);
       if (own.stream().anyMatch(Witnesses::hurts)) {
+        hurt.set(topology.index(component));
         suspects.or(topology.neededBy(component));
       }
       working.set(topology.index(component), Symptoms.isSeenWorking(own));
@@ -58,6 +62,25 @@ final class Witnesses {
         .filter(user -> counts.test(topology.impact(user, used)))
         .filter(user -> !user.position().doubtful().contains(component))
         .min(Comparator.comparing(Component::id));
+  }
+
+  /**
+   * Returns a service that is seen working, if neither a component nor any service that may need it
+   * has a failing symptom. Proxies and probes do not count: they also fail for other teams, and
+   * each service has its own part of their checks. Only a store can have another as its witness.
+   */
+  Optional<Component> ofAllUsers(Component used) {
+    List<Component> users =
+        Stream.concat(Stream.of(used), topology.components(topology.usersOf(used)))
+            .filter(one -> !List.of(Kind.PROXY, Kind.PROBE).contains(one.position().kind()))
+            .toList();
+    return users.stream().anyMatch(one -> hurt.get(topology.index(one)))
+        ? Optional.empty()
+        : users.stream()
+            .filter(one -> working.get(topology.index(one)))
+            .filter(one -> one.equals(used) || used.position().kind() == Kind.STORE)
+            .filter(one -> !one.position().doubtful().contains(used.id()))
+            .min(Comparator.comparing(Component::id));
   }
 
   /** Returns the faults, with the dead instances and exporters marked that have hurt no user. */
