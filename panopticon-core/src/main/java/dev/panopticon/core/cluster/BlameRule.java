@@ -134,12 +134,13 @@ enum BlameRule {
    * Their threads probably wait for it. Instances block one after the other, so some of them are
    * enough if they stopped after the dependency, and within those two minutes. Nobody waits for a
    * dependency that only fails requests, and a proxy answers scrapes without its backends. The rule
-   * does not apply if each of the two may need the other.
+   * does not apply if each of the two may need the other. The same holds for pods that stop being
+   * ready after a store has failed, because their probes or their start often need it.
    */
   BLOCKED_SERVICE(Certainty.GUESS, "FAULT stopped answering when it failed") {
     @Override
     boolean isFor(Trouble fault) {
-      return fault.showsOnlyAbsence() && !fault.isOf(Kind.PROXY);
+      return (fault.showsOnlyAbsence() || fault.means(Meaning.PODS)) && !fault.isOf(Kind.PROXY);
     }
 
     @Override

@@ -311,19 +311,22 @@ final class Troubles {
    */
   boolean waitsFor(Trouble cause, Trouble fault) {
     Component service = fault.component();
-    return related
+    boolean needsStore = cause.isOf(Kind.STORE) && service.position().kind() == Kind.SERVICE;
+    return (needsStore || fault.showsOnlyAbsence())
+        && related
             .of(service)
-            .filter(Trouble::isOfScrapes)
-            .anyMatch(
-                scrapes ->
-                    Timing.isKnownCause(cause, scrapes)
-                        || Timing.followsSoon(cause, scrapes)
-                        || (scrapes.isAllDown()
-                            && (Timing.followsAtOnce(cause, scrapes)
-                                || related
-                                    .of(service)
-                                    .anyMatch(own -> Timing.isKnownCause(cause, own)))))
+            .filter(own -> own.isOfScrapes() || (needsStore && own.means(Meaning.PODS)))
+            .anyMatch(down -> followsFrom(cause, down))
         && topology.impact(service, cause.component()).equals(Impact.maybe());
+  }
+
+  private boolean followsFrom(Trouble cause, Trouble down) {
+    boolean isNoneLeft = down.isAllDown() || (down.means(Meaning.PODS) && down.isCritical());
+    return Timing.isKnownCause(cause, down)
+        || Timing.followsSoon(cause, down)
+        || (down.isAllDown() && Timing.followsAtOnce(cause, down))
+        || (isNoneLeft
+            && related.of(down.component()).anyMatch(own -> Timing.isKnownCause(cause, own)));
   }
 
   /** Returns whether a trouble is on machines that a fault has nothing to do with. */
