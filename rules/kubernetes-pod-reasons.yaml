@@ -35,6 +35,13 @@ reasons:
       or kube_pod_init_container_status_waiting_reason{reason!~"ContainerCreating|PodInitializing|CrashLoopBackOff"}) == 1
     fault: its container {{ $labels.container }} cannot be started ({{ $labels.reason }})
     runbook: *describe
+  volume:                 # Ours: under 1 % of its bytes or inodes are free, and less than a program can be expected to need.
+    query: >-
+      kube_pod_spec_volumes_persistentvolumeclaims_info and on (namespace, persistentvolumeclaim) (
+      kubelet_volume_stats_available_bytes < 0.01 * kubelet_volume_stats_capacity_bytes and kubelet_volume_stats_available_bytes < 2^27
+      or kubelet_volume_stats_inodes_free < 0.01 * kubelet_volume_stats_inodes and kubelet_volume_stats_inodes_free < 100)
+    fault: its volume {{ $labels.persistentvolumeclaim }} is full
+    runbook: "First: `kubectl -n {{ $labels.namespace }} describe pvc {{ $labels.persistentvolumeclaim }}`, then delete files or enlarge the claim."
   # Kubernetes keeps the last termination for ever, so it only counts while the container is down or was just restarted.
   memory:
     query: >-
@@ -74,12 +81,13 @@ reasons:
       or kube_pod_container_status_waiting_reason{reason="CrashLoopBackOff"} == 1)
     fault: its container {{ $labels.container }} is restarted because its {{ $labels.probe_type }} probe fails (CrashLoopBackOff)
     runbook: *describe
-  exit-code:
+  exit-code:              # also while the container runs between two crashes
     query: >-
       kube_pod_container_status_last_terminated_exitcode
       and on (namespace, pod, container) (kube_pod_container_status_restarts_total
       > 1 + min_over_time(kube_pod_container_status_restarts_total[3m])
-      or kube_pod_container_status_waiting_reason{reason="CrashLoopBackOff"} == 1
+      or max_over_time(kube_pod_container_status_waiting_reason{reason="CrashLoopBackOff"}[2m]) == 1
+      unless on (namespace, pod) kube_pod_status_ready{condition="true"} == 1
       or kube_pod_container_status_terminated == 1)
       and on (namespace, pod) kube_pod_status_phase{phase="Running"} == 1
     fault: its container {{ $labels.container }} keeps ending with the exit code {{ $value }} (CrashLoopBackOff)
@@ -114,6 +122,14 @@ reasons:
     query: kube_pod_info and on (node) kube_node_status_condition{condition="Ready",status="true"} == 0
     fault: its pod {{ $labels.pod }} is on a node that is NotReady
     runbook: "First: `kubectl describe node {{ $labels.node }}`."
+  throttled:              # Ours: in three of four periods. It is no reason if the container was as throttled before.
+    query: >-
+      max by (namespace, pod, container) (
+      rate(container_cpu_cfs_throttled_periods_total{container!=""}[2m]) / rate(container_cpu_cfs_periods_total{container!=""}[2m])) > 0.75
+      unless on (namespace, container)
+      rate(container_cpu_cfs_throttled_periods_total{container!=""}[10m] offset 2h) / rate(container_cpu_cfs_periods_total{container!=""}[10m] offset 2h) > 0.5
+    fault: its container {{ $labels.container }} is throttled by its CPU limit
+    runbook: "First: `kubectl -n {{ $labels.namespace }} describe pod {{ $labels.pod }}`, then raise the CPU limit, or roll back its last change."
   not-created:
     query: >-
       kube_pod_container_status_waiting_reason{reason="ContainerCreating"} == 1

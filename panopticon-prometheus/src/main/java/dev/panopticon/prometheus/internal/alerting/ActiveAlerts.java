@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.internal.alerting;
 
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.watch.AcknowledgedFaults;
@@ -46,6 +47,9 @@ public final class ActiveAlerts {
   /** The checks that each firing alert has had. It can outlast them all, as under a silence. */
   private final Map<Alert.Name, Set<String>> reported = new HashMap<>();
 
+  /** The id and the reason of each cause that has one, such as an image that is missing. */
+  private final Set<List<String>> reasons = new HashSet<>();
+
   private long changes;
   private long acceptedChanges;
   private boolean isSent;
@@ -73,7 +77,8 @@ public final class ActiveAlerts {
   /**
    * The alerts that an Alertmanager should get.
    *
-   * @param changes grows with the first round, and whenever an alert begins or ends
+   * @param changes grows with the first round, and whenever an alert begins or ends, or its cause
+   *     gets a new reason
    */
   record Notice(
       long changes, List<Alert> firing, List<Resolved> resolved, Optional<Heartbeat> heartbeat) {
@@ -151,7 +156,9 @@ public final class ActiveAlerts {
         }
       }
     }
-    changes += wanted.keySet().equals(firing.keySet()) ? 0 : 1;
+    // Alertmanager waits before its first notification, which can still get the reason.
+    boolean hasNewReason = noteReasons(wanted.isEmpty() ? List.of() : round.status().causes());
+    changes += wanted.keySet().equals(firing.keySet()) && !hasNewReason ? 0 : 1;
     for (Alert alert : firing.values()) {
       if (!wanted.containsKey(alert.name())) {
         Alert ended =
@@ -172,6 +179,17 @@ public final class ActiveAlerts {
                 .computeIfAbsent(name, first -> new HashSet<>())
                 .addAll(alert.evidence().checks().keySet()));
     silenced.removeIf(name -> !firing.containsKey(name) && !resolved.containsKey(name));
+  }
+
+  /** Remembers the present reasons, and returns true if one of them is new. */
+  private boolean noteReasons(List<Cause> causes) {
+    Set<List<String>> present =
+        causes.stream()
+            .filter(cause -> !cause.reason().isEmpty())
+            .map(cause -> List.of(cause.id(), cause.reason()))
+            .collect(Collectors.toSet());
+    reasons.retainAll(present);
+    return reasons.addAll(present);
   }
 
   /** Returns whether the component of an alert, or its cause, is measured as failing. */

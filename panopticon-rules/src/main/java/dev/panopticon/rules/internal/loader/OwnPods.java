@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 record OwnPods(Map<String, Object> parameters, List<LabelMatcher> where) {
   private static final Pattern METRICS =
-      Pattern.compile("\\b(kube_pod|kube_deployment|prober_probe)_");
+      Pattern.compile("\\b(kube_pod|kube_deployment|prober_probe|container_cpu_cfs)_");
 
   /** Returns whether a query reads metrics of pods or deployments. */
   static boolean areReadBy(String query) {
@@ -31,7 +31,8 @@ record OwnPods(Map<String, Object> parameters, List<LabelMatcher> where) {
   String matchers(Selector selector) {
     String metric = selector.name().orElse("");
     boolean isOfPods = METRICS.matcher(metric).find();
-    boolean isOfKubernetes = metric.startsWith("kube_") || isOfPods;
+    boolean isOfKubernetes =
+        metric.startsWith("kube_") || metric.startsWith("kubelet_") || isOfPods;
     List<String> all = new ArrayList<>();
     where.stream()
         .filter(one -> !isOfKubernetes || isOfSite(one.label()))
