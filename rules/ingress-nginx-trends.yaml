@@ -67,6 +67,17 @@ checks:
     voters: 0             # no request yet
     window: short_window
     healthy: 67%          # ours: some are cancelled every day; waiting clients send too few to prove a higher share
+    # At most a warning if clients gave up nearly as often an hour ago, and yesterday, as they do with long polls.
+    retried: &usual >-
+      label_replace(sum by (namespace, exported_namespace, ingress) (rate(nginx_ingress_controller_requests{job="${ingress_job}",status="499"}[5m]))
+      / sum by (namespace, exported_namespace, ingress) (rate(nginx_ingress_controller_requests{job="${ingress_job}"}[5m]))
+      < 1.5 * sum by (namespace, exported_namespace, ingress) (rate(nginx_ingress_controller_requests{job="${ingress_job}",status="499"}[30m] offset 1h))
+      / sum by (namespace, exported_namespace, ingress) (rate(nginx_ingress_controller_requests{job="${ingress_job}"}[30m] offset 1h))
+      and sum by (namespace, exported_namespace, ingress) (rate(nginx_ingress_controller_requests{job="${ingress_job}",status="499"}[5m]))
+      / sum by (namespace, exported_namespace, ingress) (rate(nginx_ingress_controller_requests{job="${ingress_job}"}[5m]))
+      < 1.5 * sum by (namespace, exported_namespace, ingress) (rate(nginx_ingress_controller_requests{job="${ingress_job}",status="499"}[30m] offset 1d))
+      / sum by (namespace, exported_namespace, ingress) (rate(nginx_ingress_controller_requests{job="${ingress_job}"}[30m] offset 1d)),
+      "namespace", "$1", "exported_namespace", "(.+)")
     proves-health: false
     for: short_window
   hanging:
@@ -82,6 +93,7 @@ checks:
     voters: 0             # no request yet
     window: short_window
     healthy: 20%          # ours: users also leave pages that have a long poll
+    retried: *usual
     proves-health: false
     for: short_window
   latency:

@@ -66,6 +66,17 @@ checks:
     voters: 0             # no request yet
     window: short_window
     healthy: 67%          # ours: some are cancelled every day; waiting clients send too few to prove a higher share
+    # At most a warning if clients gave up nearly as often an hour ago, and yesterday, as they do with long polls.
+    retried: &usual >-
+      label_replace(sum by (service, exported_service) (rate(traefik_service_requests_total{job="${traefik_job}",code="499"}[5m]))
+      / sum by (service, exported_service) (rate(traefik_service_requests_total{job="${traefik_job}"}[5m]))
+      < 1.5 * sum by (service, exported_service) (rate(traefik_service_requests_total{job="${traefik_job}",code="499"}[30m] offset 1h))
+      / sum by (service, exported_service) (rate(traefik_service_requests_total{job="${traefik_job}"}[30m] offset 1h))
+      and sum by (service, exported_service) (rate(traefik_service_requests_total{job="${traefik_job}",code="499"}[5m]))
+      / sum by (service, exported_service) (rate(traefik_service_requests_total{job="${traefik_job}"}[5m]))
+      < 1.5 * sum by (service, exported_service) (rate(traefik_service_requests_total{job="${traefik_job}",code="499"}[30m] offset 1d))
+      / sum by (service, exported_service) (rate(traefik_service_requests_total{job="${traefik_job}"}[30m] offset 1d)),
+      "service", "$1", "exported_service", "(.+)")
     proves-health: false
     for: short_window
   hanging:
@@ -81,6 +92,7 @@ checks:
     voters: 0             # no request yet
     window: short_window
     healthy: 20%          # ours: users also leave pages that have a long poll
+    retried: *usual
     proves-health: false
     for: short_window
   entry-points:

@@ -42,6 +42,10 @@ tests:
   abandoned, 65 % fail:
     traffic: { 'ingress-nginx-trends/abandoned{namespace="prod",ingress="shop"}': "60 a second, 65 % fail" }
     expect: { ingress-nginx-trends/abandoned: healthy }
+  abandoned, as many fail as yesterday:
+    traffic: { 'ingress-nginx-trends/abandoned{namespace="prod",ingress="shop"}': "60 a second, 72 % fail" }
+    answer: { ingress-nginx-trends/abandoned/retried: 'usual{namespace="prod",ingress="shop"} 0.3' }
+    expect: { ingress-nginx-trends/abandoned: warning }
   abandoned, 72 % fail:
     traffic: { 'ingress-nginx-trends/abandoned{namespace="prod",ingress="shop"}': "60 a second, 72 % fail" }
     expect: { ingress-nginx-trends/abandoned: critical }
@@ -55,6 +59,10 @@ tests:
   hanging, 19 % fail:
     traffic: { 'ingress-nginx-trends/hanging{namespace="prod",ingress="shop"}': "60 a second, 19 % fail" }
     expect: { ingress-nginx-trends/hanging: healthy }
+  hanging, as many fail as yesterday:
+    traffic: { 'ingress-nginx-trends/hanging{namespace="prod",ingress="shop"}': "60 a second, 23 % fail" }
+    answer: { ingress-nginx-trends/hanging/retried: 'usual{namespace="prod",ingress="shop"} 0.3' }
+    expect: { ingress-nginx-trends/hanging: warning }
   hanging, 23 % fail:
     traffic: { 'ingress-nginx-trends/hanging{namespace="prod",ingress="shop"}': "60 a second, 23 % fail" }
     expect: { ingress-nginx-trends/hanging: critical }

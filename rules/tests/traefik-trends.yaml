@@ -46,6 +46,10 @@ tests:
   abandoned, 65 % fail:
     traffic: { traefik-trends/abandoned/shop: "60 a second, 65 % fail" }
     expect: { traefik-trends/abandoned: healthy }
+  abandoned, as many fail as yesterday:
+    traffic: { traefik-trends/abandoned/shop: "60 a second, 72 % fail" }
+    answer: { traefik-trends/abandoned/retried: 'usual{service="shop"} 0.3' }
+    expect: { traefik-trends/abandoned: warning }
   abandoned, 72 % fail:
     traffic: { traefik-trends/abandoned/shop: "60 a second, 72 % fail" }
     expect: { traefik-trends/abandoned: critical }
@@ -59,6 +63,10 @@ tests:
   hanging, 19 % fail:
     traffic: { traefik-trends/hanging/shop: "60 a second, 19 % fail" }
     expect: { traefik-trends/hanging: healthy }
+  hanging, as many fail as yesterday:
+    traffic: { traefik-trends/hanging/shop: "60 a second, 23 % fail" }
+    answer: { traefik-trends/hanging/retried: 'usual{service="shop"} 0.3' }
+    expect: { traefik-trends/hanging: warning }
   hanging, 23 % fail:
     traffic: { traefik-trends/hanging/shop: "60 a second, 23 % fail" }
     expect: { traefik-trends/hanging: critical }

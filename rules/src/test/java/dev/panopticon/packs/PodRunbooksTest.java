@@ -35,7 +35,7 @@ class PodRunbooksTest {
       delimiter = ';',
       textBlock =
           """
-          redis;           redis_servers: 1;                 where;    reachable;     `kubectl -n shop get pods -o wide`, and `redis-cli ping`
+          redis;           redis_servers: 1;                 where;    reachable;     `kubectl -n shop get pods -o wide`, and `kubectl -n shop exec POD -- redis-cli ping`
           redis;           redis_servers: 1;                 odd name; reachable;     `redis-cli ping`
           redis;           redis_servers: 1;                 machine;  reachable;     `redis-cli ping`
           redis;           redis_servers: 1;                 runbook;  reachable;     `redis-cli ping`

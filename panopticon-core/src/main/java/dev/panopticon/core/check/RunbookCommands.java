@@ -25,7 +25,7 @@ final class RunbookCommands {
 
   private static final Pattern LOGS =
       Pattern.compile(
-          "(?<=^`kubectl)(.* logs (?:-\\S+ )*)(?:deploy|statefulset|daemonset)/([a-z0-9.-]+)");
+          "(?<=^`kubectl)(.* (?:logs|exec) (?:-\\S+ )*)(?:deploy|statefulset|daemonset)/([a-z0-9.-]+)");
   private static final Pattern OBJECT_NAME = Pattern.compile("[a-z0-9][a-z0-9.-]*");
   private static final Pattern PLAIN = Pattern.compile("[\\w/][\\w./:@-]*");
 
@@ -68,7 +68,7 @@ final class RunbookCommands {
         .orElse(runbook);
   }
 
-  /** Given a workload, {@code kubectl logs} picks any of its pods, and prefers a healthy one. */
+  /** Given a workload, {@code kubectl} picks any of its pods, and prefers a healthy one. */
   private String withPod(String command) {
     Matcher logs = LOGS.matcher(command);
     String pod = voter.displayName();
@@ -92,15 +92,16 @@ final class RunbookCommands {
                       .anyMatch(
                           quote -> before.chars().filter(one -> one == quote).count() % 2 == 1);
               String value = isQuoted && !before.endsWith("/") ? "" : value(word.group(), command);
-              return Matcher.quoteReplacement(argument(value, command).orElse(word.group()));
+              return Matcher.quoteReplacement(
+                  argument(value, command, before).orElse(word.group()));
             });
   }
 
-  private static Optional<String> argument(String value, String command) {
+  private static Optional<String> argument(String value, String command, String before) {
     if (value.length() > MAX_VALUE_LENGTH) {
       return Optional.empty();
     }
-    if (command.startsWith("`kubectl ")) {
+    if (command.startsWith("`kubectl ") && !before.contains(" -- ")) {
       return Optional.of(value).filter(OBJECT_NAME.asMatchPredicate());
     }
     if (PLAIN.matcher(value).matches()) {

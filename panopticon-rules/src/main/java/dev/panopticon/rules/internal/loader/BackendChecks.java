@@ -8,13 +8,7 @@ import dev.panopticon.core.cluster.Reason;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.internal.promql.ExcusedTargets;
-import dev.panopticon.core.internal.traffic.FailureRule;
-import dev.panopticon.core.internal.traffic.LatencyRule;
-import dev.panopticon.core.internal.traffic.Limits;
-import dev.panopticon.core.internal.traffic.TrafficRule;
-import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.promql.Queries;
@@ -27,7 +21,6 @@ import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Suggestion;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -156,7 +149,7 @@ public record BackendChecks(
                 .overriddenBy(limited);
         new CheckReader(
                 Scalar.of(id, place),
-                set(withLimits(keys, service), "voters", "0"),
+                ServiceLimits.set(new ServiceLimits(service, ofProxy).applyTo(keys), "voters", "0"),
                 ofProxy,
                 VotersReader.Size.NOBODY)
             .read()
@@ -187,71 +180,14 @@ public record BackendChecks(
                                 one.query(),
                                 added,
                                 one.fault(),
-                                one.runbook()))
+                                PodRunbooks.of(
+                                        service.source().map(), context.of(service.parameters()))
+                                    .inNamespace(one.runbook())))
                     .toList();
     return Components.copy(own, checks, own.dependencies())
         .reasons(reasons)
         .position(position)
         .build();
-  }
-
-  /**
-   * Gives a check on errors or latency the strictest limits that the service has for them. Its own
-   * counter may have milder ones, if that counts work instead of requests.
-   */
-  private static Mapping withLimits(Mapping keys, LoadedComponent service) {
-    boolean isPlainLatency =
-        keys.text("unit").equals("seconds") && keys.text("healthy").startsWith("value <");
-    boolean isLatency = isPlainLatency || keys.has(RequestReader.DURATIONS);
-    if (!isLatency
-        && (!keys.has(RequestReader.REQUESTS) || keys.text("proves-health").equals("false"))) {
-      return keys;
-    }
-    TrafficRule rule =
-        service.checks().stream()
-            .map(LoadedCheck::check)
-            .flatMap(
-                check ->
-                    check
-                        .question()
-                        .value()
-                        .flatMap(value -> TrafficRule.of(value.formula()))
-                        .stream())
-            .filter(one -> isLatency ? one instanceof LatencyRule : one instanceof FailureRule)
-            .min(
-                Comparator.comparing(
-                        (TrafficRule one) -> one.limits().otherwise() != Rating.CRITICAL)
-                    .thenComparingDouble(
-                        one -> one.limits().warning().orElse(one.limits().healthy())))
-            .orElse(null);
-    if (rule == null) {
-      return keys;
-    }
-    if (isPlainLatency
-        && !keys.has("else")
-        && !keys.has("warning")
-        && keys.has("queries")
-        && rule instanceof LatencyRule latency
-        && latency.criticalFrom() > 0) {
-      return set(keys, "healthy", "value < " + latency.stalledFrom()); // it reports only outages
-    }
-    Limits limits = rule.limits();
-    Mapping changed = set(keys.without("warning"), "else", limits.otherwise().word());
-    String comparison = isPlainLatency ? "value <= " : "";
-    changed = set(changed, "healthy", comparison + limits.healthy());
-    if (limits.warning().isPresent()) {
-      changed = set(changed, "warning", comparison + limits.warning().getAsDouble());
-    }
-    if (rule instanceof LatencyRule latency && !isPlainLatency) {
-      return set(changed, "critical-from", latency.criticalFrom());
-    }
-    return rule instanceof FailureRule failures && failures.criticalFrom() > 0
-        ? set(changed, "critical-from", failures.criticalFrom())
-        : changed;
-  }
-
-  private static Mapping set(Mapping keys, String key, Object value) {
-    return keys.with(Scalar.of(key, keys.place()), Scalar.of(value.toString(), keys.place()));
   }
 
   /**

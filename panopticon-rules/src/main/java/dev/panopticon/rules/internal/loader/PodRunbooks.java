@@ -9,6 +9,7 @@ import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -17,13 +18,20 @@ import java.util.stream.Collectors;
  *
  * @param namespace the namespace of the component; empty if it is not known to have one
  * @param workload the name of its workload; empty if it is not known, or there are several
- * @param isDeployment whether that is known to be a deployment
+ * @param kind its kind for {@code kubectl}; empty if that is not known
+ * @param isDeployment whether the component names a deployment whose log is its own
  * @param hasPods whether a pack rates its pods, whose namespace may be unknown
  */
-record PodRunbooks(String namespace, String workload, boolean isDeployment, boolean hasPods) {
+record PodRunbooks(
+    String namespace, String workload, String kind, boolean isDeployment, boolean hasPods) {
   private static final String KEY = "runbook";
   private static final String FIRST = "First: ";
   private static final String NAME = "[a-z0-9][a-z0-9.-]*";
+
+  /** The clients that come with a store, and reach the server in their own container. */
+  private static final Pattern CLIENT =
+      Pattern.compile(
+          "`(mysql(admin)?|psql|pg_isready|patronictl|redis-cli|mongo(sh)?|rabbitmq(ctl|-diagnostics)|nodetool|clickhouse-client|etcdctl)[ `]");
 
   /** Takes the place from the component's parameters, or from {@code where}. */
   static PodRunbooks of(Mapping component, Context context) {
@@ -32,7 +40,11 @@ record PodRunbooks(String namespace, String workload, boolean isDeployment, bool
     if (parameters.get("workload_namespace") instanceof String namespace
         && parameters.get("workloads") instanceof List<?> names) {
       return new PodRunbooks(
-          namespace, names.size() == 1 ? names.get(0).toString() : "", false, true);
+          namespace,
+          names.size() == 1 ? names.get(0).toString() : "",
+          kindOf(component),
+          false,
+          true);
     }
     Mapping where = component.section(WhereReader.KEY);
     String selected =
@@ -40,14 +52,24 @@ record PodRunbooks(String namespace, String workload, boolean isDeployment, bool
     if (parameters.get("deployment") instanceof String name
         && name.matches(NAME)
         && parameters.containsKey("deployment_job")) {
-      return new PodRunbooks(selected, name, true, true);
+      return new PodRunbooks(selected, name, "deploy", true, true);
     }
     String pods = PodNames.LABELS.stream().map(where::text).collect(Collectors.joining());
     return new PodRunbooks(
         component.has(Stacks.KEY) ? selected : "",
         pods.replace(PodNames.WILDCARD, ""),
+        "",
         false,
         parameters.containsKey("daemon_sets"));
+  }
+
+  /** A discovered workload has only the checks of its own kind. */
+  private static String kindOf(Mapping component) {
+    Mapping checks = component.section("checks");
+    if (checks.has("missing-pods") == checks.has("unready-pods")) {
+      return "";
+    }
+    return checks.has("missing-pods") ? "deploy" : "statefulset";
   }
 
   private static Optional<Scalar> ofPack(Mapping keys) {
@@ -72,6 +94,13 @@ record PodRunbooks(String namespace, String workload, boolean isDeployment, bool
         .orElse(keys);
   }
 
+  /** Limits a command for all namespaces to that of the component, if that is known. */
+  String inNamespace(String runbook) {
+    return namespace.matches(NAME)
+        ? runbook.replaceFirst("^(First: `kubectl)([^`]*) -A\\b", "$1 -n " + namespace + "$2")
+        : runbook;
+  }
+
   private String adapt(String written) {
     String steps = written.replaceFirst("^`[^`]+`; on Kubernetes,\\s+", "");
     boolean needsMachine = steps.matches("(?s)`(journalctl|systemctl|docker) .*");
@@ -90,6 +119,13 @@ record PodRunbooks(String namespace, String workload, boolean isDeployment, bool
     String pods =
         "`kubectl %s get pods -o wide%s`"
             .formatted(flag, workload.matches(NAME) ? " | grep " + workload : "");
+    if (CLIENT.matcher(steps).lookingAt()) {
+      boolean isKnown = !kind.isEmpty() && workload.matches(NAME);
+      return FIRST
+          + (isKnown ? "" : pods + ", and ")
+          + "`kubectl %s exec %s -- ".formatted(flag, isKnown ? kind + "/" + workload : "POD")
+          + steps.substring(1);
+    }
     if (needsMachine && isDeployment) {
       return FIRST
           + "`kubectl %s logs --since=10m deploy/%s`, then look at the last release."

@@ -46,7 +46,7 @@ final class RequestKeys {
         Key.optional(
             "retried",
             Notation.PROMQL,
-            "A query that is above 0 for voters whose failed requests are retried. They are at "
+            "A query that is above 0 for voters whose failed requests are retried, or usual. They are at "
                 + "most a warning as long as some requests succeed."),
         Key.optional(
             "unless",

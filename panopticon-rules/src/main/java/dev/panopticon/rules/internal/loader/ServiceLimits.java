@@ -1,0 +1,131 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.internal.text.Durations;
+import dev.panopticon.core.internal.traffic.FailureRule;
+import dev.panopticon.core.internal.traffic.LatencyRule;
+import dev.panopticon.core.internal.traffic.Limits;
+import dev.panopticon.core.internal.traffic.TrafficRule;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Gives the checks that a proxy makes for a service the limits of that service, so that it is rated
+ * the same whoever counts its requests.
+ */
+record ServiceLimits(LoadedComponent service, Context ofProxy) {
+  // The limits of the check `requests` in service.yaml.
+  private static final double HEALTHY = 0.01;
+  private static final double WARNING = 0.05;
+  private static final int CRITICAL_FROM = 10;
+
+  /** The time for which plain alerts on failed requests usually wait. */
+  private static final Duration MAX_HOLD = Duration.ofMinutes(1);
+
+  /** Returns the keys of a proxy's check for this service. */
+  Mapping applyTo(Mapping keys) {
+    return withLimits(withMaxHold(keys));
+  }
+
+  /**
+   * Shipped checks wait for their short window, which slow scrapes make longer than a page may
+   * take.
+   */
+  private Mapping withMaxHold(Mapping keys) {
+    boolean isTooLong =
+        keys.has(RequestReader.REQUESTS)
+            && keys.has("failed")
+            && keys.has("for")
+            && ShippedPacks.contain(keys.keyPlace("for"))
+            && ofProxy.parameters(keys.keyPlace("for")).get(keys.text("for"))
+                instanceof Duration hold
+            && hold.compareTo(MAX_HOLD) > 0;
+    return isTooLong ? set(keys, "for", Durations.print(MAX_HOLD)) : keys;
+  }
+
+  /**
+   * Gives a check on errors or latency the strictest limits that the service has for them. Its own
+   * counter may have milder ones, if that counts work instead of requests.
+   */
+  private Mapping withLimits(Mapping keys) {
+    boolean isPlainLatency =
+        keys.text("unit").equals("seconds") && keys.text("healthy").startsWith("value <");
+    boolean isLatency = isPlainLatency || keys.has(RequestReader.DURATIONS);
+    if (!isLatency
+        && (!keys.has(RequestReader.REQUESTS) || keys.text("proves-health").equals("false"))) {
+      return keys;
+    }
+    TrafficRule rule =
+        service.checks().stream()
+            .map(LoadedCheck::check)
+            .flatMap(
+                check ->
+                    check
+                        .question()
+                        .value()
+                        .flatMap(value -> TrafficRule.of(value.formula()))
+                        .stream())
+            .filter(one -> isLatency ? one instanceof LatencyRule : one instanceof FailureRule)
+            .min(
+                Comparator.comparing(
+                        (TrafficRule one) -> one.limits().otherwise() != Rating.CRITICAL)
+                    .thenComparingDouble(
+                        one -> one.limits().warning().orElse(one.limits().healthy())))
+            .orElse(null);
+    if (rule == null) {
+      return isLatency || isWrittenByTeam(keys) ? keys : withUsualLimits(keys);
+    }
+    if (isPlainLatency
+        && !keys.has("else")
+        && !keys.has("warning")
+        && keys.has("queries")
+        && rule instanceof LatencyRule latency
+        && latency.criticalFrom() > 0) {
+      return set(keys, "healthy", "value < " + latency.stalledFrom()); // it reports only outages
+    }
+    Limits limits = rule.limits();
+    Mapping changed = set(keys.without("warning"), "else", limits.otherwise().word());
+    String comparison = isPlainLatency ? "value <= " : "";
+    changed = set(changed, "healthy", comparison + limits.healthy());
+    if (limits.warning().isPresent()) {
+      changed = set(changed, "warning", comparison + limits.warning().getAsDouble());
+    }
+    if (rule instanceof LatencyRule latency && !isPlainLatency) {
+      return set(changed, "critical-from", latency.criticalFrom());
+    }
+    return rule instanceof FailureRule failures && failures.criticalFrom() > 0
+        ? set(changed, "critical-from", failures.criticalFrom())
+        : changed;
+  }
+
+  /** For a service whose packs count no requests, such as those of Apache and PHP-FPM. */
+  private Mapping withUsualLimits(Mapping keys) {
+    Map<String, Object> told = service.parameters().values();
+    Mapping changed = set(keys, "else", Rating.CRITICAL.word());
+    changed = set(changed, "healthy", told.getOrDefault("service_errors_healthy", HEALTHY));
+    changed = set(changed, "warning", told.getOrDefault("service_errors_warning", WARNING));
+    return set(changed, "critical-from", CRITICAL_FROM);
+  }
+
+  /** Returns whether a limit of the proxy, or the parameter that it names, is not as shipped. */
+  private boolean isWrittenByTeam(Mapping keys) {
+    return Stream.of("healthy", "warning", "else", "critical-from")
+        .filter(keys::has)
+        .flatMap(
+            key ->
+                Stream.concat(
+                    Stream.of(keys.keyPlace(key)), ofProxy.valuePlace(keys.text(key)).stream()))
+        .anyMatch(place -> !ShippedPacks.contain(place));
+  }
+
+  static Mapping set(Mapping keys, String key, Object value) {
+    return keys.with(Scalar.of(key, keys.place()), Scalar.of(value.toString(), keys.place()));
+  }
+}
