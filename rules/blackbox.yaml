@@ -59,6 +59,7 @@ checks:
     runbook: >-
       First: `curl -s http://localhost:9115/metrics | grep last_reload_successful` on the exporter. It is down, or does
       not know the module.
+    voters: any           # the exporter's Helm chart has one `up` for all targets; `reachable` misses those that vanish
     at-most: unknown      # this tells nothing about the targets
     for: 1m
   reachable:

@@ -38,6 +38,11 @@ tests:
     set: { up: 0 }
     remove: [probe_success, probe_duration_seconds, probe_ssl_last_chain_expiry_timestamp_seconds]
     expect: { blackbox: unknown, blackbox/up: unknown, blackbox/reachable: unknown, blackbox/duration: unknown, blackbox/certificates: unknown }
+  everyday event, the Helm chart has one target for all addresses:
+    parameters: *p
+    remove: up
+    add: { 'up{job="blackbox",instance="10.1.0.7:9115"}': 1 }
+    expect: { cluster: healthy }
   the exporter does not know the module of one target:
     parameters: *p
     set: { 'up{instance="ns1:53"}': 0 }

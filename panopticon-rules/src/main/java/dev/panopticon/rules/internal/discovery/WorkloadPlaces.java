@@ -20,6 +20,7 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.WorkloadRules;
 import dev.panopticon.rules.internal.loader.WorkloadTemplate;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,8 +85,8 @@ final class WorkloadPlaces {
         .backends()
         .forEach((proxy, all) -> all.forEach(backend -> addBackend(proxy, backend)));
     rules.written().values().stream()
-        .filter(one -> one.source().map().section("init").text("kind").equals("probe"))
-        .forEach(this::addAddresses);
+        .filter(WorkloadRules::isProbe)
+        .forEach(probe -> addAddresses(probe, census.addresses()));
     chosen.stream().filter(one -> !one.isRemoved()).forEach(this::addCalls);
     chosen.stream()
         .filter(
@@ -140,13 +141,18 @@ final class WorkloadPlaces {
     return new FoundEntrances(entrances);
   }
 
-  private void addAddresses(LoadedComponent probe) {
-    for (Target target : WorkloadRules.targetsOf(probe, inventory)) {
-      Backend address = Backend.of(Labels.of(Map.of("instance", target.instance())));
-      linker
-          .ofAddress(target.instance(), routes)
-          .only()
-          .ifPresent(owner -> addEntrance(owner, probe.component().id(), address));
+  /** If no result has the address of a target, the targets are only the exporter itself. */
+  private void addAddresses(LoadedComponent probe, Map<String, Set<String>> withResults) {
+    String id = probe.component().id();
+    Set<String> urls = new TreeSet<>(withResults.getOrDefault(id, Set.of()));
+    List<String> targets =
+        Target.values(WorkloadRules.targetsOf(probe, inventory), Target::instance);
+    if (urls.isEmpty() || !Collections.disjoint(urls, targets)) {
+      urls = new TreeSet<>(targets);
+    }
+    for (String url : urls) {
+      Backend address = Backend.of(Labels.of(Map.of("instance", url)));
+      linker.ofAddress(url, routes).only().ifPresent(owner -> addEntrance(owner, id, address));
     }
   }
 

@@ -6,6 +6,7 @@ import dev.panopticon.core.sample.Snapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
  * @param inventory has the backends and calls of the last day
  * @param workloads sorted by namespace and name
  * @param routes when each path of an Ingress was last seen
+ * @param addresses those that have had results within the last day, by the id of their probe
  * @param failure why a query has no complete answer, or an empty string
  * @param isSilent whether kube-state-metrics lists nothing, although the source answers
  * @param canCompute false for a source that reads only plain selectors
@@ -22,6 +24,7 @@ public record Census(
     Inventory inventory,
     List<FoundWorkload> workloads,
     Map<Route, Instant> routes,
+    Map<String, Set<String>> addresses,
     String failure,
     boolean isSilent,
     boolean canCompute) {
@@ -31,6 +34,7 @@ public record Census(
       new Census(
           Inventory.of(List.of()),
           List.of(),
+          Map.of(),
           Map.of(),
           "its members have not been discovered; call Cluster.discover(source) before fetching samples",
           false,
@@ -70,6 +74,7 @@ public record Census(
     return new Census(
         site.withBackends(backends.of(proxies.keySet())),
         List.of(),
+        Map.of(),
         Map.of(),
         failure,
         false,

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param signs the series that decide between templates
  * @param decisive those of them that show a counter of requests or a store
  * @param backends the query for the backends of each proxy, by its id
+ * @param addresses the query for the results of each probe, by its id
  * @param shapes the patterns of counters, if they are on the class path
  * @param isIgnored whether a target needs no rules
  * @param isTaken whether a written component rates a target with a pack
@@ -34,6 +35,7 @@ public record Questions(
     List<Sign> signs,
     Set<Sign> decisive,
     Map<String, Backend.Source> backends,
+    Map<String, Query> addresses,
     Optional<Shapes> shapes,
     Predicate<Labels> isIgnored,
     Predicate<Labels> isTaken,
@@ -127,6 +129,7 @@ public record Questions(
     all.add(calls());
     all.add(endpoints());
     all.add(routes());
+    all.addAll(addresses.values());
     all.add(controllers());
     return all;
   }

@@ -75,6 +75,7 @@ public final class WorkloadCensus {
             .withCalls(known.values().stream().flatMap(one -> one.calls().stream()).toList()),
         known.values().stream().map(one -> one.at(now)).toList(),
         details.routes(),
+        details.addresses(),
         isAnswered ? doubt : "the discovery of workloads failed: " + replies.failure(),
         listed.isEmpty() && isAnswered,
         details.canCompute());

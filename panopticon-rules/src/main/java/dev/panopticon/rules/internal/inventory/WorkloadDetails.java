@@ -37,6 +37,7 @@ final class WorkloadDetails {
   private Optional<Set<Object>> lastSeen = Optional.empty();
 
   private final Map<Route, Instant> routes = new HashMap<>();
+  private final Map<String, Map<String, Instant>> addresses = new HashMap<>();
   private Instant lastChange = Instant.MIN;
   private Instant lastDetails = Instant.MIN;
   private boolean wasLarge;
@@ -100,6 +101,7 @@ final class WorkloadDetails {
     if (canCompute) {
       readRoutes(replies.samples(questions.routes()), now);
     }
+    questions.addresses().forEach((id, query) -> readAddresses(id, replies.samples(query), now));
     for (Query query : questions.created()) {
       replies
           .samples(query)
@@ -121,6 +123,20 @@ final class WorkloadDetails {
         routes.putIfAbsent(Route.of(sample.labels()), now.minus(INTERVAL));
       }
     }
+  }
+
+  /** Addresses are remembered too, because they have no results while their exporter is down. */
+  private void readAddresses(String probe, List<Sample> results, Instant now) {
+    Map<String, Instant> seen = addresses.computeIfAbsent(probe, id -> new HashMap<>());
+    seen.values().removeIf(now.minus(WorkloadMemory.REMEMBERED)::isAfter);
+    results.forEach(one -> seen.put(one.labels().value("instance"), now));
+  }
+
+  /** Returns the addresses that have had results, by the id of their probe. */
+  Map<String, Set<String>> addresses() {
+    Map<String, Set<String>> all = new HashMap<>();
+    addresses.forEach((probe, seen) -> all.put(probe, Set.copyOf(seen.keySet())));
+    return all;
   }
 
   /** Returns when each route was last seen. */

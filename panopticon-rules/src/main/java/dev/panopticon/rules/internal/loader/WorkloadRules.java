@@ -125,6 +125,7 @@ public record WorkloadRules(
                             .stream())
                 .collect(Collectors.toSet()),
             backends(components),
+            addresses(components),
             Shapes.read(),
             ignored.isEmpty() ? target -> false : Coverage.ignoring(List.of(), ignored)::ignores,
             target -> taken.stream().anyMatch(one -> one.matches(target)),
@@ -197,6 +198,25 @@ public record WorkloadRules(
                               BackendChecks.labels(proxy))));
         });
     return queries;
+  }
+
+  /** An address may be only on the results of its probe, and not on {@code up}. */
+  private static Map<String, Query> addresses(Map<String, LoadedComponent> components) {
+    Map<String, Query> queries = new LinkedHashMap<>();
+    components.forEach(
+        (id, probe) ->
+            probe.component().checks().stream()
+                .filter(check -> isProbe(probe) && Signs.isBlackboxProbe(check))
+                .map(check -> check.queries().get(0))
+                .filter(query -> Queries.plain(query).isPresent())
+                .findFirst()
+                .ifPresent(query -> queries.put(id, query)));
+    return queries;
+  }
+
+  /** Returns whether a written component probes addresses. */
+  public static boolean isProbe(LoadedComponent written) {
+    return written.source().map().section("init").text("kind").equals("probe");
   }
 
   /** Returns the template whose id the whole family has. */

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.draft.measure;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.MatcherInserter;
 import dev.panopticon.core.sample.Sample;
@@ -71,7 +72,12 @@ public final class Sizes {
                   .mapToInt(sample -> (int) sample.value())
                   .max()
                   .orElse(site.targets(count.jobs()).size()));
-      String missing = new MissingTargets(site.inventory()).remark(count.jobs(), number);
+      MissingTargets targets = new MissingTargets(site.inventory());
+      // Several probes may share one target, so their number alone shows no loss.
+      String missing =
+          part.kind() == Kind.PROBE && site.inventory().vanished(count.jobs()).isEmpty()
+              ? targets.down(count.jobs())
+              : targets.remark(count.jobs(), number);
       String name = count.parameter();
       measured =
           switch (count.use()) {
