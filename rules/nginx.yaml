@@ -42,6 +42,7 @@ checks:
     title: Scrapes
     fault: does not answer scrapes
     exporter: scrape
+    recover-for: 30s      # as in service.yaml: a server that hangs or keeps crashing may answer a single scrape
     combine: &one { healthy: all, warning: any }    # each server works alone
   server:
     title: Status page

@@ -14,6 +14,7 @@ import dev.panopticon.rules.internal.loader.WorkloadRules;
 import dev.panopticon.rules.internal.loader.WorkloadStandIns;
 import dev.panopticon.rules.internal.loader.WorkloadTemplate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,6 +41,7 @@ import java.util.stream.Stream;
  *     pods
  * @param unused the counters of its template that it is known to lack
  * @param further its other counters
+ * @param sidecars the exporters in its pods, beside the application
  * @param workloads its deployments, stateful sets and other controllers
  * @param canaries the deployments that users can do without, whatever their names say
  * @param job the job of its targets, or an empty string if it has none
@@ -53,6 +55,7 @@ record WorkloadChoice(
     boolean isBasic,
     Set<String> unused,
     List<Further> further,
+    List<Sidecar> sidecars,
     FoundWorkload.State state,
     Set<Workload> workloads,
     Set<String> canaries,
@@ -71,6 +74,13 @@ record WorkloadChoice(
    * @param prefix the start of the ids of its checks
    */
   record Further(String prefix, String template, String job) {}
+
+  /**
+   * A web server or runtime, such as Apache, Envoy or PHP-FPM. Its template only adds checks.
+   *
+   * @param where the labels that select its targets within the job
+   */
+  record Sidecar(String template, String job, Map<String, Set<String>> where) {}
 
   private record Option(Scrape scrape, WorkloadTemplate template, boolean isBasic, long counters) {}
 
@@ -138,8 +148,9 @@ record WorkloadChoice(
                       one -> options.add(new Option(scrape, one, fitting.isEmpty(), counters)));
             });
     options.sort(
-        Comparator.comparing((Option one) -> -one.counters)
+        Comparator.comparing((Option one) -> one.template.suitsSidecars() ? 0 : -one.counters)
             .thenComparing(Option::isBasic)
+            .thenComparing(one -> one.template.suitsSidecars())
             .thenComparing(one -> one.template.isPlain())
             .thenComparing(one -> !one.scrape.job().contains(found.name().name()))
             .thenComparing(one -> Ending.TRIAL.ends(one.scrape.job()))
@@ -211,6 +222,7 @@ record WorkloadChoice(
                     fitting.isEmpty(),
                     Set.of(),
                     List.of(),
+                    List.of(),
                     found.state(),
                     found.wanted().keySet(),
                     found.canaries(),
@@ -227,6 +239,51 @@ record WorkloadChoice(
       Predicate<Scrape> isAloneInJob) {
     Option best = options.get(0);
     Scrape scrape = best.scrape;
+    int size =
+        WorkloadStandIns.sizeParameters(best.template.loaded().source()).isEmpty()
+            ? 0
+            : found.wanted().values().stream().mapToInt(pods -> pods).sum();
+    return new WorkloadChoice(
+        found.name(),
+        best.template.id(),
+        best.isBasic,
+        best.template.unused(Objects.requireNonNull(found.scrapes().get(scrape))),
+        further(found, options, rules),
+        sidecars(found, options, rules, isAloneInJob),
+        found.state(),
+        found.wanted().keySet(),
+        found.canaries(),
+        scrape.job(),
+        where(found, scrape, isAloneInJob),
+        size,
+        teamOf(found));
+  }
+
+  private static List<Sidecar> sidecars(
+      FoundWorkload found,
+      List<Option> options,
+      WorkloadRules rules,
+      Predicate<Scrape> isAloneInJob) {
+    Option best = options.get(0);
+    Set<Sign> read = new HashSet<>(best.isBasic ? List.of() : best.template.systems());
+    List<Sidecar> all = new ArrayList<>();
+    for (Option one : options) {
+      FoundWorkload.Metrics metrics = Objects.requireNonNull(found.scrapes().get(one.scrape));
+      for (WorkloadTemplate other : rules.templates()) {
+        if (other.suitsSidecars()
+            && other.fits(found.name(), metrics)
+            && Collections.disjoint(read, other.systems())) {
+          read.addAll(other.systems());
+          all.add(
+              new Sidecar(other.id(), one.scrape.job(), where(found, one.scrape, isAloneInJob)));
+        }
+      }
+    }
+    return all;
+  }
+
+  private static Map<String, Set<String>> where(
+      FoundWorkload found, Scrape scrape, Predicate<Scrape> isAloneInJob) {
     Map<String, String> labels = new TreeMap<>(scrape.place());
     // A pattern for pods costs more, and the job of one Service needs none.
     if (isAloneInJob.test(scrape)
@@ -240,23 +297,7 @@ record WorkloadChoice(
     }
     Map<String, Set<String>> where = new TreeMap<>();
     labels.forEach((label, value) -> where.put(label, Set.of(value)));
-    int size =
-        WorkloadStandIns.sizeParameters(best.template.loaded().source()).isEmpty()
-            ? 0
-            : found.wanted().values().stream().mapToInt(pods -> pods).sum();
-    return new WorkloadChoice(
-        found.name(),
-        best.template.id(),
-        best.isBasic,
-        best.template.unused(Objects.requireNonNull(found.scrapes().get(scrape))),
-        further(found, options, rules),
-        found.state(),
-        found.wanted().keySet(),
-        found.canaries(),
-        scrape.job(),
-        where,
-        size,
-        teamOf(found));
+    return where;
   }
 
   private static String teamOf(FoundWorkload found) {
@@ -282,12 +323,31 @@ record WorkloadChoice(
         isBasic,
         Set.of(),
         further,
+        sidecars,
         state,
         Stream.concat(workloads.stream(), other.workloads.stream()).collect(Collectors.toSet()),
         canaries,
         job,
         both,
         size + other.size,
+        team);
+  }
+
+  /** Returns the choice that it would be if a sidecar were its only scrape. */
+  WorkloadChoice onlyWith(Sidecar sidecar) {
+    return new WorkloadChoice(
+        name,
+        sidecar.template,
+        false,
+        Set.of(),
+        List.of(),
+        List.of(),
+        state,
+        workloads,
+        canaries,
+        sidecar.job,
+        sidecar.where,
+        0,
         team);
   }
 
@@ -300,6 +360,10 @@ record WorkloadChoice(
         unused,
         further.stream()
             .map(one -> new Further(one.prefix, one.template, rename.apply(one.job)))
+            .toList(),
+        sidecars.stream()
+            .map(
+                one -> new Sidecar(one.template, rename.apply(one.job), renamed(one.where, rename)))
             .toList(),
         state,
         workloads.stream()
@@ -332,7 +396,9 @@ record WorkloadChoice(
 
   /** Returns whether its checks read the targets of a job. */
   boolean reads(String other) {
-    return job.equals(other) || further.stream().anyMatch(one -> one.job.equals(other));
+    return job.equals(other)
+        || further.stream().anyMatch(one -> one.job.equals(other))
+        || sidecars.stream().anyMatch(one -> one.job.equals(other));
   }
 
   /** Returns whether it has a deployment, or a stateful set. */

@@ -182,6 +182,11 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
                 .forEach(
                     one -> added.add(Member.renamed(one, other.prefix() + "-" + one.check().id())));
           }
+          for (WorkloadChoice.Sidecar sidecar : choice.sidecars()) {
+            added.addAll(
+                new WorkloadMember(id, choice.onlyWith(sidecar), placement)
+                    .checksAsSidecar(rules, written, problems));
+          }
           Optional.ofNullable(rules.written().get(id))
               .filter(any -> !choice.isRemoved())
               .ifPresent(own -> added.addAll(own.checks()));
@@ -198,6 +203,29 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
               template,
               rules.workloads().orElseThrow().tests());
         });
+  }
+
+  /** What the files say about the workload is meant for its main template, and does not apply. */
+  private List<LoadedCheck> checksAsSidecar(
+      FamilyRules rules, Map<String, WrittenQuery> written, Problems problems) {
+    WorkloadTemplate template = rules.workloads().orElseThrow().template(choice.template());
+    return rules
+        .reader()
+        .read(
+            withoutChecks(
+                withFindings(template, problems), template, choice.job(), /* isBasic= */ false),
+            filled(template.loaded().parameters(), template, choice.job()),
+            new Dependencies(problems),
+            written,
+            problems)
+        .checks()
+        .stream()
+        .filter(
+            one ->
+                List.of(WorkloadTemplate.Subject.TARGETS, WorkloadTemplate.Subject.REQUESTS)
+                    .contains(template.subject(one.check().id())))
+        .map(one -> Member.renamed(one, template.id() + "-" + one.check().id()))
+        .toList();
   }
 
   private LoadedComponent readWith(

@@ -243,6 +243,11 @@ public final class Linker<T> {
     return former.size() == 1 ? former.get(0) : direct;
   }
 
+  /** Returns whether a backend is named after a Service or a route of Kubernetes. */
+  public boolean namesService(Backend backend) {
+    return !readings(backend).isEmpty();
+  }
+
   private List<BackendScheme.Reading> readings(Backend backend) {
     if (!backend.namespace().isEmpty() && !backend.service().isEmpty()) {
       return List.of(

@@ -3,6 +3,7 @@ package dev.panopticon.rules.internal.loader;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.MatcherInserter;
@@ -282,6 +283,18 @@ public record WorkloadTemplate(
   /** Returns whether it suits any workload, even one that is not scraped. */
   public boolean isPlain() {
     return systems.isEmpty() && counters.isEmpty();
+  }
+
+  /**
+   * Returns whether it reads the exporter or proxy of one service, which may run beside the
+   * application.
+   */
+  public boolean suitsSidecars() {
+    return kind == Kind.SERVICE
+        && !systems.isEmpty()
+        && (loaded.source().map().has(BackendChecks.BACKENDS)
+            || (counters.isEmpty()
+                && loaded.component().checks().stream().anyMatch(Signs::isScrape)));
   }
 
   Stream<Sign> signs() {

@@ -26,7 +26,8 @@ public final class Choose {
   /** Leaves to families and to Kubernetes what they know better than a fixed file. */
   public static Draft workloads(Draft draft) {
     Site site = draft.site();
-    Draft chosen = FollowedParts.choose(Workloads.apply(Families.choose(draft)));
+    Draft sized = Workloads.apply(WebServers.asServices(Families.choose(draft)));
+    Draft chosen = FollowedParts.choose(HealthExporters.asProbes(sized));
     List<Part> parts =
         chosen.parts().stream()
             .map(part -> site.isOneNamespace() ? part : Selections.inItsNamespace(part, site))

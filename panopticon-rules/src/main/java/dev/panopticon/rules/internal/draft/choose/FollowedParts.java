@@ -15,6 +15,7 @@ import dev.panopticon.rules.internal.inventory.Owners;
 import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.words.Ids;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses the parts that are left to discovery: the services and stores whose targets are the pods
@@ -38,6 +40,17 @@ record FollowedParts(Site site) {
         && site.applications().pack().isPresent();
   }
 
+  /**
+   * Returns whether a part is the exporter or web server of a service, and not the application
+   * itself.
+   */
+  private static boolean suitsSidecars(Part part) {
+    return part.kind() == Kind.SERVICE
+        && part.packs().stream().anyMatch(pack -> pack.hasExporter() || pack.kind() == Kind.PROXY)
+        && part.packs().stream()
+            .noneMatch(pack -> pack.kind() == Kind.SERVICE && !pack.hasExporter());
+  }
+
   /** Returns a draft in which these parts have the ids of their workloads. */
   static Draft choose(Draft draft) {
     Site site = draft.site();
@@ -45,14 +58,26 @@ record FollowedParts(Site site) {
       return draft;
     }
     FollowedParts choice = new FollowedParts(site);
-    // A workload has one template, so the job of a sidecar keeps a component of its own.
+    // A workload has one main template. A store or a second job in its pods keeps a component.
     Map<WorkloadName, String> chosen = new LinkedHashMap<>();
-    draft.parts().stream()
-        .sorted(Comparator.comparing(Templates::isPlain).thenComparing(Part::kind))
-        .forEach(
-            part -> choice.workload(part).ifPresent(name -> chosen.putIfAbsent(name, part.id())));
+    List<Following.Sidecar> sidecars = new ArrayList<>();
+    List<Part> parts =
+        new ArrayList<>(draft.parts().stream().flatMap(choice::withExportersApart).toList());
+    for (Part part :
+        parts.stream()
+            .sorted(
+                Comparator.comparing(FollowedParts::suitsSidecars)
+                    .thenComparing(Templates::isPlain)
+                    .thenComparing(Part::kind))
+            .toList()) {
+      WorkloadName name = choice.workload(part).orElse(null);
+      if (name != null && chosen.putIfAbsent(name, part.id()) != null && suitsSidecars(part)) {
+        sidecars.add(new Following.Sidecar(part, name));
+        parts.remove(part);
+      }
+    }
     Set<String> taken =
-        draft.parts().stream()
+        parts.stream()
             .map(Part::id)
             .filter(id -> !chosen.containsValue(id))
             .collect(Collectors.toCollection(HashSet::new));
@@ -82,16 +107,40 @@ record FollowedParts(Site site) {
         .removeIf(job -> namesakes.containsKey(Ending.SERVICE.strip(job.replaceFirst(".*/", ""))));
     Draft renamed =
         draft
+            .withParts(parts)
             .withRemarks(draft.remarks().withOmissions(omissions))
             .map(part -> part.withId(ids.getOrDefault(part.id(), part.id())));
     return Families.withoutReplacedChecks(
             renamed,
             site.catalogue().named(Following.PACK).orElseThrow(),
             "rated for each workload")
-        .withFollowing(new Following(workloads, Map.of(), Map.of()));
+        .withFollowing(new Following(workloads, sidecars, Map.of(), Map.of()));
   }
 
-  private Optional<WorkloadName> workload(Part part) {
+  /**
+   * Splits a service whose job also scrapes an exporter in its pods. One template for both would
+   * fit neither of the two scrapes.
+   */
+  private Stream<Part> withExportersApart(Part part) {
+    Map<Boolean, List<Pack>> packs =
+        part.packs().stream().collect(Collectors.partitioningBy(Pack::hasExporter));
+    List<Pack> exporters = packs.getOrDefault(true, List.of());
+    if (part.kind() != Kind.SERVICE
+        || exporters.isEmpty()
+        || suitsSidecars(part)
+        || workload(part).isEmpty()) {
+      return Stream.of(part);
+    }
+    return Stream.concat(
+        Stream.of(part.withOnly(packs.getOrDefault(false, List.of()))),
+        exporters.stream()
+            .map(
+                pack ->
+                    Part.of(
+                        part.id() + "-" + pack.id(), Kind.SERVICE, List.of(pack), part.jobs())));
+  }
+
+  Optional<WorkloadName> workload(Part part) {
     List<Optional<Workload>> all =
         site.targets(part.jobs()).stream()
             .filter(one -> !PodNames.isOfCronJob(one.pod()))

@@ -8,6 +8,7 @@ import dev.panopticon.rules.internal.counter.ServiceCounter;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Edge;
+import dev.panopticon.rules.internal.draft.part.Following;
 import dev.panopticon.rules.internal.draft.part.Links;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Size;
@@ -16,6 +17,7 @@ import dev.panopticon.rules.internal.draft.print.PartKeys;
 import dev.panopticon.rules.internal.draft.print.ValueText;
 import dev.panopticon.rules.internal.inventory.Job;
 import dev.panopticon.rules.internal.inventory.Target;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -104,6 +106,7 @@ public final class DraftComparison {
           draft.site().machineLabel().map(DraftText::hostLabel).stream().toList());
     }
     lines.addAll(edits);
+    lines.addAll(webServers());
 
     for (String job : counterparts.gone()) {
       lines.add("no targets any more: " + PodNames.abbreviate(job));
@@ -271,5 +274,33 @@ public final class DraftComparison {
         ? Optional.of(
             "different count: %s: %d, and the server has had %d".formatted(name, expected, size))
         : Optional.empty();
+  }
+
+  /** Proposes to leave to their workloads the web servers that the file takes for proxies. */
+  private List<String> webServers() {
+    Following following = draft.following().filter(any -> file.followsWorkloads()).orElse(null);
+    if (following == null) {
+      return List.of();
+    }
+    Map<Part, WorkloadName> all = new LinkedHashMap<>();
+    draft.parts().stream()
+        .filter(one -> following.has(one) && one.packs().get(0).kind() == Kind.PROXY)
+        .forEach(one -> all.put(one, following.workloads().get(one.id())));
+    following.sidecars().forEach(one -> all.put(one.part(), one.workload()));
+    List<String> lines = new ArrayList<>();
+    all.forEach(
+        (part, workload) ->
+            counterparts.askingAbout(part).stream()
+                .filter(old -> old.part().has(part.packs().get(0).name()))
+                .forEach(
+                    old ->
+                        lines.add(
+                            "%s: %s is part of the workload %s in %s; to rate it with that name and team, delete this component and update again"
+                                .formatted(
+                                    old.at().component(),
+                                    old.id(),
+                                    workload.name(),
+                                    workload.namespace()))));
+    return lines;
   }
 }

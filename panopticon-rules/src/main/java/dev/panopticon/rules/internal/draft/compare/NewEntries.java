@@ -50,11 +50,18 @@ record NewEntries(Draft draft, WrittenFile file, Counterparts counterparts) {
       return Stream.of();
     }
     List<Job> unrated =
-        counterparts.followed().stream()
-            .filter(
-                one ->
-                    following.member(one, file.cluster()).isPresent()
-                        && !following.isRated(one, file.cluster(), draft.site()))
+        Stream.concat(
+                counterparts.followed().stream()
+                    .filter(
+                        one ->
+                            following.member(one, file.cluster()).isPresent()
+                                && !following.isRated(one, file.cluster(), draft.site())),
+                following.sidecars().stream()
+                    .filter(
+                        one ->
+                            counterparts.askingAbout(one.part()).isEmpty()
+                                && one.isUnrated(file.cluster()))
+                    .map(Following.Sidecar::part))
             .map(Part::job)
             .toList();
     return Templates.of(draft).templates().stream()

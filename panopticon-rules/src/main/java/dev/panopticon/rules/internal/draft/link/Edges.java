@@ -68,7 +68,7 @@ final class Edges {
     all(Kind.PROXY).forEach(this::addBackends);
     stacks.shareStores(one -> hasUsers(one, busy));
     services.forEach(this::addCalls);
-    all(Kind.PROBE).forEach(this::addProbed);
+    parts.stream().filter(Part::probesAddresses).forEach(this::addProbed);
     all(Kind.STORE).forEach(this::ruleOutOthers);
     parts.forEach(this::addRoles);
     parts.forEach(this::addMachines);

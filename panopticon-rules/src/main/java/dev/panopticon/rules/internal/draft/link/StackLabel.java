@@ -1,6 +1,7 @@
 package dev.panopticon.rules.internal.draft.link;
 
 import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.rules.internal.draft.part.Draft;
@@ -41,6 +42,9 @@ final class StackLabel {
   /** The stacks that have a service. */
   private final Set<String> stacks;
 
+  /** These, and the namespaces whose services export no metrics. */
+  private final Set<String> withUnscraped;
+
   private final Set<String> called;
 
   /** The further stacks that use a store or proxy, by its id. */
@@ -78,6 +82,19 @@ final class StackLabel {
     if (label.contains("namespace")) {
       stacks.addAll(called);
     }
+    this.withUnscraped = new TreeSet<>(stacks);
+    if (label.contains("namespace") && draft.following().isPresent()) {
+      site.workloads().stream()
+          .filter(this::mayBeUnscrapedService)
+          .forEach(one -> withUnscraped.add(one.namespace()));
+    }
+  }
+
+  private boolean mayBeUnscrapedService(Workload workload) {
+    return workload.is(Workload.DEPLOYMENT)
+        && !StackChoice.isTool(workload.name())
+        && !Words.STORE_NAMES.matcher(workload.name()).find()
+        && parts.stream().noneMatch(part -> part.workloads().contains(workload));
   }
 
   void share(Part part, Collection<String> with) {
@@ -171,7 +188,7 @@ final class StackLabel {
     // These serve other namespaces than the one in which they run.
     boolean isShared =
         label.contains("namespace")
-            && (part.kind() == Kind.PROBE
+            && (part.probesAddresses()
                 || part.kind() == Kind.MACHINES
                 || part.isUsedByPods()
                 || part.has("kubernetes-workloads"));
@@ -179,7 +196,8 @@ final class StackLabel {
     if (label.isEmpty()) {
       return List.of(StackChoice.DEFAULT);
     }
-    return new StackChoice(stacks)
+    boolean staysBesideServices = part.isStore(site) || part.kind() == Kind.PROBE;
+    return new StackChoice(staysBesideServices && !part.probesAddresses() ? withUnscraped : stacks)
         .ofTargets(
             values(part), guests.getOrDefault(part.id(), Set.of()), part.isApplication(), isShared)
         .found();

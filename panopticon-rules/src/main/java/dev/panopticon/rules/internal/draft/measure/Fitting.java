@@ -75,9 +75,18 @@ public final class Fitting {
                       : without(limits.apply(one), reasons);
                 })
             .withRemarks(draft.remarks().withDisabled(disabled).withBlind(blind));
-    if (!ofAllWorkloads.isEmpty()) {
-      Following all = draft.following().orElseThrow();
-      fitted = fitted.withFollowing(new Following(all.workloads(), all.unfound(), ofAllWorkloads));
+    if (draft.following().isPresent()) {
+      Following all = draft.following().get();
+      List<Following.Sidecar> sidecars =
+          all.sidecars().stream()
+              .map(
+                  one ->
+                      new Following.Sidecar(
+                          switchedOff(one.part(), one.ownOf(unseen, loaded)), one.workload()))
+              .toList();
+      fitted =
+          fitted.withFollowing(
+              new Following(all.workloads(), sidecars, all.unfound(), ofAllWorkloads));
     }
     if (!metrics.missing().isEmpty()) {
       fitted =
@@ -215,13 +224,6 @@ public final class Fitting {
         .keySet()
         .removeIf(id -> before.containsValue(id) && !Part.checkIds(kept).containsValue(id));
     left.forEach((check, why) -> changed.put(check, Map.of("enabled", why)));
-    Map<String, Value> declared = new LinkedHashMap<>(part.settings().parameters());
-    declared.keySet().removeIf(name -> kept.stream().noneMatch(pack -> pack.declares(name)));
-    Part smaller =
-        part.withPacks(kept)
-            .withSettings(part.settings().withParameters(declared).withChecks(changed));
-    return smaller.withSize(
-        part.size()
-            .withParameters(part.size().parameters().stream().filter(smaller::declares).toList()));
+    return part.withSettings(part.settings().withChecks(changed)).withOnly(kept);
   }
 }

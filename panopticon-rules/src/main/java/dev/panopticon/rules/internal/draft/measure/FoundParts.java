@@ -48,7 +48,8 @@ public final class FoundParts {
                 }
               });
     }
-    return draft.withFollowing(new Following(kept, unfound, following.disabled()));
+    return draft.withFollowing(
+        new Following(kept, following.sidecars(), unfound, following.disabled()));
   }
 
   private static Links missing(Part part, Component member, Draft draft) {

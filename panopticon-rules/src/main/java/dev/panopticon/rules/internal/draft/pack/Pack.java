@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  * @param hints the values under its key {@code init}
  * @param selectsJob whether the queries of its checks select a job
  * @param ratesFailures whether one of its checks counts failed requests
+ * @param hasExporter whether its targets are exporters, and not the system itself
  * @param counters the selectors of its check {@code requests}, for series without a job, by their
  *     metric
  * @param durations the names of the histograms of its check {@code latency}
@@ -41,6 +42,7 @@ public record Pack(
     InitHints hints,
     boolean selectsJob,
     boolean ratesFailures,
+    boolean hasExporter,
     Map<String, List<String>> counters,
     List<String> durations,
     String memberLabel,

@@ -72,6 +72,7 @@ final class PackReader {
                     InitHints.read(file, problems),
                     file.get("checks").filter(PackReader::selectsJob).isPresent(),
                     !checksWith(file, keys -> keys.get("failed").isPresent()).isEmpty(),
+                    !checksWith(file, keys -> keys.text("exporter").equals("scrape")).isEmpty(),
                     selectors(file, "requests", "requests"),
                     List.copyOf(selectors(file, "latency", "durations").keySet()),
                     file.section("each").text("label"),

@@ -9,6 +9,7 @@ import dev.panopticon.rules.internal.counter.ServiceCounter;
 import dev.panopticon.rules.internal.draft.site.Site;
 import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,14 +20,59 @@ import java.util.stream.Stream;
  * Templates} in their place.
  *
  * @param workloads the workload of each such part, by the id of the part
+ * @param sidecars the exporters that only add checks to one of these workloads. They are no parts
+ *     of the draft
  * @param unfound the links of such parts that discovery does not find by itself, by the same ids
  * @param disabled the value of {@code enabled} for the checks on pods that no workload can answer
  */
 public record Following(
-    Map<String, WorkloadName> workloads, Map<String, Links> unfound, Map<String, Value> disabled) {
+    Map<String, WorkloadName> workloads,
+    List<Sidecar> sidecars,
+    Map<String, Links> unfound,
+    Map<String, Value> disabled) {
 
   /** The pack that turns other packs into a template. */
   public static final String PACK = "workload";
+
+  /** The exporter of a web server or runtime, in the pods of a workload that has another scrape. */
+  public record Sidecar(Part part, WorkloadName workload) {
+    /**
+     * Returns the entries for its checks among those of all components, by their ids in its packs.
+     */
+    public <V> Map<String, V> ownOf(Map<String, Map<String, V>> byComponent, Cluster cluster) {
+      String prefix = Templates.idFor(part.packs().get(0).id()) + "-";
+      Map<String, V> own = new HashMap<>();
+      member(workload, cluster)
+          .map(one -> byComponent.get(one.id()))
+          .orElse(Map.of())
+          .forEach(
+              (check, value) -> {
+                if (check.startsWith(prefix)) {
+                  own.put(check.substring(prefix.length()), value);
+                }
+              });
+      return own;
+    }
+
+    /** Returns whether a discovered cluster lacks its checks, although it has its workload. */
+    public boolean isUnrated(Cluster cluster) {
+      List<String> metrics =
+          part.packs().get(0).selectors().stream().flatMap(ReadMetrics::names).toList();
+      return member(workload, cluster)
+          .filter(
+              member ->
+                  member.checks().stream()
+                      .flatMap(check -> check.queries().stream())
+                      .flatMap(query -> ReadMetrics.names(query.text()))
+                      .noneMatch(metrics::contains))
+          .isPresent();
+    }
+  }
+
+  /** Returns the parts of the sidecars. */
+  public List<Part> sidecarParts() {
+    return sidecars.stream().map(Sidecar::part).toList();
+  }
 
   /** Returns whether a part is left to discovery. */
   public boolean has(Part part) {
@@ -35,8 +81,11 @@ public record Following(
 
   /** Returns the component that stands for a part in a discovered cluster. */
   public Optional<Component> member(Part part, Cluster cluster) {
-    return Optional.ofNullable(workloads.get(part.id()))
-        .flatMap(name -> cluster.component(name.longId()).or(() -> cluster.component(name.id())));
+    return Optional.ofNullable(workloads.get(part.id())).flatMap(name -> member(name, cluster));
+  }
+
+  private static Optional<Component> member(WorkloadName name, Cluster cluster) {
+    return cluster.component(name.longId()).or(() -> cluster.component(name.id()));
   }
 
   /** Returns whether a discovered cluster reads the counter or the system of a part. */

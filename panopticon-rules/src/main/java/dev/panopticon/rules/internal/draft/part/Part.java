@@ -133,6 +133,11 @@ public record Part(
     return packs.stream().anyMatch(one -> one.name().equals(pack));
   }
 
+  /** Returns whether its targets are addresses that it probes. */
+  public boolean probesAddresses() {
+    return packs.stream().anyMatch(pack -> pack.kind() == Kind.PROBE);
+  }
+
   /** Returns whether it is a service, with or without a counter of requests. */
   public boolean isApplication() {
     return kind == Kind.SERVICE || (kind == Kind.UNKNOWN && has(Shapes.PACK));
@@ -249,6 +254,17 @@ public record Part(
   public Part withPacks(List<Pack> other) {
     return new Part(
         id, kind, other, jobs, size, selection, workloads, counter, counts, links, settings);
+  }
+
+  /** Returns a copy with some of its packs, and without the parameters of the others. */
+  public Part withOnly(List<Pack> kept) {
+    Part smaller = withPacks(kept);
+    Map<String, Value> declared = new LinkedHashMap<>(settings.parameters());
+    declared.keySet().removeIf(name -> !smaller.declares(name));
+    return smaller
+        .withSettings(settings.withParameters(declared))
+        .withSize(
+            size.withParameters(size.parameters().stream().filter(smaller::declares).toList()));
   }
 
   /** Returns a copy with other jobs. */

@@ -44,7 +44,7 @@ public record Templates(List<Part> templates, List<Part> entries) {
     Map<Object, List<Part>> kinds = new LinkedHashMap<>();
     List<Part> followed = draft.parts().stream().filter(following::has).toList();
     // Of two templates that fit equally well, discovery takes the first.
-    followed.stream()
+    Stream.concat(followed.stream(), following.sidecarParts().stream())
         .filter(one -> !isPlain(one))
         .sorted(Comparator.comparing(Part::kind).thenComparing(Templates::rank))
         .forEach(one -> kinds.computeIfAbsent(kindOf(one), key -> new ArrayList<>()).add(one));
@@ -55,7 +55,7 @@ public record Templates(List<Part> templates, List<Part> entries) {
       Part template = template(alike, site);
       templates.add(template.withId(Ids.free(template.id(), ids)));
       ids.add(templates.get(templates.size() - 1).id());
-      alike.forEach(one -> entries.add(entry(one, template)));
+      alike.stream().filter(followed::contains).forEach(one -> entries.add(entry(one, template)));
     }
     Part plain =
         Part.of(
@@ -92,6 +92,11 @@ public record Templates(List<Part> templates, List<Part> entries) {
   /** Returns the packs of a part, without those for its pods. */
   public static List<Pack> packs(Part part) {
     return part.packs().stream().filter(pack -> !OF_PODS.contains(pack.hints().addsTo())).toList();
+  }
+
+  /** Returns the id of the template for a counter or a system. */
+  static String idFor(String name) {
+    return name + "-workloads";
   }
 
   private static int rank(Part part) {
@@ -137,10 +142,17 @@ public record Templates(List<Part> templates, List<Part> entries) {
             .orElse(base.id());
     List<Job> jobs =
         Stream.concat(Stream.of(first), alike.stream()).map(Part::job).distinct().toList();
+    Map<String, Value> keys =
+        base.kind() == Kind.PROXY
+            ? Map.of(
+                "init",
+                Value.field("kind", Value.text("service"))
+                    .because("no metric shows that it passes requests on to others"))
+            : Map.of();
     return withTimes(
-        Part.of(name + "-workloads", first.kind(), withWorkloadPack(packs(first), site), jobs)
+        Part.of(idFor(name), first.kind(), withWorkloadPack(packs(first), site), jobs)
             .withCounter(first.counter())
-            .withSettings(new Settings(parameters, Map.of(), checks)),
+            .withSettings(new Settings(parameters, keys, checks)),
         alike);
   }
 

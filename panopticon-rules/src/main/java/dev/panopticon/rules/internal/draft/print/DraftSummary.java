@@ -6,6 +6,7 @@ import dev.panopticon.rules.internal.counter.ServiceCounter;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.FamilyPart;
+import dev.panopticon.rules.internal.draft.part.Following;
 import dev.panopticon.rules.internal.draft.part.MissingTargets;
 import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.site.Site;
@@ -61,6 +62,10 @@ public final class DraftSummary {
     lines.addAll(draft.remarks().notes());
     addList(
         lines,
+        "no team; their alerts take the default route, unless you add `labels: { team: NAME }`",
+        withoutTeam());
+    addList(
+        lines,
         "never up; repair these, or list them under `ignored-jobs`",
         draft.parts().stream()
             .filter(one -> one.wasNeverUp(site) && draft.follows(one))
@@ -98,6 +103,18 @@ public final class DraftSummary {
     return lines;
   }
 
+  /** On a site without any team, all alerts are meant to take one route. */
+  private List<String> withoutTeam() {
+    List<Part> written = draft.parts().stream().filter(one -> !draft.follows(one)).toList();
+    boolean hasTeams =
+        draft.following().isPresent()
+            || written.stream().anyMatch(one -> one.links().team().isPresent());
+    return written.stream()
+        .filter(one -> hasTeams && one.links().team().isEmpty())
+        .map(Part::id)
+        .toList();
+  }
+
   private void addList(List<String> lines, String heading, List<String> names) {
     if (!names.isEmpty()) {
       int max = site.jobs().size() > MAX_JOB_LINES ? MAX_UNFINISHED : MAX_NAMED;
@@ -129,7 +146,11 @@ public final class DraftSummary {
   private List<String> packs(Job job, Function<Part, String> details) {
     List<String> names = new ArrayList<>();
     for (Part one :
-        Stream.concat(draft.families().stream().map(FamilyPart::template), draft.parts().stream())
+        Stream.of(
+                draft.families().stream().map(FamilyPart::template).toList(),
+                draft.parts(),
+                draft.following().map(Following::sidecarParts).orElse(List.of()))
+            .flatMap(List::stream)
             .filter(any -> any.rates(job, site))
             .toList()) {
       if (one.kind() != Kind.UNKNOWN

@@ -79,7 +79,7 @@ class CampusIT {
   @ParameterizedTest
   @CsvSource({
     "14:19, artifacts, hub-docker-registry, cannot connect, forge-|likes-|www-caddy",
-    "14:23, web, nginx, 'docs-nginx, which has no endpoints', forge-|blobs-|hub-|likes-",
+    "14:23, web, handbook-nginx, 'docs-nginx, which has no endpoints', forge-|blobs-|hub-|likes-",
     "14:31, code, forge-gitea, Ingress forge-gitea was deleted, blobs-|hub-|www-caddy"
   })
   void routingMistake_pagesItsOwnTeam(
@@ -107,7 +107,7 @@ class CampusIT {
     assertThat(between("14:03", "15:10"))
         .flatMap(ClusterStatus::causes)
         .map(Cause::id)
-        .contains("nginx")
+        .contains("handbook-nginx")
         .doesNotContain("traefik", "probe-monitoring-public-sites");
   }
 
