@@ -2,8 +2,15 @@ package dev.panopticon.samples.cli.month;
 
 import dev.panopticon.core.cluster.ServiceState;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.testing.PlainAlerts;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -47,6 +54,7 @@ interface Expected {
   static Expected pages(String cause, int minutes) {
     return after(minutes, "a missed outage", one -> one.rating() == Rating.CRITICAL)
         .and(names(cause, minutes))
+        .and(asSoonAsPlainAlerts(cause))
         .and(pageCount(1));
   }
 
@@ -54,7 +62,37 @@ interface Expected {
   static Expected growingOutage(String cause, int minutes) {
     return after(minutes, "a missed outage", one -> one.rating() == Rating.CRITICAL)
         .and(reported(cause, minutes))
+        .and(asSoonAsPlainAlerts(cause))
         .and(pageCount(2));
+  }
+
+  /** If plain alerts page, the team of the cause has been paged by then, or soon after. */
+  static Expected asSoonAsPlainAlerts(String cause) {
+    return rounds -> {
+      SortedMap<Instant, Set<String>> active = new TreeMap<>();
+      active.put(rounds.get(0).at().minus(Scrapes.INTERVAL), rounds.get(0).earlierPlainAlerts());
+      Set<String> teams = new HashSet<>();
+      for (Seen one : rounds) {
+        active.put(one.at(), one.plainAlerts());
+        one.teams().entrySet().stream()
+            .filter(team -> team.getKey().matches(cause))
+            .forEach(team -> teams.add(team.getValue()));
+      }
+      return PlainAlerts.firstPage(active).stream()
+          .filter(
+              plain ->
+                  rounds.stream()
+                      .filter(one -> !one.at().isAfter(plain.plus(PlainAlerts.ALLOWED_DELAY)))
+                      .allMatch(
+                          one ->
+                              teams.isEmpty()
+                                  ? one.pagedTeams().isEmpty()
+                                  : Collections.disjoint(one.pagedTeams(), teams)))
+          .map(
+              plain ->
+                  "plain alerts page sooner, after %d s"
+                      .formatted(Duration.between(rounds.get(0).at(), plain).toSeconds()));
+    };
   }
 
   private static Expected pageCount(int expected) {

@@ -36,23 +36,7 @@ interface Program {
 
   Program POSTGRES = Program::postgres;
 
-  Program REDIS_WITHOUT_SNAPSHOTS =
-      (out, target, self) -> {
-        out.gauge(
-            "redis_instance_info",
-            target + ",role=master,redis_mode=standalone,maxmemory_policy=noeviction",
-            1);
-        out.gauges(
-            "redis_",
-            target,
-            """
-              up=1, connected_slaves=0, memory_max_bytes=1e8, rdb_last_bgsave_status=1,
-              aof_last_write_status=1, loading_dump_file=0, connected_clients=5,
-              config_maxclients=10000, rejected_connections_total=0
-              """);
-        // It fails by being full.
-        out.gauge("redis_memory_used_bytes", target, self.errorShare > 0 ? 1e8 : 1e6);
-      };
+  Program REDIS_WITHOUT_SNAPSHOTS = (out, target, self) -> redis(out, target, self, "");
 
   Program REDIS =
       (out, target, self) -> {
@@ -114,6 +98,24 @@ interface Program {
       totals.forEach(
           (code, rate) -> out.counter("traefik_entrypoint_requests_total", entry + code, rate));
     };
+  }
+
+  /** Exposes a Redis without snapshots, with further labels on its info metric. */
+  static void redis(Scrapes out, String target, Workload self, String info) {
+    out.gauge(
+        "redis_instance_info",
+        target + ",role=master,redis_mode=standalone,maxmemory_policy=noeviction" + info,
+        1);
+    out.gauges(
+        "redis_",
+        target,
+        """
+              up=1, connected_slaves=0, memory_max_bytes=1e8, rdb_last_bgsave_status=1,
+              aof_last_write_status=1, loading_dump_file=0, connected_clients=5,
+              config_maxclients=10000, rejected_connections_total=0
+              """);
+    // It fails by being full.
+    out.gauge("redis_memory_used_bytes", target, self.errorShare > 0 ? 1e8 : 1e6);
   }
 
   private static void postgres(Scrapes out, String target, Workload self) {

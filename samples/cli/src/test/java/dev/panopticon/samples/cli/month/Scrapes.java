@@ -25,6 +25,9 @@ final class Scrapes {
   private final List<Series> all = new ArrayList<>();
   private int index;
 
+  /** Whether the end of a series is marked. Some collectors do not pass the markers on. */
+  boolean hasMarkers = true;
+
   private record Key(String metric, String labels) {}
 
   /** The values of consecutive scrapes. */
@@ -40,6 +43,16 @@ final class Scrapes {
 
   void next() {
     index++;
+  }
+
+  /** Returns the number of the current scrape. */
+  int count() {
+    return index;
+  }
+
+  /** Lets time pass without scrapes. */
+  void skip(Duration gap) {
+    index += (int) gap.dividedBy(INTERVAL);
   }
 
   void gauge(String metric, String labels, double value) {
@@ -76,7 +89,7 @@ final class Scrapes {
     counter(metric + "_sum", labels, perSecond * seconds);
   }
 
-  /** Writes all series, each with a staleness marker at its end. */
+  /** Writes all series, each with a staleness marker at its end if it has those. */
   void sendTo(URI server) throws IOException, InterruptedException {
     sendTo(server, now(), Map.of());
   }
@@ -97,7 +110,7 @@ final class Scrapes {
             one.key().metric(),
             labels,
             oldest,
-            newest,
+            hasMarkers ? newest : newest + SECONDS,
             age -> age == newest ? STALE : shift + one.values().get((oldest - age) / SECONDS));
       }
       request.sendTo(server);

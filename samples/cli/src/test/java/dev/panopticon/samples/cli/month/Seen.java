@@ -3,15 +3,28 @@ package dev.panopticon.samples.cli.month;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.ServiceState;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.watch.Round;
+import dev.panopticon.testing.PlainAlerts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** What a user saw in one round, and the notifications that it sent. */
+/**
+ * What a user saw in one round, and the notifications that it sent.
+ *
+ * @param teams the team of each cause, by its id
+ * @param pagedTeams the teams that have a critical alert; an empty string for the default route
+ * @param plainAlerts the {@link PlainAlerts} whose conditions hold
+ * @param earlierPlainAlerts those of the round before
+ */
 record Seen(
     Instant at,
     Rating rating,
@@ -22,9 +35,14 @@ record Seen(
     String summary,
     String sentences,
     String unmeasured,
-    List<String> faults) {
+    List<String> faults,
+    Map<String, String> teams,
+    Set<String> pagedTeams,
+    Set<String> plainAlerts,
+    Set<String> earlierPlainAlerts) {
 
-  static Seen of(ClusterStatus status, int pages, int warnings) {
+  static Seen of(Round round, int pages, int warnings, Map<Instant, Set<String>> plainAlerts) {
+    ClusterStatus status = round.status();
     List<String> faults = new ArrayList<>();
     for (ComponentStatus one : status.components()) {
       for (CheckStatus check : one.troubled()) {
@@ -41,7 +59,22 @@ record Seen(
         status.summary(),
         status.causes().toString(),
         status.unmeasured(),
-        faults);
+        faults,
+        status.causes().stream()
+            .flatMap(cause -> status.cluster().component(cause.id()).stream())
+            .collect(
+                Collectors.toMap(Component::id, one -> team(one.labels()), (one, same) -> one)),
+        round.state().incidents().stream()
+            .flatMap(incident -> incident.alerts().stream())
+            .filter(alert -> alert.severity() == Rating.CRITICAL)
+            .map(alert -> team(alert.labels()))
+            .collect(Collectors.toSet()),
+        plainAlerts.getOrDefault(status.at(), Set.of()),
+        plainAlerts.getOrDefault(status.at().minus(Scrapes.INTERVAL), Set.of()));
+  }
+
+  private static String team(Map<String, String> labels) {
+    return labels.getOrDefault("team", "");
   }
 
   /** Describes the rounds in which something changed. */

@@ -39,6 +39,9 @@ final class Site {
   /** The namespaces that do not use ServiceMonitors. */
   final Map<String, Monitor> monitors = new HashMap<>();
 
+  /** Whether relabeling puts the name of a pod into {@code instance}, instead of its address. */
+  boolean namesInstances;
+
   final long foundedAt = now() - LONG_AGO_SECONDS;
   final Workload stateMetrics;
 
@@ -187,28 +190,41 @@ final class Site {
   }
 
   private void scrapePods(Workload workload) {
-    if (workload.program == Program.WITHOUT_METRICS || !workload.isSelected) {
-      return;
-    }
-    for (Pod pod : workload.pods) {
-      String job =
-          switch (monitors.getOrDefault(workload.namespace, Monitor.SERVICE_MONITOR)) {
-            case SERVICE_MONITOR ->
-                "job=%s,service=%1$s,container=app,endpoint=http".formatted(workload.service);
-            case POD_MONITOR ->
-                "job=%s/pods,container=app,endpoint=http".formatted(workload.namespace);
-            case ANNOTATIONS ->
-                "job=kubernetes-pods,app=%s,node=node-%d".formatted(workload.name, pod.node);
-          };
-      String target =
-          "%s,namespace=%s,pod=%s,instance=%s:8080"
-              .formatted(job, workload.namespace, pod.name, pod.address);
-      boolean isUp = pod.isReady && workload.answersScrapes;
-      scrapes.gauge("up", target, isUp ? 1 : 0);
-      if (isUp) {
-        scrapes.gauge("process_start_time_seconds", target, pod.startedAt);
-        workload.program.expose(scrapes, target, workload);
+    for (Pod pod : workload.isSelected ? workload.pods : List.<Pod>of()) {
+      if (workload.program != Program.WITHOUT_METRICS) {
+        scrape(workload, pod, workload.program, 0);
       }
+      for (int i = 0; i < workload.sidecars.size(); i++) {
+        scrape(workload, pod, workload.sidecars.get(i), i + 1);
+      }
+    }
+  }
+
+  /** Scrapes the application of a pod, whose container has the number 0, or one of its sidecars. */
+  private void scrape(Workload workload, Pod pod, Program program, int container) {
+    String ending = container == 0 ? "" : container == 1 ? "-metrics" : "-metrics-" + container;
+    String port = "container=app%s,endpoint=http%1$s".formatted(ending);
+    String job =
+        switch (monitors.getOrDefault(workload.namespace, Monitor.SERVICE_MONITOR)) {
+          case SERVICE_MONITOR ->
+              "job=%s,service=%1$s,%s".formatted(workload.service + ending, port);
+          case POD_MONITOR -> "job=%s/pods,%s".formatted(workload.namespace, port);
+          case ANNOTATIONS ->
+              "job=kubernetes-pods,app=%s,node=node-%d".formatted(workload.name, pod.node);
+        };
+    String target =
+        "%s,namespace=%s,pod=%s,instance=%s:%d"
+            .formatted(
+                job,
+                workload.namespace,
+                pod.name,
+                namesInstances ? pod.name : pod.address,
+                8080 + container);
+    boolean isUp = pod.isReady && workload.answersScrapes;
+    scrapes.gauge("up", target, isUp ? 1 : 0);
+    if (isUp) {
+      scrapes.gauge("process_start_time_seconds", target, pod.startedAt);
+      program.expose(scrapes, target, workload);
     }
   }
 

@@ -3,7 +3,10 @@ package dev.panopticon.samples.cli.month;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.core.watch.Timeline;
@@ -15,6 +18,7 @@ import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Generation;
+import dev.panopticon.testing.PlainAlerts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -24,7 +28,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** A real Prometheus with the history of a site, and the commands that a user runs against it. */
 final class SiteServer implements AutoCloseable {
@@ -87,12 +93,18 @@ final class SiteServer implements AutoCloseable {
     return found.evaluate(sourceAt(at).fetch(found.plan()));
   }
 
+  /** Returns a single status with the history that the command {@code status} looks up. */
+  ClusterStatus lookBack(String rules, Instant at) throws IOException {
+    return source.lookBack(status(rules, at));
+  }
+
   /** Rates each scrape as {@code replay} does. The end is exclusive. */
   List<Seen> replay(String rules, Instant from, Instant to) throws IOException {
     List<Seen> rounds = new ArrayList<>();
     NotificationCount pager = new NotificationCount();
     StatusTracker changes = StatusTracker.create();
     Replay replay = source.range(from, to.minus(Scrapes.INTERVAL), Scrapes.INTERVAL);
+    Map<Instant, Set<String>> plain = plainAlerts(replay);
     Timeline.revising(
         load(rules),
         replay::snapshots,
@@ -103,7 +115,7 @@ final class SiteServer implements AutoCloseable {
           int pages = pages(pager);
           int warnings = warnings(pager);
           pager.accept(round);
-          rounds.add(Seen.of(round.status(), pages(pager) - pages, warnings(pager) - warnings));
+          rounds.add(Seen.of(round, pages(pager) - pages, warnings(pager) - warnings, plain));
           return round;
         });
     return rounds;
@@ -115,6 +127,21 @@ final class SiteServer implements AutoCloseable {
     Duration step = Duration.ofMinutes(1);
     Replay replay = source.range(first, last, step);
     Timeline.discovering(load(rules), replay::snapshots, replay::snapshot, step, listener);
+  }
+
+  private static Map<Instant, Set<String>> plainAlerts(Replay replay) {
+    Query query = Query.of(PlainAlerts.QUERY);
+    return replay
+        .snapshots(List.of(query))
+        .collect(
+            Collectors.toMap(
+                Snapshot::at,
+                one ->
+                    one.answer(query) instanceof Answer.Samples found
+                        ? found.samples().stream()
+                            .map(sample -> sample.labels().toString())
+                            .collect(Collectors.toSet())
+                        : Set.of()));
   }
 
   private static int pages(NotificationCount pager) {

@@ -16,6 +16,9 @@ final class Workload {
   /** Further series of kube-state-metrics for each pod, written as {@code METRIC LABELS VALUE}. */
   final List<String> podSeries = new ArrayList<>();
 
+  /** The exporters that run in its pods, beside its program. */
+  final List<Program> sidecars = new ArrayList<>();
+
   /** Whether its Service selects its pods. If not, a ServiceMonitor does not find them either. */
   boolean isSelected = true;
 

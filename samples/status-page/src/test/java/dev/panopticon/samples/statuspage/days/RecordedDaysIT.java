@@ -111,7 +111,7 @@ class RecordedDaysIT {
   void events_keepTheirVerdicts(RecordedLane lane) throws Exception {
     assertThat(lane.events()).isNotEmpty();
     SoftAssertions softly = new SoftAssertions();
-    try (ServerProcess server = serve(lane);
+    try (ServerProcess server = serve(lane, folder);
         PrometheusSource source =
             PrometheusSource.at(server.uri())
                 .withDeadline(Duration.ofMinutes(5))
@@ -121,6 +121,7 @@ class RecordedDaysIT {
       List<ClusterStatus> statuses = rounds.stream().map(Round::status).toList();
       assertVerdicts(lane, statuses.stream().map(ScoredRound::of).toList(), softly);
       assertSentences(lane, statuses, source, softly);
+      assertFloor(lane, rounds, source, softly);
       switch (lane.day() + "/" + lane.name()) {
         case "cluster/cluster" -> {
           // The pods of a node fail one after the other, so it matters when the rounds fall.
@@ -149,6 +150,30 @@ class RecordedDaysIT {
           .assertThat(score.verdict())
           .as("%s, %s:%n%s", id, event.name(), score.course())
           .isEqualTo(KNOWN_WRONG.getOrDefault(id, Verdict.RIGHT));
+    }
+  }
+
+  private static void assertFloor(
+      RecordedLane lane, List<Round> rounds, PrometheusSource source, SoftAssertions softly) {
+    Floor floor =
+        new Floor(
+            source.range(
+                Instant.ofEpochSecond(lane.calm()), Instant.ofEpochSecond(lane.end()), INTERVAL),
+            rounds,
+            lane::isAway);
+    // A recording of Kubernetes with a single team has the name of its namespace.
+    String team = lane.day().equals("cluster") && !lane.name().equals("cluster") ? lane.name() : "";
+    for (RecordedLane.Event event : lane.events()) {
+      if (event.isOutage()) {
+        softly
+            .assertThat(
+                floor.shortfall(
+                    Instant.ofEpochSecond(event.start()),
+                    Instant.ofEpochSecond(event.repair()),
+                    team))
+            .as("%s/%s, %s", lane.day(), event.id(), event.name())
+            .isEmpty();
+      }
     }
   }
 
@@ -196,7 +221,8 @@ class RecordedDaysIT {
     return queries -> source.range(at, at, INTERVAL).snapshots(queries).findFirst().orElseThrow();
   }
 
-  private ServerProcess serve(RecordedLane lane) throws IOException, InterruptedException {
+  static ServerProcess serve(RecordedLane lane, Path folder)
+      throws IOException, InterruptedException {
     Path prometheus = Generation.CURRENT.prometheus();
     Recordings.unpack(lane.file(), folder);
     return ServerProcess.startPrometheus(
@@ -216,7 +242,7 @@ class RecordedDaysIT {
     return RuleFiles.load(Files.writeString(folder.resolve("cluster.yaml"), draft.text()));
   }
 
-  private static List<Round> watch(
+  static List<Round> watch(
       RecordedLane lane, Cluster cluster, Instant first, PrometheusSource source) {
     Replay replay = source.range(first, Instant.ofEpochSecond(lane.end()), INTERVAL);
     StatusTracker changes = StatusTracker.create();
