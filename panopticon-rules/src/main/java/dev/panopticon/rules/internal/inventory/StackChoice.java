@@ -29,11 +29,14 @@ public record StackChoice(Collection<String> inhabited) {
     return Words.CONSOLES.matcher(name).find() || name.matches(Words.EXPORTER_DEPLOYMENTS);
   }
 
+  /** Returns whether a name is one that stores commonly have. */
+  public static boolean namesStore(String name) {
+    return Words.STORE_NAMES.matcher(name).find();
+  }
+
   /** Returns the stack of a workload. Only a store outside the test namespaces may be shared. */
   public Decision<String> ofWorkload(WorkloadName name, Kind kind, boolean isInTest) {
-    boolean isStore =
-        kind == Kind.STORE
-            || (kind == Kind.UNKNOWN && Words.STORE_NAMES.matcher(name.name()).find());
+    boolean isStore = kind == Kind.STORE || (kind == Kind.UNKNOWN && namesStore(name.name()));
     return decide(List.of(name.namespace()), isStore && !isInTest);
   }
 

@@ -7,8 +7,8 @@ import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.part.Value;
 import dev.panopticon.rules.internal.draft.site.Site;
 import dev.panopticon.rules.internal.inventory.Owners;
+import dev.panopticon.rules.internal.inventory.StackChoice;
 import dev.panopticon.rules.internal.inventory.Target;
-import dev.panopticon.rules.internal.words.Words;
 
 /**
  * Finds the exporters in separate pods that report on an application, as with {@code nextcloud_up}.
@@ -38,7 +38,7 @@ final class HealthExporters {
     }
     String system =
         site.facts(part.job()).connection().orElse("").replaceFirst("_up$", "").replace('_', '-');
-    return !Words.STORE_NAMES.matcher(system).find()
+    return !StackChoice.namesStore(system)
         && Target.workload(site.targets(part.jobs()))
             .filter(Owners::isExporter)
             .filter(

@@ -93,7 +93,7 @@ final class StackLabel {
   private boolean mayBeUnscrapedService(Workload workload) {
     return workload.is(Workload.DEPLOYMENT)
         && !StackChoice.isTool(workload.name())
-        && !Words.STORE_NAMES.matcher(workload.name()).find()
+        && !StackChoice.namesStore(workload.name())
         && parts.stream().noneMatch(part -> part.workloads().contains(workload));
   }
 
