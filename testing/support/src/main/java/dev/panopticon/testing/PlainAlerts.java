@@ -13,7 +13,7 @@ import java.util.SortedMap;
  * probe fails, or a store is down. An outage for which they page must not page much later with us.
  */
 public final class PlainAlerts {
-  /** How much later a page may be. */
+  /** The longest time by which a page may follow a plain alert. */
   public static final Duration ALLOWED_DELAY = Duration.ofSeconds(30);
 
   /** The query with a sample for each alert whose condition holds. */

@@ -205,7 +205,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
         });
   }
 
-  /** What the files say about the workload is meant for its main template, and does not apply. */
+  /** Returns the checks of a sidecar. The settings of the workload are for its main template. */
   private List<LoadedCheck> checksAsSidecar(
       FamilyRules rules, Map<String, WrittenQuery> written, Problems problems) {
     WorkloadTemplate template = rules.workloads().orElseThrow().template(choice.template());

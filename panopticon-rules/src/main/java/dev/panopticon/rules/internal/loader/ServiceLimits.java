@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Gives the checks that a proxy makes for a service the limits of that service, so that it is rated
- * the same whoever counts its requests.
+ * the same whether it or the proxy counts its requests.
  */
 record ServiceLimits(LoadedComponent service, Context ofProxy) {
   // The limits of the check `requests` in service.yaml.
