@@ -7,7 +7,7 @@ panopticon: 1
 component: linkerd-services
 title: Linkerd services
 description: Every deployment in a Linkerd mesh, rated by the calls that it gets. New deployments and calls are found automatically.
-runbook: "First: `linkerd viz stat deploy -A | grep -e ${name}`, then read the log of a pod. Then look at its last release."
+runbook: "First: `linkerd viz stat deploy -A | grep ${name}`, then read the log of a pod. Then look at its last release."
 parameters:
   linkerd_ignored:
     type: list

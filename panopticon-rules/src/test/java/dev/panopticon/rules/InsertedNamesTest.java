@@ -44,6 +44,8 @@ class InsertedNamesTest {
           `grep 'a ${job}' ${job}`  | Ann's        | `grep 'a Ann'\\''s' 'Ann'\\''s'`
           `grep "${job}"`           | "$a" b       | `grep "\\"\\$a\\" b"`
           `logs ${job}`             | a`date`      | `logs 'a?date?'`
+          `logs ${job}` of ${job}   | --all        | `logs JOB` of --all
+          `grep '${job}' a/${job}`  | -r           | `grep 'JOB' a/-r`
           `${job} get pods`         | kubectl -n a | `kubectl -n a get pods`
           ${wiki}/${job} for ${job} | a b          | https://wiki:8443/ops/a%20b for a b
           `logs ${other}`           | a b          | `logs ${other}`

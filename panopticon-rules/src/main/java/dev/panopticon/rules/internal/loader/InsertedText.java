@@ -6,6 +6,7 @@ import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
 import java.net.URLEncoder;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,7 +15,8 @@ import java.util.stream.Collectors;
 /**
  * Inserts parameters into text for people. A value may come from a label, so it is quoted for a
  * shell between backticks, and encoded in a link. A parameter that starts a command or a link is
- * inserted as it is, because it holds the program or the address of the server.
+ * inserted as it is, because it holds the program or the address of the server. The name of a
+ * member or a job that a command would take for an option is left as a placeholder.
  */
 final class InsertedText {
   private static final Pattern PARAMETER = Pattern.compile("\\$\\{([^}]*)}");
@@ -22,6 +24,8 @@ final class InsertedText {
 
   /** The characters that would end a command in a runbook, however they are quoted. */
   private static final Pattern ENDS_COMMAND = Pattern.compile("[`\\p{Cc}\\p{Zl}\\p{Zp}]");
+
+  private static final Pattern START_OF_WORD = Pattern.compile(" ['\"]?$");
 
   private final StringBuilder text = new StringBuilder();
   private final boolean isLink;
@@ -45,7 +49,11 @@ final class InsertedText {
       Object value = parameters.get(name.group(1));
       if (value != null) {
         result.append(template.substring(copied, name.start()));
-        result.insert(value, name.group().equals(ParameterScope.NAME_REFERENCE));
+        boolean isMemberName = name.group().equals(ParameterScope.NAME_REFERENCE);
+        boolean isLabel = isMemberName || name.group(1).endsWith("job");
+        result.insert(
+            isLabel && result.wouldBeOption(value) ? name.group(1).toUpperCase(Locale.ROOT) : value,
+            isMemberName);
         copied = name.end();
       }
     }
@@ -66,6 +74,13 @@ final class InsertedText {
       isInQuery = (isLink || isInUrl) && (isInQuery || c == '?' || c == '#');
       text.append(c);
     }
+  }
+
+  /** Quotes do not keep a program from reading a word as an option. */
+  private boolean wouldBeOption(Object value) {
+    return isInCommand
+        && ParameterValues.shown(value).startsWith("-")
+        && START_OF_WORD.matcher(text).find();
   }
 
   private boolean endsWith(char last) {
