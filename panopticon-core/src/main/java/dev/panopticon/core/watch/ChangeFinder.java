@@ -3,7 +3,6 @@ package dev.panopticon.core.watch;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
-import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
@@ -236,10 +235,7 @@ final class ChangeFinder {
     boolean isRead = isAnswered(snapshots, queries);
     Optional<RecentChange> change =
         choose(suspect, start, fitting)
-            .map(
-                best ->
-                    merged(best, fitting)
-                        .with(outcome(best, suspect.component(), hostLabel, start, past)))
+            .map(best -> merged(best, fitting).with(outcome(best, suspect, hostLabel, start, past)))
             .or(() -> earlier.filter(one -> !isRead));
     return new Lookup(
         start,
@@ -255,15 +251,22 @@ final class ChangeFinder {
   }
 
   /**
-   * Returns whether a component still served its requests a minute or more after its own change.
+   * Returns whether a component still served its requests, or passed the probe that now fails, a
+   * minute or more after its own change.
    */
   private static Outcome outcome(
-      RecentChange change, Component changed, String hostLabel, Instant start, Past past) {
+      RecentChange change, ComponentStatus suspect, String hostLabel, Instant start, Past past) {
+    Component changed = suspect.component();
     Instant before =
         Collections.max(
             List.of(start.minus(RecentChange.MAX_DELAY), change.at().plus(Signs.HARMLESS_AFTER)));
     List<Check> symptoms =
-        changed.checks().stream().filter(check -> check.meaning() == Meaning.REQUESTS).toList();
+        Stream.concat(
+                changed.checks().stream().filter(check -> check.meaning() == Meaning.REQUESTS),
+                suspect.troubled().stream()
+                    .map(CheckStatus::check)
+                    .filter(check -> check.meaning() == Meaning.PROBE))
+            .toList();
     if (symptoms.isEmpty()
         || !change.isDeliberate()
         || !change.component().equals(changed.id())
@@ -279,15 +282,18 @@ final class ChangeFinder {
             .toList();
     boolean hasWorked =
         rated.stream().allMatch(check -> check.rating().isHealthy())
-            && rated.stream()
-                .flatMap(check -> check.voters().stream())
-                .anyMatch(VoterStatus::provesWork);
+            && rated.stream().anyMatch(ChangeFinder::showsWork);
     if (hasWorked) {
       return Outcome.WORKED;
     }
     return !snapshots.isEmpty() && isAnswered(snapshots, queries)
         ? Outcome.SUSPECT
         : Outcome.UNANSWERED;
+  }
+
+  private static boolean showsWork(CheckStatus healthy) {
+    return healthy.voters().stream()
+        .anyMatch(voter -> voter.provesWork() || healthy.check().meaning() == Meaning.PROBE);
   }
 
   static List<Snapshot> snapshots(
