@@ -68,6 +68,16 @@ checks:
     voters: 0             # no request yet
     window: short_window
     healthy: 67%          # ours: some are cancelled every day; waiting clients send too few to prove a higher share
+    # At most a warning if clients gave up nearly as often an hour ago, and yesterday, as they do with long polls.
+    retried: >-
+      sum by (envoy_http_conn_manager_prefix) (rate(envoy_http_downstream_rq_rx_reset{job="${envoy_job}"}[5m]))
+      / sum by (envoy_http_conn_manager_prefix) (rate(envoy_http_downstream_rq_xx{job="${envoy_job}"}[5m]))
+      < 1.5 * sum by (envoy_http_conn_manager_prefix) (rate(envoy_http_downstream_rq_rx_reset{job="${envoy_job}"}[30m] offset 1h))
+      / sum by (envoy_http_conn_manager_prefix) (rate(envoy_http_downstream_rq_xx{job="${envoy_job}"}[30m] offset 1h))
+      and sum by (envoy_http_conn_manager_prefix) (rate(envoy_http_downstream_rq_rx_reset{job="${envoy_job}"}[5m]))
+      / sum by (envoy_http_conn_manager_prefix) (rate(envoy_http_downstream_rq_xx{job="${envoy_job}"}[5m]))
+      < 1.5 * sum by (envoy_http_conn_manager_prefix) (rate(envoy_http_downstream_rq_rx_reset{job="${envoy_job}"}[30m] offset 1d))
+      / sum by (envoy_http_conn_manager_prefix) (rate(envoy_http_downstream_rq_xx{job="${envoy_job}"}[30m] offset 1d))
     proves-health: false
     for: short_window
   no-host:
@@ -95,7 +105,7 @@ checks:
     by: envoy_cluster_name
     voters: 0             # no request yet
     window: short_window
-    healthy: 50%
+    healthy: 50%          # with envoy.yaml, the limits of a service apply, unless a team writes this one
     proves-health: false
     for: short_window
   latency:

@@ -47,7 +47,7 @@ checks:
     voters: 0             # only HTTP has status codes
     window: short_window
     healthy: haproxy_errors
-    warning: 50%
+    warning: 50%          # with haproxy.yaml, the limits of a service apply, unless a team writes one of these
     for: short_window
   abandoned:
     title: Abandoned requests by backend
@@ -62,6 +62,16 @@ checks:
     voters: 0             # no request yet
     window: short_window
     healthy: 67%          # ours: some are cancelled every day; waiting clients send too few to prove a higher share
+    # At most a warning if clients gave up nearly as often an hour ago, and yesterday, as they do with long polls.
+    retried: >-
+      sum by (proxy) (rate(haproxy_backend_client_aborts_total{job="${haproxy_job}"}[5m]))
+      / sum by (proxy) (rate(haproxy_backend_http_responses_total{job="${haproxy_job}",code=~"[123]xx"}[5m]))
+      < 1.5 * sum by (proxy) (rate(haproxy_backend_client_aborts_total{job="${haproxy_job}"}[30m] offset 1h))
+      / sum by (proxy) (rate(haproxy_backend_http_responses_total{job="${haproxy_job}",code=~"[123]xx"}[30m] offset 1h))
+      and sum by (proxy) (rate(haproxy_backend_client_aborts_total{job="${haproxy_job}"}[5m]))
+      / sum by (proxy) (rate(haproxy_backend_http_responses_total{job="${haproxy_job}",code=~"[123]xx"}[5m]))
+      < 1.5 * sum by (proxy) (rate(haproxy_backend_client_aborts_total{job="${haproxy_job}"}[30m] offset 1d))
+      / sum by (proxy) (rate(haproxy_backend_http_responses_total{job="${haproxy_job}",code=~"[123]xx"}[30m] offset 1d))
     proves-health: false
     for: short_window
   frontends:

@@ -86,7 +86,11 @@ checks:
     voters: 0             # no request yet
     window: short_window
     healthy: nginx_vts_errors
-    else: warning         # another server may have answered: `errors` rates what clients got
+    else: warning         # the limits of a service apply, unless a team writes one of these
+    # At most a warning if other servers answer instead, so that clients get less than half of its errors.
+    retried: >-
+      sum by (upstream) (rate(nginx_vts_upstream_requests_total{job="${nginx_vts_job}",code="5xx"}[2m]))
+      > on () group_left () 2 * sum(rate(nginx_vts_server_requests_total{job="${nginx_vts_job}",host!="*",code="5xx"}[2m]))
     for: short_window
   latency:
     title: Mean response time by virtual host

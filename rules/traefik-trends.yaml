@@ -54,7 +54,7 @@ checks:
     voters: 0             # no request yet
     window: short_window
     healthy: traefik_errors
-    warning: 50%
+    warning: 50%          # with traefik.yaml, the limits of a service apply, unless a team writes one of these
     for: short_window
   abandoned:
     title: Abandoned requests by service

@@ -43,6 +43,10 @@ tests:
   abandoned, 65 % fail:
     traffic: { envoy-trends/abandoned/http: "60 a second, 65 % fail" }
     expect: { envoy-trends/abandoned: healthy }
+  abandoned, as many fail as yesterday:
+    traffic: { envoy-trends/abandoned/http: "60 a second, 72 % fail" }
+    answer: { envoy-trends/abandoned/retried: 'usual{envoy_http_conn_manager_prefix="http"} 3' }
+    expect: { envoy-trends/abandoned: warning }
   abandoned, 72 % fail:
     traffic: { envoy-trends/abandoned/http: "60 a second, 72 % fail" }
     expect: { envoy-trends/abandoned: critical }

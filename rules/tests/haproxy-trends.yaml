@@ -42,6 +42,10 @@ tests:
   abandoned, 65 % fail:
     traffic: { haproxy-trends/abandoned/shop: "60 a second, 65 % fail" }
     expect: { haproxy-trends/abandoned: healthy }
+  abandoned, as many fail as yesterday:
+    traffic: { haproxy-trends/abandoned/shop: "60 a second, 72 % fail" }
+    answer: { haproxy-trends/abandoned/retried: 'usual{proxy="shop"} 3' }
+    expect: { haproxy-trends/abandoned: warning }
   abandoned, 72 % fail:
     traffic: { haproxy-trends/abandoned/shop: "60 a second, 72 % fail" }
     expect: { haproxy-trends/abandoned: critical }

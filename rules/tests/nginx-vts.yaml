@@ -83,10 +83,19 @@ tests:
   upstreams, 4 % fail:
     parameters: *shop
     traffic: { nginx-vts/upstreams/app: "60 a second, 4 % fail" }
+    expect: { nginx-vts/upstreams: warning }
+  upstreams, hardly any fail:
+    parameters: *shop
+    traffic: { nginx-vts/upstreams/app: "60 a second, 0.8 % fail" }
     expect: { nginx-vts/upstreams: healthy }
   upstreams, 8 % fail:
     parameters: *shop
     traffic: { nginx-vts/upstreams/app: "60 a second, 8 % fail" }
+    expect: { nginx-vts/upstreams: critical }
+  one server of an upstream is dead, and the other answers instead:
+    parameters: *shop
+    traffic: { nginx-vts/upstreams/app: "60 a second, 8 % fail" }
+    answer: { nginx-vts/upstreams/retried: 'hidden{upstream="app"} 4.8' }
     expect: { nginx-vts/upstreams: warning }
   outage, all servers of an upstream are dead:
     parameters: *shop
@@ -94,8 +103,8 @@ tests:
       - { at: 0s, traffic: { nginx-vts/upstreams/app: 60 a second }, expect: { nginx-vts/upstreams: healthy } }
       - { at: 1m, traffic: { nginx-vts/upstreams/app: all fail } }
       - { at: 2m, expect: { nginx-vts/upstreams: healthy } }
-      - { at: 3m15s, traffic: { nginx-vts/upstreams/app: none }, expect: { nginx-vts/upstreams: warning } }
-      - { at: 1h, expect: { nginx-vts/upstreams: warning } }
+      - { at: 3m15s, traffic: { nginx-vts/upstreams/app: none }, expect: { nginx-vts/upstreams: critical } }
+      - { at: 1h, expect: { nginx-vts/upstreams: critical } }
   upstreams, no requests:
     parameters: *shop
     traffic: { nginx-vts/upstreams/app: none }

@@ -374,6 +374,30 @@ public final class CheckStatus {
     return new CheckStatus(check, rating, votes, () -> named, notes, revisions);
   }
 
+  /**
+   * Returns a copy that is rated without some backends of a proxy, because their services allow
+   * more.
+   *
+   * @hidden
+   */
+  public CheckStatus withoutBackends(Predicate<VoterStatus> isAllowed) {
+    List<VoterStatus> others = voters().stream().filter(isAllowed.negate()).toList();
+    int dropped = voters().size() - others.size();
+    if (dropped == 0 || votes.isEmpty()) {
+      return this;
+    }
+    Votes counted = CheckEvaluator.count(others, votes.get().expected() - dropped);
+    Rating combined = combination().rate(counted, check.silence());
+    return new CheckStatus(
+            check,
+            Rating.best(rating, combined),
+            Optional.of(counted),
+            () -> others,
+            notes,
+            revisions)
+        .with(new Revision.LeftToServices());
+  }
+
   CheckStatus with(Revision revision) {
     return revised(rating, revision);
   }
@@ -403,8 +427,8 @@ public final class CheckStatus {
   /**
    * Returns why this status is not simply the result of the votes, with one line for each stage
    * that revised it. The stages are, in this order: partial answers, maintenance, instances that
-   * another check reports as down, failed exporters, votes kept from the previous round, and hold
-   * times. The wording may change in any release.
+   * another check reports as down, failed exporters, backends that their services rate, votes kept
+   * from the previous round, and hold times. The wording may change in any release.
    */
   public List<String> revisions() {
     return revisions.stream().map(Revision::reason).toList();

@@ -35,6 +35,14 @@ sealed interface Revision {
   /** The rating is unknown instead of critical, because only an exporter has failed. */
   record Blind(String reason) implements Revision {}
 
+  /** A proxy does not rate a backend worse than the service that it belongs to does. */
+  record LeftToServices() implements Revision {
+    @Override
+    public String reason() {
+      return "some backends are rated by the milder limits of their services";
+    }
+  }
+
   /**
    * Some votes follow from those of the previous round.
    *

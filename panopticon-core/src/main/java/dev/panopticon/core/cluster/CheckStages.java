@@ -67,7 +67,9 @@ final class CheckStages {
       // 4. A failed exporter is no outage if there is a witness.
       checks.putAll(Blindness.find(cluster, scenario.snapshot(), checks, nodes));
     }
-    // 5. Votes are kept until new requests change them, and 6. hold times delay the rating.
+    // 5. A proxy rates no backend worse than its service does.
+    checks.replaceAll(new OwnedBackends(cluster, Map.copyOf(checks))::revise);
+    // 6. Votes are kept until new requests change them, and 7. hold times delay the rating.
     for (Component component : cluster.components()) {
       checks.computeIfPresent(
           component.id(),

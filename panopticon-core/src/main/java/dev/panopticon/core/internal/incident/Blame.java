@@ -133,6 +133,16 @@ final class Blame {
         && round.check(proxy).filter(check -> Signs.votes(check).critical() <= 1).isPresent();
   }
 
+  /** Returns whether the service of a failing backend still waits for its hold time. */
+  boolean isHeldByService(Place proxy) {
+    String copy = Position.Proxy.copyId(proxy.component(), proxy.check());
+    return status.components().stream()
+        .flatMap(service -> service.checks().stream())
+        .filter(check -> check.check().id().equals(copy))
+        .filter(check -> check.measured().rating().isWorseThan(check.rating()))
+        .anyMatch(check -> round.voter(check, proxy.target()).isPresent());
+  }
+
   /** Returns whether a place is a proxy or probe, which sees the failures of services. */
   boolean isObserver(Place place) {
     return kind(place) == Kind.PROXY || kind(place) == Kind.PROBE;

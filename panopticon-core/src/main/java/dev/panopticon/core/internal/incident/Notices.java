@@ -39,8 +39,9 @@ record Notices(Observation round, Blame blame, List<TrackedIncident> incidents) 
       return grace.multipliedBy(2); // Prometheus is back without its data, and has yet to scrape
     }
     if (!place.target().isEmpty()
-        && failure.since.isAfter(round.ratings.since(place.component(), place.check()))) {
-      return round.holdTime(place); // the check was critical already, so nothing has held this one
+        && (failure.since.isAfter(round.ratings.since(place.component(), place.check()))
+            || blame.isHeldByService(place))) {
+      return round.holdTime(place); // another target has ended the hold time of the check
     }
     boolean isNew = round.fault(place).filter(Fault::isFirstSeen).isEmpty();
     return failure.severity == Rating.WARNING && isNew && blame.mayLoseNode(place)

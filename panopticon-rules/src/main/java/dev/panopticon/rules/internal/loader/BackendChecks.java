@@ -149,7 +149,8 @@ public record BackendChecks(
                 .overriddenBy(limited);
         new CheckReader(
                 Scalar.of(id, place),
-                ServiceLimits.set(new ServiceLimits(service, ofProxy).applyTo(keys), "voters", "0"),
+                ServiceLimits.set(
+                    new ServiceLimits(ofProxy).forService(keys, service), "voters", "0"),
                 ofProxy,
                 VotersReader.Size.NOBODY)
             .read()

@@ -189,11 +189,16 @@ final class ComponentReader {
   private Optional<LoadedCheck> check(Scalar id, Mapping check, Context ofChecks) {
     Mapping map = around(id.text());
     Mapping whole = inherit(inherit(withVoters(check), map, INHERITED), map, List.of("runbook"));
-    return new CheckReader(id, runbooks.adapt(whole), ofChecks, size(check, map))
+    Mapping copied = source.map().section(BackendChecks.BACKENDS).section("checks");
+    Mapping limited =
+        copied.has(id.text())
+            ? new ServiceLimits(ofChecks).forOtherBackends(whole, copied.section(id.text()))
+            : whole;
+    return new CheckReader(id, runbooks.adapt(limited), ofChecks, size(check, map))
         .read()
         .map(read -> AbsentTargets.excuse(read, cluster, context))
         .map(read -> mayBeIdle(whole) ? AbsentTargets.idleWithoutTargets(read) : read)
-        .map(read -> new LoadedCheck(read, id, whole));
+        .map(read -> new LoadedCheck(read, id, limited));
   }
 
   /** The voters of a component are its instances, so they say nothing about routes or callers. */

@@ -11,16 +11,17 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import dev.panopticon.rules.problem.Place;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Gives the checks that a proxy makes for a service the limits of that service, so that it is rated
- * the same whether it or the proxy counts its requests.
+ * Gives the checks that a proxy makes by backend the limits of a service, so that a service is
+ * rated the same whether it or the proxy counts its requests.
  */
-record ServiceLimits(LoadedComponent service, Context ofProxy) {
+record ServiceLimits(Context ofProxy) {
   // The limits of the check `requests` in service.yaml.
   private static final double HEALTHY = 0.01;
   private static final double WARNING = 0.05;
@@ -30,8 +31,25 @@ record ServiceLimits(LoadedComponent service, Context ofProxy) {
   private static final Duration MAX_HOLD = Duration.ofMinutes(1);
 
   /** Returns the keys of a proxy's check for this service. */
-  Mapping applyTo(Mapping keys) {
-    return withLimits(withMaxHold(keys));
+  Mapping forService(Mapping keys, LoadedComponent service) {
+    return withLimits(withMaxHold(keys), service);
+  }
+
+  /**
+   * Returns the keys of a proxy's own check, which rates the backends that belong to no service.
+   *
+   * @param ofCopies the keys that differ in the copies that services get
+   */
+  Mapping forOtherBackends(Mapping keys, Mapping ofCopies) {
+    return countsFailures(keys.overriddenBy(ofCopies)) && !isWrittenByTeam(keys)
+        ? withUsualLimits(withMaxHold(keys), Map.of())
+        : keys;
+  }
+
+  private static boolean countsFailures(Mapping keys) {
+    return keys.has(RequestReader.REQUESTS)
+        && !keys.has(RequestReader.DURATIONS)
+        && !keys.text("proves-health").equals("false");
   }
 
   /**
@@ -54,12 +72,11 @@ record ServiceLimits(LoadedComponent service, Context ofProxy) {
    * Gives a check on errors or latency the strictest limits that the service has for them. Its own
    * counter may have milder ones, if that counts work instead of requests.
    */
-  private Mapping withLimits(Mapping keys) {
+  private Mapping withLimits(Mapping keys, LoadedComponent service) {
     boolean isPlainLatency =
         keys.text("unit").equals("seconds") && keys.text("healthy").startsWith("value <");
     boolean isLatency = isPlainLatency || keys.has(RequestReader.DURATIONS);
-    if (!isLatency
-        && (!keys.has(RequestReader.REQUESTS) || keys.text("proves-health").equals("false"))) {
+    if (!isLatency && !countsFailures(keys)) {
       return keys;
     }
     TrafficRule rule =
@@ -80,7 +97,9 @@ record ServiceLimits(LoadedComponent service, Context ofProxy) {
                         one -> one.limits().warning().orElse(one.limits().healthy())))
             .orElse(null);
     if (rule == null) {
-      return isLatency || isWrittenByTeam(keys) ? keys : withUsualLimits(keys);
+      return isLatency || isWrittenByTeam(keys)
+          ? keys
+          : withUsualLimits(keys, service.parameters().values());
     }
     if (isPlainLatency
         && !keys.has("else")
@@ -91,7 +110,8 @@ record ServiceLimits(LoadedComponent service, Context ofProxy) {
       return set(keys, "healthy", "value < " + latency.stalledFrom()); // it reports only outages
     }
     Limits limits = rule.limits();
-    Mapping changed = set(keys.without("warning"), "else", limits.otherwise().word());
+    Mapping kept = isLatency || isWrittenByTeam(keys) ? keys : keys.without("critical-from");
+    Mapping changed = set(kept.without("warning"), "else", limits.otherwise().word());
     String comparison = isPlainLatency ? "value <= " : "";
     changed = set(changed, "healthy", comparison + limits.healthy());
     if (limits.warning().isPresent()) {
@@ -106,8 +126,7 @@ record ServiceLimits(LoadedComponent service, Context ofProxy) {
   }
 
   /** For a service whose packs count no requests, such as those of Apache and PHP-FPM. */
-  private Mapping withUsualLimits(Mapping keys) {
-    Map<String, Object> told = service.parameters().values();
+  private static Mapping withUsualLimits(Mapping keys, Map<String, Object> told) {
     Mapping changed = set(keys, "else", Rating.CRITICAL.word());
     changed = set(changed, "healthy", told.getOrDefault("service_errors_healthy", HEALTHY));
     changed = set(changed, "warning", told.getOrDefault("service_errors_warning", WARNING));
@@ -125,7 +144,9 @@ record ServiceLimits(LoadedComponent service, Context ofProxy) {
         .anyMatch(place -> !ShippedPacks.contain(place));
   }
 
+  /** Sets a key. It gets the place of the limit, which shows whether a team has written that. */
   static Mapping set(Mapping keys, String key, Object value) {
-    return keys.with(Scalar.of(key, keys.place()), Scalar.of(value.toString(), keys.place()));
+    Place place = keys.has("healthy") ? keys.keyPlace("healthy") : keys.place();
+    return keys.with(Scalar.of(key, place), Scalar.of(value.toString(), place));
   }
 }

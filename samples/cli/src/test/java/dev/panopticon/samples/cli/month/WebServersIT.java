@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.samples.cli.month.Observation.Sidecar;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A blog with Apache's exporter, and a cart with that of nginx beside its own counter. */
 class WebServersIT {
@@ -47,19 +49,26 @@ class WebServersIT {
   private static SiteServer server;
   private static Instant calm;
   private static Instant failing;
+  private static Instant failingOutside;
 
   @BeforeAll
-  static void failTenPercentOfTheBlog() throws Exception {
+  static void failTenPercentOfTheBlog_andThenOfABackendOutside() throws Exception {
     Site site = new Site();
     Workload blog = site.deploy("news", "blog", Program.WITHOUT_METRICS);
     Workload cart = site.deploy("shop", "cart", Program.HTTP);
     blog.sidecars.add(Sidecar.APACHE);
     cart.sidecars.add(Sidecar.NGINX);
-    site.deploy("ingress", "traefik", Program.traefik(List.of(blog, cart)));
+    Workload outside = new Workload("external", "archive", Program.WITHOUT_METRICS);
+    outside.pods.add(new Workload.Pod());
+    outside.pods.get(0).isReady = true;
+    site.deploy("ingress", "traefik", Program.traefik(List.of(blog, cart, outside)));
     site.run(20);
     calm = site.scrapes.now().minus(Scrapes.INTERVAL);
     site.fail(blog, 0.1, 4);
     failing = site.scrapes.now().minus(Scrapes.INTERVAL);
+    site.run(6);
+    site.fail(outside, 0.1, 4);
+    failingOutside = site.scrapes.now().minus(Scrapes.INTERVAL);
     server = new SiteServer(site, folder);
   }
 
@@ -113,7 +122,41 @@ class WebServersIT {
       String parameter, String check, Rating rating) throws Exception {
     String rules = WRITTEN.formatted(parameter, check) + APACHE;
 
-    assertThat(server.status(rules, failing).component("apache").orElseThrow().own())
-        .isEqualTo(rating);
+    ClusterStatus status = server.status(rules, failing);
+
+    assertThat(status.component("apache").orElseThrow().own()).isEqualTo(rating);
+    assertThat(status.rating()).as("the proxy is no stricter").isEqualTo(rating);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          '';                     '';                         CRITICAL
+          , traefik_errors: 0.2;  '';                         HEALTHY
+          , traefik_errors: 0.02; '';                         WARNING
+          '';                     errors: { warning: 30% };   WARNING
+          '';                     errors: { for: 2m };        CRITICAL
+          """)
+  void backendWithoutAComponent_hasThoseLimitsToo(String parameter, String check, Rating rating)
+      throws Exception {
+    ClusterStatus status = server.status(WRITTEN.formatted(parameter, check), failingOutside);
+
+    assertThat(status.rating()).isEqualTo(rating);
+    assertThat(status.causes()).allMatch(cause -> cause.id().equals("traefik"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "test-namespaces: [news]",
+        "  blog: { at-most: warning }",
+        "  blog: { with: { service_errors_warning: 20% } }"
+      })
+  void milderRatingOfAService_isNotOverruledByItsProxy(String line) throws Exception {
+    String rules = WRITTEN.formatted("", "") + line + "\n";
+
+    assertThat(server.status(rules, failing).rating()).isEqualTo(Rating.WARNING);
   }
 }
