@@ -521,8 +521,11 @@ public final class Cluster {
                 components.values().stream().flatMap(component -> component.checks().stream()),
                 settings.coverage.targets().stream())
             .toList(),
-        Stream.concat(
-                components.values().stream().flatMap(Cluster::clues), settings.coverage.queries())
+        Stream.of(
+                components.values().stream().flatMap(Cluster::clues),
+                settings.coverage.queries(),
+                countedTargets.get().ofAllRoles().values().stream())
+            .flatMap(queries -> queries)
             .toList());
   }
 

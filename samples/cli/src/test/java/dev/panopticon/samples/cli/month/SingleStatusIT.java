@@ -23,13 +23,19 @@ class SingleStatusIT {
     "nginx, 0.3, 0.3, WARNING",
     "traefik, 0.3, 0.3, WARNING",
     "traefik, 0, 0.3, CRITICAL",
-    "nginx, 0.25, 0.6, CRITICAL"
+    "nginx, 0.25, 0.6, CRITICAL",
+    "haproxy, 0.9, 0.9, WARNING"
   })
   void abandonedRequests_pageUnlessTheyAreUsual(
       String proxy, double usual, double now, Rating rating) throws Exception {
     site.deploy("chat", "chat", Program.WITHOUT_METRICS);
-    site.deploy("ingress", "gate", proxy.equals("nginx") ? this::exposeNginx : this::exposeTraefik)
-        .replicas(1);
+    Program gate =
+        switch (proxy) {
+          case "nginx" -> this::exposeNginx;
+          case "haproxy" -> this::exposeHaproxy;
+          default -> this::exposeTraefik;
+        };
+    site.deploy("ingress", "gate", gate).replicas(1);
     abandonedShare = usual;
     site.run(40);
     site.scrapes.skip(Duration.ofMinutes(22 * 60 + 10));
@@ -48,19 +54,24 @@ class SingleStatusIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, HEALTHY", "true, CRITICAL"})
-  void restartedRedis_isOneMaster_andAPromotedReplicaASecond(boolean isPromoted, Rating rating)
-      throws Exception {
+  @CsvSource({
+    "master, slave, one-master, HEALTHY",
+    "master, master, one-master, CRITICAL",
+    "slave, master, one-master, HEALTHY",
+    "slave, slave, has-master, CRITICAL"
+  })
+  void restartedRedis_hasOnlyItsPresentMasters(
+      String first, String second, String id, Rating rating) throws Exception {
     site.scrapes.hasMarkers = false;
-    site.others = () -> scrapeRedis("a", "slave");
+    site.others = () -> scrapeRedis("a", "master", "slave");
     site.run(20);
     Instant calm = last();
-    site.others = () -> scrapeRedis("b", isPromoted ? "master" : "slave");
+    site.others = () -> scrapeRedis("b", first, second);
     site.run(2);
 
     try (SiteServer server = new SiteServer(site, folder)) {
       assertThat(server.status(server.init(calm), last()).component("redis").orElseThrow().checks())
-          .filteredOn(check -> check.check().id().equals("one-master"))
+          .filteredOn(check -> check.check().id().equals(id))
           .singleElement()
           .satisfies(check -> assertThat(check.rating()).isEqualTo(rating));
     }
@@ -98,10 +109,10 @@ class SingleStatusIT {
             .formatted(works ? 1 : 0, works ? 200 : 502));
   }
 
-  private void scrapeRedis(String run, String second) {
+  private void scrapeRedis(String run, String first, String second) {
     for (String host : new String[] {"db1", "db2"}) {
       String target = "job=redis,instance=%s:9121".formatted(host);
-      String role = host.equals("db1") ? "master" : second;
+      String role = host.equals("db1") ? first : second;
       site.scrapes.gauges("", target, "up=1, redis_up=1");
       site.scrapes.gauge(
           "redis_instance_info",
@@ -125,6 +136,17 @@ class SingleStatusIT {
         "traefik_service_requests_total",
         "traefik_service_request_duration_seconds",
         target + ",exported_service=chat-chat-80@kubernetes,protocol=http,code=");
+  }
+
+  private void exposeHaproxy(Scrapes out, String target, Workload self) {
+    String backend = target + ",proxy=chat_svc_chat_http";
+    out.gauge("haproxy_process_build_info", target + ",version=3.0", 1);
+    out.gauge("haproxy_backend_status", backend + ",state=UP", 1);
+    out.gauge("haproxy_backend_status", backend + ",state=DOWN", 0);
+    out.counter("haproxy_backend_client_aborts_total", backend, 4 * abandonedShare);
+    String responses = "haproxy_backend_http_responses_total";
+    out.counter(responses, backend + ",code=2xx", 4 * (1 - abandonedShare));
+    out.counter(responses, backend + ",code=4xx", 4 * abandonedShare);
   }
 
   /** Clients give up after six seconds. */
