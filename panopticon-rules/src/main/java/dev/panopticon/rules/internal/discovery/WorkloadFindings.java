@@ -72,7 +72,7 @@ record WorkloadFindings(
                 .toList()
             : List.of();
     List<WorkloadChoice> choices =
-        WorkloadChoice.of(census.workloads(), unowned, workloads, retired).stream()
+        WorkloadChoices.of(census.workloads(), unowned, workloads, retired).stream()
             .filter(one -> !rules.excludes(one.name()))
             .toList();
     WorkloadPlaces places = new WorkloadPlaces(rules, census, choices, ids);
