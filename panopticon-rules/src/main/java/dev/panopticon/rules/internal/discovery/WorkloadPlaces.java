@@ -17,6 +17,7 @@ import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.Stacks;
 import dev.panopticon.rules.internal.loader.WorkloadRules;
 import dev.panopticon.rules.internal.loader.WorkloadTemplate;
 import java.time.Instant;
@@ -98,9 +99,9 @@ final class WorkloadPlaces {
         .values()
         .forEach(alike -> ruleOutStores(alike, chosen));
     this.stacks =
-        chosen.stream()
-            .filter(this::mayHaveUsers)
-            .map(one -> one.name().namespace())
+        Stream.concat(
+                chosen.stream().filter(this::mayHaveUsers).map(one -> one.name().namespace()),
+                Stacks.ofUsers(rules.written().values()))
             .collect(Collectors.toSet());
   }
 

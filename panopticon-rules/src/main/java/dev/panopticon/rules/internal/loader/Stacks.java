@@ -104,6 +104,16 @@ public final class Stacks {
     return names;
   }
 
+  /** Returns the stacks of those components that may use a store, such as Keycloak. */
+  public static Stream<String> ofUsers(Collection<LoadedComponent> components) {
+    return components.stream()
+        .filter(one -> !one.source().map().has(Family.EACH))
+        .map(one -> part(one, Optional.empty()))
+        .filter(one -> List.of(Kind.SERVICE, Kind.PLATFORM, Kind.UNKNOWN).contains(one.kind()))
+        .flatMap(one -> one.stacks().stream())
+        .filter(stack -> !stack.equals(Position.ALL));
+  }
+
   private static Part part(LoadedComponent loaded, Optional<Membership> family) {
     Mapping keys = loaded.source().map();
     Component component = loaded.component();

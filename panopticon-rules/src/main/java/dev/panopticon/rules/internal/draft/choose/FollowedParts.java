@@ -8,6 +8,7 @@ import dev.panopticon.rules.internal.draft.part.Count;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Following;
 import dev.panopticon.rules.internal.draft.part.Part;
+import dev.panopticon.rules.internal.draft.part.TeamSystems;
 import dev.panopticon.rules.internal.draft.part.Templates;
 import dev.panopticon.rules.internal.draft.site.Site;
 import dev.panopticon.rules.internal.inventory.Ending;
@@ -51,7 +52,10 @@ record FollowedParts(Site site) {
             .noneMatch(pack -> pack.kind() == Kind.SERVICE && !pack.hasExporter());
   }
 
-  /** Returns a draft in which these parts have the ids of their workloads. */
+  /**
+   * Returns a draft in which these parts, and the {@link TeamSystems}, have the ids of their
+   * workloads.
+   */
   static Draft choose(Draft draft) {
     Site site = draft.site();
     if (!arePossible(site)) {
@@ -76,30 +80,19 @@ record FollowedParts(Site site) {
         parts.remove(part);
       }
     }
-    Set<String> taken =
-        parts.stream()
-            .map(Part::id)
-            .filter(id -> !chosen.containsValue(id))
-            .collect(Collectors.toCollection(HashSet::new));
+    Map<WorkloadName, String> named = new LinkedHashMap<>(chosen);
+    TeamSystems systems = new TeamSystems(site);
+    parts.stream()
+        .filter(part -> !chosen.containsValue(part.id()))
+        .forEach(part -> systems.name(part).ifPresent(name -> named.putIfAbsent(name, part.id())));
     Map<String, Long> namesakes =
         site.workloads().stream()
             .map(WorkloadName::of)
             .distinct()
             .collect(Collectors.groupingBy(WorkloadName::id, Collectors.counting()));
-    Map<String, String> ids = new HashMap<>();
+    Map<String, String> ids = newIds(parts, named, namesakes);
     Map<String, WorkloadName> workloads = new HashMap<>();
-    chosen.forEach(
-        (name, old) -> {
-          String id =
-              Ids.free(
-                  namesakes.getOrDefault(name.id(), 0L) > 1 || taken.contains(name.id())
-                      ? name.longId()
-                      : name.id(),
-                  taken);
-          taken.add(id);
-          ids.put(old, id);
-          workloads.put(id, name);
-        });
+    chosen.forEach((name, old) -> workloads.put(ids.getOrDefault(old, old), name));
     // A workload that is scaled to zero has no targets, but is not left out.
     Map<String, String> omissions = new LinkedHashMap<>(draft.remarks().omissions());
     omissions
@@ -115,6 +108,25 @@ record FollowedParts(Site site) {
             site.catalogue().named(Following.PACK).orElseThrow(),
             "rated for each workload")
         .withFollowing(new Following(workloads, sidecars, Map.of(), Map.of()));
+  }
+
+  /** Returns the ids that some parts get from their workloads, by their old ids. */
+  private static Map<String, String> newIds(
+      List<Part> parts, Map<WorkloadName, String> named, Map<String, Long> namesakes) {
+    Set<String> taken =
+        parts.stream()
+            .map(Part::id)
+            .filter(id -> !named.containsValue(id))
+            .collect(Collectors.toCollection(HashSet::new));
+    Map<String, String> ids = new HashMap<>();
+    named.forEach(
+        (name, old) -> {
+          boolean isShared = namesakes.getOrDefault(name.id(), 0L) > 1 || taken.contains(name.id());
+          String id = Ids.free(isShared ? name.longId() : name.id(), taken);
+          taken.add(id);
+          ids.put(old, id);
+        });
+    return ids;
   }
 
   /**

@@ -64,11 +64,14 @@ final class WebServers {
         : part;
   }
 
-  /** A proxy that lists no backend may only have had no request yet. */
+  /**
+   * nginx also serves files and PHP itself. Any other proxy that lists no backend has only had no
+   * request yet.
+   */
   private boolean servesOnlyItself(Part proxy, WorkloadName own) {
     List<Backend> backends = proxy.backends(site);
     Linker<Part> scraped = Part.linker(parts, site);
-    return !backends.isEmpty()
+    return (!backends.isEmpty() || proxy.has("nginx-vts"))
         && backends.stream()
             .noneMatch(
                 backend ->

@@ -300,10 +300,19 @@ final class Edges {
       for (Map.Entry<String, String> role : pack.impacts().entrySet()) {
         if (!List.of(HOST, SERVICE).contains(role.getKey()) && !pack.isAddition()) {
           Edge impact = edge(role.getValue());
-          addOneOf(part, nearest(part, players(pack, role.getKey())), impact);
+          List<Part> players =
+              nearest(part, players(pack, role.getKey())).stream()
+                  .filter(one -> !isStoreOfOtherTeam(one, part))
+                  .toList();
+          addOneOf(part, players, impact);
         }
       }
     }
+  }
+
+  /** The store that a system really uses may have no exporter. */
+  private boolean isStoreOfOtherTeam(Part store, Part user) {
+    return store.kind() == Kind.STORE && stacks.isOfTeam(user) && !areInOneStack(store, user);
   }
 
   private static Edge edge(String impact) {

@@ -8,6 +8,7 @@ import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.FamilyPart;
 import dev.panopticon.rules.internal.draft.part.Links;
 import dev.panopticon.rules.internal.draft.part.Part;
+import dev.panopticon.rules.internal.draft.part.TeamSystems;
 import dev.panopticon.rules.internal.draft.part.Value;
 import dev.panopticon.rules.internal.draft.site.Members;
 import dev.panopticon.rules.internal.draft.site.Site;
@@ -42,13 +43,16 @@ final class StackLabel {
   /** The stacks that have a service. */
   private final Set<String> stacks;
 
-  /** These, and the namespaces whose services export no metrics. */
+  /** These, and the namespaces of services without metrics and of systems such as Keycloak. */
   private final Set<String> withUnscraped;
 
   private final Set<String> called;
 
   /** The further stacks that use a store or proxy, by its id. */
   private final Map<String, Set<String>> guests = new HashMap<>();
+
+  /** The namespace of each of the {@link TeamSystems}, by its id. */
+  private final Map<String, String> namespaces = new HashMap<>();
 
   StackLabel(Draft draft) {
     this.called = draft.familyOfCalls().map(one -> one.members().namespaces()).orElse(Set.of());
@@ -84,6 +88,12 @@ final class StackLabel {
     }
     this.withUnscraped = new TreeSet<>(stacks);
     if (label.contains("namespace") && draft.following().isPresent()) {
+      TeamSystems systems = new TeamSystems(site);
+      for (Part part : draft.parts()) {
+        Optional<String> namespace = systems.namespace(part).filter(any -> !draft.follows(part));
+        namespace.ifPresent(own -> namespaces.put(part.id(), own));
+        namespace.filter(any -> systems.isUser(part)).ifPresent(withUnscraped::add);
+      }
       site.workloads().stream()
           .filter(this::mayBeUnscrapedService)
           .forEach(one -> withUnscraped.add(one.namespace()));
@@ -91,9 +101,7 @@ final class StackLabel {
   }
 
   private boolean mayBeUnscrapedService(Workload workload) {
-    return workload.is(Workload.DEPLOYMENT)
-        && !StackChoice.isTool(workload.name())
-        && !StackChoice.namesStore(workload.name())
+    return TeamSystems.mayBeService(workload)
         && parts.stream().noneMatch(part -> part.workloads().contains(workload));
   }
 
@@ -196,14 +204,22 @@ final class StackLabel {
     if (label.isEmpty()) {
       return List.of(StackChoice.DEFAULT);
     }
-    boolean staysBesideServices = part.isStore(site) || part.kind() == Kind.PROBE;
+    boolean staysBesideServices =
+        part.isStore(site) || part.kind() == Kind.PROBE || namespaces.containsKey(part.id());
     return new StackChoice(staysBesideServices && !part.probesAddresses() ? withUnscraped : stacks)
         .ofTargets(
             values(part), guests.getOrDefault(part.id(), Set.of()), part.isApplication(), isShared)
         .found();
   }
 
-  /** Returns the team that all targets of a component name, or else its only stack. */
+  /** Returns whether a part is one of the {@link TeamSystems}. */
+  boolean isOfTeam(Part part) {
+    return namespaces.containsKey(part.id());
+  }
+
+  /**
+   * Returns the team that all targets of a component name, or else its only stack or its namespace.
+   */
   Optional<String> teamOf(Part part) {
     return StackChoice.teamOf(
             site.targets(part.jobs()).stream()
@@ -211,7 +227,8 @@ final class StackLabel {
                 .distinct()
                 .toList())
         .filter(team -> !team.isEmpty())
-        .or(() -> StackChoice.teamOf(of(part)));
+        .or(() -> StackChoice.teamOf(of(part)))
+        .or(() -> Optional.ofNullable(namespaces.get(part.id())));
   }
 
   /** Returns a family whose members are each in the stack that their label names. */

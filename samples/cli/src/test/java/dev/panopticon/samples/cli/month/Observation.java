@@ -12,7 +12,8 @@ record Observation(
     Site.Monitor monitor,
     Probes probes,
     boolean namesInstances,
-    boolean hasMarkers) {
+    boolean hasMarkers,
+    boolean hasStoreExporters) {
 
   enum Proxy {
     NONE,
@@ -102,6 +103,7 @@ record Observation(
         pick(List.of(Site.Monitor.values()).subList(0, hasOnePort ? 3 : 2), random),
         pick(List.of(Probes.values()), random),
         random.nextBoolean(),
+        random.nextBoolean(),
         random.nextBoolean());
   }
 
@@ -111,7 +113,7 @@ record Observation(
 
   /** Returns whether anything counts the failed requests of an application. */
   boolean countsRequests() {
-    return hasOwnCounter || proxy != Proxy.NONE;
+    return hasOwnCounter || proxy != Proxy.NONE || sidecars.contains(Sidecar.ENVOY);
   }
 
   /** Adds a web application to a site. */
@@ -121,6 +123,12 @@ record Observation(
         site.deploy(namespace, name, hasOwnCounter ? Program.HTTP : Program.WITHOUT_METRICS);
     web.sidecars.addAll(sidecars);
     return web;
+  }
+
+  /** Adds a store to a site. */
+  Workload deployStore(Site site, String namespace, String name, Program exporter) {
+    return site.deploy(namespace, name, hasStoreExporters ? exporter : Program.WITHOUT_METRICS)
+        .stateful();
   }
 
   /** Adds the proxy, the Ingresses and the probes of some applications. */

@@ -51,13 +51,15 @@ class ObservedSiteIT {
                 Monitor.SERVICE_MONITOR,
                 Probes.CHART,
                 false,
-                false),
+                false,
+                true),
             new Observation(
                 true,
                 Proxy.HAPROXY,
                 List.of(Sidecar.NGINX, Sidecar.PHP_FPM),
                 Monitor.POD_MONITOR,
                 Probes.OBJECT,
+                true,
                 true,
                 true)),
         LongStream.range(first, first + count).mapToObj(Observation::draw));
@@ -66,8 +68,8 @@ class ObservedSiteIT {
   @ParameterizedTest
   @MethodSource("observations")
   void outages_pageTheSameTeams(Observation observed, @TempDir Path folder) throws Exception {
-    Workload database = site.deploy("news", "postgres", Program.POSTGRES).stateful();
-    Workload cache = site.deploy("shop", "redis", this::exposeRedis).stateful();
+    Workload database = observed.deployStore(site, "news", "postgres", Program.POSTGRES);
+    Workload cache = observed.deployStore(site, "shop", "redis", this::exposeRedis);
     Workload www = observed.deploy(site, "news", "www").needs(database);
     Workload cart = observed.deploy(site, "shop", "cart");
     observed.watch(site, List.of(www, cart));
@@ -88,6 +90,8 @@ class ObservedSiteIT {
           "a third of the requests fail",
           outage(Map.of("www", "news")),
           () -> site.fail(www, 0.3, OUTAGE_MINUTES));
+    }
+    if (isCounted && observed.hasStoreExporters()) {
       event(
           "an exporter cannot log in",
           NO_PAGE.and(Expected.reported("redis", 4)),
