@@ -86,7 +86,7 @@ checks:
     voters: 0             # no request yet
     window: short_window
     healthy: nginx_vts_errors
-    else: warning         # the limits of a service apply, unless a team writes one of these
+    critical-from: 10     # as in service.yaml
     # At most a warning if other servers answer instead, so that clients get less than half of its errors.
     retried: >-
       sum by (upstream) (rate(nginx_vts_upstream_requests_total{job="${nginx_vts_job}",code="5xx"}[2m]))

@@ -83,10 +83,6 @@ tests:
   upstreams, 4 % fail:
     parameters: *shop
     traffic: { nginx-vts/upstreams/app: "60 a second, 4 % fail" }
-    expect: { nginx-vts/upstreams: warning }
-  upstreams, hardly any fail:
-    parameters: *shop
-    traffic: { nginx-vts/upstreams/app: "60 a second, 0.8 % fail" }
     expect: { nginx-vts/upstreams: healthy }
   upstreams, 8 % fail:
     parameters: *shop

@@ -411,7 +411,7 @@ public final class Check {
     }
     List<Query> queries = checks.stream().flatMap(check -> check.queries().stream()).toList();
     UnaryOperator<String> nodeName =
-        new NodeSamples(snapshot, queries, hostLabel, Set.of(), UnreadyPods.NONE)
+        new NodeSamples(snapshot, queries, hostLabel, Set.of(), UnreadyPods.NONE, Map.of())
             .naming(maintenance.stream().map(NodeMaintenance::node).toList());
     return rateAll(checks, snapshot, hostLabel, maintenance, nodeName);
   }

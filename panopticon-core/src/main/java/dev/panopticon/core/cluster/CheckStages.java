@@ -4,6 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.internal.lazy.Memoized;
+import dev.panopticon.core.internal.machine.HostNames;
 import dev.panopticon.core.internal.machine.NodeSamples;
 import dev.panopticon.core.internal.machine.UnreadyPods;
 import dev.panopticon.core.node.DownInstances;
@@ -96,7 +97,8 @@ final class CheckStages {
         queries,
         cluster.hostLabel(),
         declared,
-        UnreadyPods.in(scenario.snapshot(), cluster.coverage().pods()));
+        UnreadyPods.in(scenario.snapshot(), cluster.coverage().pods()),
+        HostNames.in(scenario.snapshot(), cluster.coverage().machines()));
   }
 
   private List<CheckStatus> rate(Component component) {

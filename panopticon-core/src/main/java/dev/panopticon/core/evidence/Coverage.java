@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  * @param switchedOff the components and checks that are disabled for lack of metrics
  * @param pods the query for the pods that a failed Kubernetes node may account for
  * @param replaced the query for the pods whose samples have outlived them
+ * @param machines the query for the name of the machine at each address
  * @param needed the metrics that the system of each component or template always has
  */
 public record Coverage(
@@ -40,6 +41,7 @@ public record Coverage(
     List<SwitchedOff> switchedOff,
     Optional<Query> pods,
     Optional<Query> replaced,
+    Optional<Query> machines,
     Map<String, Set<String>> needed) {
   /** For rules that do not claim to cover a site. */
   public static final Coverage NONE = ignoring(List.of(), Set.of());
@@ -55,13 +57,20 @@ public record Coverage(
 
   /** Returns a coverage that only tells which targets need rules. */
   public static Coverage ignoring(List<Check> targets, Set<String> ignored) {
-    return new Coverage(targets, ignored, List.of(), Optional.empty(), Optional.empty(), Map.of());
+    return new Coverage(
+        targets,
+        ignored,
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Map.of());
   }
 
   /** Returns the queries that show where pods run, and whether missing metrics have appeared. */
   public Stream<Query> queries() {
     return Stream.concat(
-        Stream.concat(pods.stream(), replaced.stream()),
+        Stream.of(pods, replaced, machines).flatMap(Optional::stream),
         switchedOff.stream().flatMap(one -> one.needed().stream()).flatMap(List::stream));
   }
 

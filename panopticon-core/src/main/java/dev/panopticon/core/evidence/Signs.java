@@ -69,9 +69,14 @@ public final class Signs {
     return check.meaning() == Meaning.PODS || check.meaning() == Meaning.WORKLOADS;
   }
 
-  /** Returns whether a check needs the series of kube-state-metrics. */
+  /** Returns whether a check needs the list of workloads from kube-state-metrics or cAdvisor. */
   public static boolean readsStateMetrics(Check check) {
-    return READS_STATE_METRICS.get(check, one -> reads(one, Conventions.STATE_METRICS));
+    return READS_STATE_METRICS.get(
+        check, one -> reads(one, Conventions.STATE_METRICS) || isOfContainers(one));
+  }
+
+  private static boolean isOfContainers(Check check) {
+    return check.meaning() == Meaning.PODS && reads(check, "container_last_seen");
   }
 
   private static boolean reads(Check check, String partOfName) {

@@ -28,7 +28,7 @@ public record Workload(String namespace, String kind, String name) {
   /** The kind of a daemon set. */
   public static final String DAEMON_SET = "daemonset";
 
-  /** The label for the container of a target. */
+  /** The label for the container of a target, and the kind of a service on Docker. */
   public static final String CONTAINER = "container";
 
   private static final List<String> KINDS = List.of(DEPLOYMENT, STATEFUL_SET, DAEMON_SET);

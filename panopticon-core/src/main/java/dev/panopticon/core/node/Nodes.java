@@ -112,6 +112,13 @@ public final class Nodes {
           }
         }
       }
+      for (CheckStatus check : checks) {
+        for (String node : check.check().isUp() ? unnamedLost(check) : Set.<String>of()) {
+          missingTargets
+              .computeIfAbsent(node, key -> new HashSet<>())
+              .addAll(check.check().queries());
+        }
+      }
       if (checks.stream().anyMatch(check -> check.votes().map(Votes::silent).orElse(0) > 0)) {
         missed.forEach(node -> missedBy.merge(node, 1, Integer::sum));
       }

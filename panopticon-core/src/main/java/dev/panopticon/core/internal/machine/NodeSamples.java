@@ -46,13 +46,16 @@ public final class NodeSamples {
    * Reads the samples.
    *
    * @param declared the names of machines that the rules expect, which need not have samples
+   * @param reportedNames the name that the machine at each address reports
    */
   public NodeSamples(
       Snapshot snapshot,
       Collection<Query> queries,
       String hostLabel,
       Set<String> declared,
-      UnreadyPods pods) {
+      UnreadyPods pods,
+      Map<String, String> reportedNames) {
+    nodeByHost.putAll(reportedNames);
     podByHost = PodHosts.in(snapshot, queries, hostLabel);
     for (Labels pod : pods.stranded()) {
       String address = pod.value(Conventions.POD_ADDRESS_LABEL);
@@ -128,11 +131,15 @@ public final class NodeSamples {
     }
   }
 
-  /** A sample that lingers from a target that is down is no sign of life. */
+  /**
+   * A sample that lingers from a target that is down is no sign of life. Those of cAdvisor also
+   * outlive a target that discovery has dropped.
+   */
   private void readSignsOfLife(SampleList samples, String hostLabel) {
     for (int i = 0; i < samples.size(); i++) {
       Address address = address(samples.label(i, hostLabel));
-      if (!address.hasScrapedSample && !samples.label(i, Labels.NAME).isEmpty()) {
+      String metric = samples.label(i, Labels.NAME);
+      if (!address.hasScrapedSample && !metric.isEmpty() && !metric.startsWith("container_")) {
         String instance = samples.label(i, "instance");
         address.hasScrapedSample =
             !failedProbes.contains(target(samples.labels(i)))

@@ -156,7 +156,8 @@ record MemberChecks(WorkloadChoice choice, WorkloadPlaces.Placement placement) {
       boolean expectsLife =
           check.meaning() == Meaning.TRAFFIC
               || (read.position().isOfProxy(check) && check.meaning() != Meaning.REQUESTS);
-      if (!isUncounted && !(choice.wasRemoved() && expectsLife)) {
+      boolean isOfAgent = choice.docker().isPresent() && check.isUp();
+      if (!isUncounted && !isOfAgent && !(choice.wasRemoved() && expectsLife)) {
         Check own =
             choice.isRemoved() && check.isSymptom() ? SharedChecks.whileCalled(check) : check;
         if (template.subject(check.id()) == WorkloadTemplate.Subject.DEPLOYMENT
@@ -171,12 +172,13 @@ record MemberChecks(WorkloadChoice choice, WorkloadPlaces.Placement placement) {
     if (template.isPlain() && placement.kind() != Kind.STORE && !hasUsers(checks.values())) {
       checks.replaceAll((id, check) -> withHoldTimeOfPods(check, loaded));
     }
+    String team = read.labels().getOrDefault("team", choice.team());
     Component component =
         Components.copy(
                 read,
                 List.copyOf(checks.values()),
                 choice.isRemoved() ? List.of() : read.dependencies())
-            .labels(Map.of("team", read.labels().getOrDefault("team", choice.team())))
+            .labels(team.isEmpty() ? Map.of() : Map.of("team", team))
             .build();
     return new LoadedComponent(
         component,

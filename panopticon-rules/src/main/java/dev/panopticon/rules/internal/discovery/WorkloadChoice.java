@@ -7,6 +7,7 @@ import dev.panopticon.rules.internal.inventory.WorkloadName;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
  * @param job the job of its targets, or an empty string if it has none
  * @param where the labels that select its targets within the job
  * @param size the number of its instances, if its template expects a fixed number; otherwise 0
- * @param team the label by which its alerts are routed
+ * @param team the label by which its alerts are routed; an empty string if it has none
  */
 record WorkloadChoice(
     WorkloadName name,
@@ -43,7 +44,8 @@ record WorkloadChoice(
     String job,
     Map<String, Set<String>> where,
     int size,
-    String team) {
+    String team,
+    Optional<FoundWorkload.OnDocker> docker) {
 
   /**
    * Requests whose failures the main template does not count: those of another counter, or of the
@@ -82,7 +84,8 @@ record WorkloadChoice(
         job,
         both,
         size + other.size,
-        team);
+        team,
+        docker);
   }
 
   /** Returns the choice that it would be if a sidecar were its only scrape. */
@@ -100,7 +103,8 @@ record WorkloadChoice(
         sidecar.job,
         sidecar.where,
         0,
-        team);
+        team,
+        docker);
   }
 
   /** Returns a copy with other names. */
@@ -128,7 +132,8 @@ record WorkloadChoice(
         rename.apply(job),
         renamed(where, rename),
         size,
-        rename.apply(team));
+        rename.apply(team),
+        docker);
   }
 
   /** Returns labels with other values. The wildcard after the name of a workload stays. */
@@ -158,9 +163,13 @@ record WorkloadChoice(
     return workloads.stream().anyMatch(one -> one.is(kind));
   }
 
-  /** Returns whether it has a stateful set, or what the operator of a store has instead. */
+  /**
+   * Returns whether it has a stateful set, what the operator of a store has instead, or the image
+   * of a store.
+   */
   boolean mayKeepData() {
-    return Stream.of(Workload.STATEFUL_SET, "cluster", "strimzipodset").anyMatch(this::has);
+    return Stream.of(Workload.STATEFUL_SET, "cluster", "strimzipodset").anyMatch(this::has)
+        || docker.filter(FoundWorkload.OnDocker::isStore).isPresent();
   }
 
   boolean isRemoved() {

@@ -180,9 +180,12 @@ final class WorkloadChoices {
                     found.wanted().keySet(),
                     found.canaries(),
                     "",
-                    Map.of(Conventions.NAMESPACE_LABEL, Set.of(name.namespace())),
+                    found.docker().isPresent()
+                        ? Map.of()
+                        : Map.of(Conventions.NAMESPACE_LABEL, Set.of(name.namespace())),
                     0,
-                    teamOf(found)));
+                    teamOf(found),
+                    found.docker()));
   }
 
   private static WorkloadChoice scraped(
@@ -209,7 +212,8 @@ final class WorkloadChoices {
         scrape.job(),
         where(found, scrape, isAloneInJob),
         size,
-        teamOf(found));
+        teamOf(found),
+        found.docker());
   }
 
   private static List<Sidecar> sidecars(
@@ -258,6 +262,7 @@ final class WorkloadChoices {
         .map(Scrape::team)
         .filter(team -> !team.isEmpty())
         .min(Comparator.naturalOrder())
-        .orElse(found.name().namespace());
+        .orElse(
+            found.docker().map(one -> one.service().project()).orElse(found.name().namespace()));
   }
 }

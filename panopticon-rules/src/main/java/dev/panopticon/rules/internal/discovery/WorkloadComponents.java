@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,10 @@ final class WorkloadComponents {
   private final Map<WorkloadMember, Member> members = new HashMap<>();
   private final Map<String, LoadedComponent> components = new LinkedHashMap<>();
   private final Map<String, List<WorkloadMember>> byName = new HashMap<>();
+
+  /** The written components that have the checks of a member. */
+  private final Set<String> joined = new HashSet<>();
+
   private final List<String> problems = new ArrayList<>();
 
   /**
@@ -118,6 +123,12 @@ final class WorkloadComponents {
       read.loaded()
           .ifPresentOrElse(
               loaded -> {
+                if (member.isWritten(rules)) {
+                  written.computeIfPresent(
+                      member.id(), (id, own) -> DockerOwners.join(own, loaded));
+                  joined.add(member.id());
+                  return;
+                }
                 components.put(member.id(), loaded);
                 written.remove(member.id());
                 member
@@ -276,7 +287,7 @@ final class WorkloadComponents {
   List<String> memberIds() {
     return findings.members().stream()
         .map(WorkloadMember::id)
-        .filter(components::containsKey)
+        .filter(id -> components.containsKey(id) && !joined.contains(id))
         .toList();
   }
 
@@ -330,12 +341,29 @@ final class WorkloadComponents {
   }
 
   /**
-   * Returns the check of the discovery. It counts the workloads, so a cluster that is not
-   * discovered again is unknown once there are more.
+   * Returns the check of the discovery. On Docker, that is the template's check of cAdvisor.
    *
    * @param problem the reason why the check is unknown, or an empty string
    */
   Check check(String problem) {
+    return workloads.questions().docker().stream()
+        .flatMap(any -> workloads.main().loaded().component().checks().stream())
+        .filter(Check::isUp)
+        .findFirst()
+        .map(
+            agents ->
+                Check.builder(agents.id(), agents.question(), agents.voters(), agents.bands())
+                    .settingsOf(agents)
+                    .means(Meaning.DISCOVERY)
+                    .unknownBecause(problem)
+                    .build())
+        .orElseGet(() -> checkOfKubernetes(problem));
+  }
+
+  /**
+   * Counts the workloads, so a cluster that is not discovered again is unknown once there are more.
+   */
+  private Check checkOfKubernetes(String problem) {
     List<Query> lists = workloads.questions().wanted();
     List<Query> count =
         findings.canCompute()
@@ -382,11 +410,13 @@ final class WorkloadComponents {
 
   /** Returns the family's own component, which rates nothing but the discovery. */
   Component component(List<String> allProblems) {
+    boolean isDocker = workloads.questions().docker().isPresent();
     return Component.builder(id())
         .about(
             new About(
-                "List of workloads",
-                "The discovery of the workloads that Kubernetes runs.",
+                isDocker ? "cAdvisor" : "List of workloads",
+                "The discovery of the workloads that %s runs."
+                    .formatted(isDocker ? "Docker" : "Kubernetes"),
                 "",
                 Map.of()))
         .position(new Position(List.of(Position.ALL), List.of()))

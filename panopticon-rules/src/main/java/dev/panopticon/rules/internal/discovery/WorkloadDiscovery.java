@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The discovery of Kubernetes workloads. A {@link WorkloadCensus} asks the source, {@link
- * WorkloadFindings} choose a template and a place for each workload, and {@link WorkloadComponents}
- * are built if the findings have changed.
+ * The discovery of the workloads of Kubernetes or Docker. A {@link WorkloadCensus} asks the source,
+ * {@link WorkloadFindings} choose a template and a place for each workload, and {@link
+ * WorkloadComponents} are built if the findings have changed.
  *
  * @param census the memory of the rounds so far; empty until a source was asked
  * @param settled the last census that was seen to leave the findings unchanged

@@ -57,12 +57,10 @@ record WorkloadFindings(
         WorkloadIds.of(
             census.workloads(),
             workloads.tests(),
-            id ->
-                templates.contains(id)
-                    || Optional.ofNullable(rules.written().get(id))
-                        .filter(one -> !WorkloadRules.isAddition(one))
-                        .isPresent(),
+            id -> templates.contains(id) || WorkloadRules.isWhole(rules.written().get(id)),
             before);
+    DockerOwners onDocker = new DockerOwners(rules, census);
+    ids.putAll(onDocker.written());
     // Without basic checks, such pods stay with the workload of their job, or nothing would rate
     // them.
     List<Target> unowned =
@@ -73,7 +71,7 @@ record WorkloadFindings(
             : List.of();
     List<WorkloadChoice> choices =
         WorkloadChoices.of(census.workloads(), unowned, workloads, retired).stream()
-            .filter(one -> !rules.excludes(one.name()))
+            .filter(one -> !rules.excludes(one.name()) && !onDocker.isAgent(one.name()))
             .toList();
     WorkloadPlaces places = new WorkloadPlaces(rules, census, choices, ids);
     choices =

@@ -5,6 +5,7 @@ import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.rules.internal.inventory.Decision;
+import dev.panopticon.rules.internal.inventory.DockerService;
 import dev.panopticon.rules.internal.inventory.Owners;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.BackendChecks;
@@ -77,6 +78,9 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
    * @param templates what has been read for members that differ only in their names
    */
   Member expand(FamilyRules rules, Map<WorkloadMember, Optional<MemberValues.Template>> templates) {
+    if (choice.docker().isPresent()) {
+      return read(isWritten(rules) ? withoutWritten(rules) : rules);
+    }
     MemberValues values = new MemberValues(hasOwnRules(rules) ? List.of() : replaceable(rules));
     WorkloadMember general = with(values::hide);
     TestNamespaces tests = rules.workloads().orElseThrow().tests();
@@ -89,6 +93,17 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
         .computeIfAbsent(general, key -> MemberValues.Template.of(key.read(rules)))
         .map(values::fill)
         .orElseGet(() -> read(rules));
+  }
+
+  /** Returns whether its checks go to a component that the files have for its targets. */
+  boolean isWritten(FamilyRules rules) {
+    return WorkloadRules.isWhole(rules.written().get(id));
+  }
+
+  private FamilyRules withoutWritten(FamilyRules rules) {
+    Map<String, LoadedComponent> others = new LinkedHashMap<>(rules.written());
+    others.remove(id);
+    return rules.with(others);
   }
 
   boolean hasOwnRules(FamilyRules rules) {
@@ -261,7 +276,12 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
         new HashMap<>(
             Map.of(Stacks.KEY, placement.stack().found().get(0), "title", title(template)));
     keys.keySet().removeIf(key -> WorkloadStandIns.isWritten(source.map().get(key), source));
-    keys.put(WhereReader.KEY, choice.where());
+    if (choice.docker().isEmpty()) {
+      keys.put(WhereReader.KEY, choice.where());
+    } else if (choice.docker().get().service().isOfSwarm()
+        && source.map().section("checks").has("containers")) {
+      keys.put("checks", Map.of("containers", Map.of("combine", "best")));
+    }
     if (!WorkloadStandIns.isWritten(source.map().section("init").get("kind"), source)) {
       keys.put("init", Map.of("kind", placement.kind().name().toLowerCase(Locale.ROOT)));
     }
@@ -325,6 +345,15 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
    */
   private ParameterScope filled(ParameterScope scope, WorkloadTemplate template, String job) {
     String name = choice.name().name();
+    if (choice.docker().isPresent()) {
+      DockerService service = choice.docker().get().service();
+      return scope
+          .withName(id)
+          .replacing(
+              Map.of(
+                  WorkloadStandIns.CONTAINERS, choice.docker().get().containers(),
+                  WorkloadStandIns.COMMAND, service.command()));
+    }
     ParameterScope placed =
         scope
             .withName(name)

@@ -15,6 +15,7 @@ import dev.panopticon.rules.internal.inventory.Scrape;
 import dev.panopticon.rules.internal.inventory.StackChoice;
 import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.loader.ComponentKind;
 import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.Stacks;
@@ -126,6 +127,10 @@ final class WorkloadPlaces {
     if (!template.isPlain() && !choice.isBasic()) {
       return template.kind();
     }
+    LoadedComponent written = rules.written().get(ids.get(choice.name()));
+    if (written != null && WorkloadRules.isWhole(written)) {
+      return ComponentKind.of(written).kind();
+    }
     if (behind.containsKey(choice.name()) || hosts.containsKey(choice.name())) {
       return Kind.SERVICE;
     }
@@ -201,7 +206,7 @@ final class WorkloadPlaces {
       return;
     }
     WorkloadChoice choice = choices.get(owner);
-    if (choice == null) {
+    if (choice == null || WorkloadRules.isWhole(rules.written().get(ids.get(owner)))) {
       addEntrance(owner, proxy, backend);
     } else {
       backend.addTo(

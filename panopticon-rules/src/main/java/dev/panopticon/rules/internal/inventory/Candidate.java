@@ -25,7 +25,8 @@ public record Candidate<T>(
     return new Candidate<>(
         name,
         List.of(FoundWorkload.State.values()).indexOf(found.state()),
-        Set.of(name.namespace()),
+        // The hosts and backends of Docker have no namespace.
+        Set.of(found.docker().isPresent() ? "" : name.namespace()),
         Map.of(
             Basis.OWN_ENDPOINTS,
             found.services().stream().filter(name.name()::equals).toList(),

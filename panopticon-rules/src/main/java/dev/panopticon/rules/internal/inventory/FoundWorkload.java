@@ -2,7 +2,9 @@ package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.rules.internal.counter.Protocol;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -12,7 +14,7 @@ import java.util.Set;
  * @param created when the oldest of them was created, in seconds since 1970; infinite if that is
  *     not known
  * @param scrapes how it is scraped, or was when it last had targets
- * @param services the Services in front of its pods
+ * @param services the Services in front of its pods, or its further host names on Docker
  * @param protocols those in which it has served requests in the last day
  */
 public record FoundWorkload(
@@ -23,7 +25,22 @@ public record FoundWorkload(
     double created,
     Map<Scrape, Metrics> scrapes,
     Set<String> services,
-    Set<Protocol> protocols) {
+    Set<Protocol> protocols,
+    Optional<OnDocker> docker) {
+
+  /**
+   * A workload that runs on Docker.
+   *
+   * @param containers the names of its containers, without their numbers or the ids of tasks
+   * @param images the names of its images, without registries and tags
+   */
+  public record OnDocker(DockerService service, List<String> containers, Set<String> images) {
+    /** Returns whether its name or its image is that of a store. */
+    public boolean isStore() {
+      return StackChoice.namesStore(service.name().replace('_', '-'))
+          || images.stream().anyMatch(StackChoice::namesStore);
+    }
+  }
 
   /** Returns whether it has a deployment or a stateful set. */
   public boolean isCounted() {

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * The queries about workloads that one set of rules needs.
  *
  * @param where the labels that select the site
+ * @param docker the queries about containers, if the rules are for Docker instead of Kubernetes
  * @param signs the series that decide between templates
  * @param decisive those of them that show a counter of requests or a store
  * @param backends the query for the backends of each proxy, by its id
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
  */
 public record Questions(
     List<LabelMatcher> where,
+    Optional<DockerQuestions> docker,
     List<Sign> signs,
     Set<Sign> decisive,
     Map<String, Backend.Source> backends,
@@ -114,8 +116,16 @@ public record Questions(
 
   /** Returns the queries of every round. */
   public Set<Query> frequent() {
-    Set<Query> all = new LinkedHashSet<>(wanted());
-    all.add(existing());
+    Set<Query> all = new LinkedHashSet<>();
+    docker.ifPresentOrElse(
+        containers -> {
+          all.addAll(containers.frequent());
+          all.addAll(addresses.values());
+        },
+        () -> {
+          all.addAll(wanted());
+          all.add(existing());
+        });
     all.add(targets());
     backends.values().forEach(one -> all.add(one.query()));
     return all;
@@ -137,6 +147,10 @@ public record Questions(
   /** Returns all queries that a replay must answer. */
   public Set<Query> all() {
     Set<Query> all = frequent();
+    if (docker.isPresent()) {
+      all.addAll(docker.get().past().values());
+      return all;
+    }
     all.addAll(occasional());
     all.add(replicaSets());
     alternatives().forEach(sign -> all.add(sign.grouped(Scrape.LABELS)));

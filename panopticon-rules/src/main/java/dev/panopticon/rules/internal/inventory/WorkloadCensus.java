@@ -17,13 +17,16 @@ import org.jspecify.annotations.Nullable;
  * Follows the workloads of one site from round to round. Thread-safe.
  *
  * <p>Each round updates the {@link WorkloadList} and the {@link SeenBackends}, and some rounds the
- * {@link WorkloadDetails}. The first also reads the {@link WorkloadPast}.
+ * {@link WorkloadDetails}. The first also reads the {@link WorkloadPast}. On Docker, the {@link
+ * DockerList} takes the place of the list, the details and the past.
  */
 public final class WorkloadCensus {
+  private static final String FAILED = "the discovery of workloads failed: ";
 
   private final Map<WorkloadName, WorkloadMemory> known = new TreeMap<>();
   private final WorkloadList list = new WorkloadList(known);
   private final WorkloadDetails details = new WorkloadDetails(known);
+  private final DockerList containers = new DockerList();
   private final SeenBackends backends = new SeenBackends();
   private Instant lastRound = Instant.MIN;
   private boolean hasReadPast;
@@ -58,6 +61,9 @@ public final class WorkloadCensus {
   public synchronized Census take(Questions questions, TargetCensus first, SampleSource source) {
     Instant now = first.snapshot().at();
     Replies replies = new Replies(source, first.snapshot());
+    if (questions.docker().isPresent()) {
+      return ofDocker(questions, replies, first.inventory(questions.targets()), now);
+    }
     List<Sample> listed = new ArrayList<>();
     questions.wanted().forEach(query -> listed.addAll(replies.needed(query)));
     if (listed.stream().allMatch(one -> one.labels().value(Workload.STATEFUL_SET).isEmpty())) {
@@ -76,9 +82,25 @@ public final class WorkloadCensus {
         known.values().stream().map(one -> one.at(now)).toList(),
         details.routes(),
         details.addresses(),
-        isAnswered ? doubt : "the discovery of workloads failed: " + replies.failure(),
+        isAnswered ? doubt : FAILED + replies.failure(),
         listed.isEmpty() && isAnswered,
         details.canCompute());
+  }
+
+  private Census ofDocker(Questions questions, Replies replies, Inventory inventory, Instant now) {
+    replies.require(questions.targets());
+    containers.update(questions.docker().orElseThrow(), replies, inventory.targets(), now);
+    backends.read(questions.backends(), replies, inventory, now);
+    details.readAddresses(questions, replies, now);
+    lastRound = now;
+    return new Census(
+        inventory.withBackends(backends.of(questions.backends().keySet())),
+        containers.workloads(),
+        Map.of(),
+        details.addresses(),
+        replies.failure().isEmpty() ? "" : FAILED + replies.failure(),
+        false,
+        replies.canCompute());
   }
 
   /** Runs the steps of a round, and returns why workloads may be missing, or an empty string. */

@@ -101,7 +101,7 @@ final class WorkloadDetails {
     if (canCompute) {
       readRoutes(replies.samples(questions.routes()), now);
     }
-    questions.addresses().forEach((id, query) -> readAddresses(id, replies.samples(query), now));
+    readAddresses(questions, replies, now);
     for (Query query : questions.created()) {
       replies
           .samples(query)
@@ -126,7 +126,11 @@ final class WorkloadDetails {
   }
 
   /** Addresses are remembered too, because they have no results while their exporter is down. */
-  private void readAddresses(String probe, List<Sample> results, Instant now) {
+  void readAddresses(Questions questions, Replies replies, Instant now) {
+    questions.addresses().forEach((id, query) -> addAddresses(id, replies.samples(query), now));
+  }
+
+  private void addAddresses(String probe, List<Sample> results, Instant now) {
     Map<String, Instant> seen = addresses.computeIfAbsent(probe, id -> new HashMap<>());
     seen.values().removeIf(now.minus(WorkloadMemory.REMEMBERED)::isAfter);
     results.forEach(one -> seen.put(one.labels().value("instance"), now));

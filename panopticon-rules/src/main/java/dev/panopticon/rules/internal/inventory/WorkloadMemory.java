@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 
@@ -179,7 +180,8 @@ final class WorkloadMemory {
         created,
         metrics,
         Set.copyOf(services.keySet()),
-        Set.copyOf(protocols.keySet()));
+        Set.copyOf(protocols.keySet()),
+        Optional.empty());
   }
 
   /** Something else runs the pods of a deployment without replicas, such as an Argo Rollout. */

@@ -2,8 +2,9 @@ package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Workload;
 import java.util.Comparator;
+import java.util.Locale;
 
-/** A name within a Kubernetes namespace. */
+/** A name within a Kubernetes namespace, or within a project of Docker. */
 public record WorkloadName(String namespace, String name)
     implements Comparable<WorkloadName>, Call.Caller {
 
@@ -12,7 +13,9 @@ public record WorkloadName(String namespace, String name)
 
   /** Returns the name that a workload shares with its canary, or with its other colour. */
   public static WorkloadName of(Workload workload) {
-    return new WorkloadName(workload.namespace(), Ending.VARIANT.strip(workload.name()));
+    return new WorkloadName(
+        workload.namespace(),
+        workload.is(Workload.CONTAINER) ? workload.name() : Ending.VARIANT.strip(workload.name()));
   }
 
   /** Returns the name that the primary and the replicas of a store have in common. */
@@ -22,12 +25,17 @@ public record WorkloadName(String namespace, String name)
 
   /** Returns the id of its component, unless a namesake has that. */
   public String id() {
-    return (Character.isLetter(name.charAt(0)) ? name : "workload-" + name).replace('.', '-');
+    return asId(Character.isLetter(name.charAt(0)) ? name : "workload-" + name);
   }
 
   /** Returns the id that tells it from its namesakes. */
   public String longId() {
-    return id() + "-" + namespace;
+    return id() + "-" + asId(namespace);
+  }
+
+  /** Docker also allows capitals and underscores. */
+  private static String asId(String name) {
+    return name.toLowerCase(Locale.ROOT).replace('.', '-').replace('_', '-');
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.SwitchedOff;
+import dev.panopticon.core.internal.machine.HostNames;
 import dev.panopticon.core.internal.machine.ReplacedPods;
 import dev.panopticon.core.internal.machine.UnreadyPods;
 import dev.panopticon.core.internal.promql.LabelMatcher;
@@ -111,6 +112,10 @@ final class ClusterReader {
                     unmeasured(rules, components),
                     ofPods(UnreadyPods.QUERY, components, where),
                     ofPods(ReplacedPods.QUERY, components, where),
+                    rules
+                        .workloads()
+                        .flatMap(all -> all.questions().docker())
+                        .map(any -> Query.of(MatcherInserter.insert(where, HostNames.QUERY))),
                     UnmeasuredChecks.neededMetrics(components)))
             .withAbout(about)
             .withHostLabel(hostLabel)

@@ -2,6 +2,7 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Meaning;
+import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.problem.Code;
@@ -28,6 +29,12 @@ final class MeaningConflicts {
     }
   }
 
+  private static boolean readsContainers(Check check) {
+    return check.queries().stream()
+        .flatMap(query -> ReadMetrics.names(query.text()))
+        .anyMatch(name -> name.startsWith("container_"));
+  }
+
   private static Optional<String> conflict(LoadedCheck loaded, boolean mayBeOfWorkload) {
     Check check = loaded.check();
     if (check.exporter().isPresent() && check.meaning() != Meaning.STATE) {
@@ -43,7 +50,7 @@ final class MeaningConflicts {
               : Optional.of(
                   "is for the time since Kubernetes removed a workload: move the check to a component with `each: workload`");
       case PODS, WORKLOADS ->
-          Collections.disjoint(check.voters().by(), OF_WORKLOADS)
+          Collections.disjoint(check.voters().by(), OF_WORKLOADS) && !readsContainers(check)
               ? Optional.of(
                   "needs votes by Kubernetes' labels: write them like `by: [namespace, deployment]`")
               : Optional.empty();

@@ -41,7 +41,9 @@ record ServiceLimits(Context ofProxy) {
    * @param ofCopies the keys that differ in the copies that services get
    */
   Mapping forOtherBackends(Mapping keys, Mapping ofCopies) {
-    return countsFailures(keys.overriddenBy(ofCopies)) && !isWrittenByTeam(keys)
+    return countsFailures(keys.overriddenBy(ofCopies))
+            && !keys.has("critical-from")
+            && !isWrittenByTeam(keys)
         ? withUsualLimits(withMaxHold(keys), Map.of())
         : keys;
   }

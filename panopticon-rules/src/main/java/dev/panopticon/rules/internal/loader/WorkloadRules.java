@@ -15,6 +15,7 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Selector;
 import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.inventory.Backend;
+import dev.panopticon.rules.internal.inventory.DockerQuestions;
 import dev.panopticon.rules.internal.inventory.FoundWorkload;
 import dev.panopticon.rules.internal.inventory.Inventory;
 import dev.panopticon.rules.internal.inventory.Owners;
@@ -26,6 +27,7 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.problem.Code;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,6 +42,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for the workloads of a cluster. Immutable.
@@ -112,6 +115,7 @@ public record WorkloadRules(
     Questions questions =
         new Questions(
             where,
+            docker(written, where, context),
             Stream.concat(
                     templates.stream().flatMap(WorkloadTemplate::signs), clients.values().stream())
                 .distinct()
@@ -133,6 +137,22 @@ public record WorkloadRules(
     return Optional.of(
         new WorkloadRules(
             templates, questions, tests, clients, named, ratedKinds(components.values())));
+  }
+
+  private static Optional<DockerQuestions> docker(
+      List<LoadedComponent> templates, List<LabelMatcher> where, Context context) {
+    Optional<LoadedComponent> template =
+        templates.stream().filter(one -> WorkloadStandIns.isForDocker(one.source())).findFirst();
+    if (template.isPresent() && templates.size() > 1) {
+      context.report(
+          Code.CONFLICT,
+          template.get().source().place(),
+          "the template for Docker must be the only one for workloads; rate the others in a second cluster file");
+    }
+    return template.map(
+        one ->
+            new DockerQuestions(
+                String.valueOf(one.parameters().values().get("container_job")), where));
   }
 
   private static Set<String> ratedKinds(Collection<LoadedComponent> written) {
@@ -266,6 +286,11 @@ public record WorkloadRules(
                     .flatMap(List::stream)
                     .filter(one -> up.matches(one.labels())))
         .toList();
+  }
+
+  /** Returns whether there is a written component that does more than add to a workload. */
+  public static boolean isWhole(@Nullable LoadedComponent written) {
+    return written != null && !isAddition(written);
   }
 
   /** Returns whether a written component only adds checks to the workload with its id. */

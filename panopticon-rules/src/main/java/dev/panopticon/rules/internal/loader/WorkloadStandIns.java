@@ -25,13 +25,24 @@ public final class WorkloadStandIns {
   public static final List<String> WORKLOADS = List.of("WORKLOAD");
   public static final List<String> HOSTS = List.of("HOST");
 
+  public static final List<String> CONTAINERS = List.of("CONTAINER");
+  public static final String COMMAND = "docker ps -a";
+
   private WorkloadStandIns() {}
+
+  /** Returns whether a template is for the services of Docker. */
+  static boolean isForDocker(ComponentSource source) {
+    return source.map().section("parameters").has("docker_containers");
+  }
 
   /**
    * Returns a template with the stand-ins. A service may have no pod, because Kubernetes says how
    * many it should have.
    */
   static ComponentSource addTo(ComponentSource source) {
+    if (isForDocker(source)) {
+      return source;
+    }
     Place place = source.place();
     Set<String> declared = source.map().section("parameters").keys();
     Map<String, Object> values =

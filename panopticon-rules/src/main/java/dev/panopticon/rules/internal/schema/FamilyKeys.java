@@ -15,7 +15,8 @@ final class FamilyKeys {
             Value.Either.of(new Keys(Level.EACH), new Value.OneOf(List.of("workload"))),
             "Makes this component a family: a template for one component, called a member, for "
                 + "each value of a label. In its other keys, `${name}` is that value. With `workload`, "
-                + "which `workload.yaml` sets, it is a template for the Kubernetes workloads that have its metrics."),
+                + "which `workload.yaml` sets, it is a template for the Kubernetes workloads that have its metrics. "
+                + "`docker-services.yaml` sets it too, for the services of Docker."),
         Key.optional(
             "calls",
             new Keys(Level.CALLS),

@@ -199,7 +199,7 @@ nginx-vts/latency:
 - {"by": "site", "durations": "nginx_vts_server_request_seconds_total{job=\"${nginx_vts_job}\",host!=\"*\"}", "else": "warning", "for": "2m", "healthy": "nginx_vts_latency", "relabel": {"site": "host"}, "requests": "nginx_vts_server_requests_total{job=\"${nginx_vts_job}\",host!=\"*\"}", "voters": "0", "window": "short_window"}
 
 nginx-vts/upstreams:
-- {"by": "upstream", "else": "warning", "failed": {"code": "5xx"}, "for": "short_window", "healthy": "nginx_vts_errors", "requests": "nginx_vts_upstream_requests_total{job=\"${nginx_vts_job}\"}", "retried": "sum by (upstream) (rate(nginx_vts_upstream_requests_total{job=\"${nginx_vts_job}\",code=\"5xx\"}[2m])) > on () group_left () 2 * sum(rate(nginx_vts_server_requests_total{job=\"${nginx_vts_job}\",host!=\"*\",code=\"5xx\"}[2m]))", "voters": "0", "window": "short_window"}
+- {"by": "upstream", "critical-from": "10", "failed": {"code": "5xx"}, "for": "short_window", "healthy": "nginx_vts_errors", "requests": "nginx_vts_upstream_requests_total{job=\"${nginx_vts_job}\"}", "retried": "sum by (upstream) (rate(nginx_vts_upstream_requests_total{job=\"${nginx_vts_job}\",code=\"5xx\"}[2m])) > on () group_left () 2 * sum(rate(nginx_vts_server_requests_total{job=\"${nginx_vts_job}\",host!=\"*\",code=\"5xx\"}[2m]))", "voters": "0", "window": "short_window"}
 - {"by": "upstream", "else": "warning", "failed": {"code": "5xx"}, "for": "short_window", "healthy": "nginx_vts_errors", "requests": "nginx_vts_upstream_requests_total{job=\"${nginx_vts_job}\"}", "voters": "0", "window": "short_window"}
 
 php-fpm/queue:

@@ -531,7 +531,7 @@ class InitPacksIT {
 
   @Test
   void init_cadvisorWithoutItsVersion_getsItsPack() throws IOException, InterruptedException {
-    assertThat(init("no-version")).contains("classpath:containers.yaml");
+    assertThat(init("no-version")).contains("classpath:docker-services.yaml");
   }
 
   @Test

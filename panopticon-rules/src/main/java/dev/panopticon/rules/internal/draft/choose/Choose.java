@@ -23,11 +23,11 @@ public final class Choose {
         UnknownJobs.add(known(site)).map(counters::withCounter).map(counters::withSecondProtocol));
   }
 
-  /** Leaves to families and to Kubernetes what they know better than a fixed file. */
+  /** Leaves to families, Kubernetes and cAdvisor what they know better than a fixed file. */
   public static Draft workloads(Draft draft) {
     Site site = draft.site();
     Draft sized = Workloads.apply(WebServers.asServices(Families.choose(draft)));
-    Draft chosen = FollowedParts.choose(HealthExporters.asProbes(sized));
+    Draft chosen = DockerServices.choose(FollowedParts.choose(HealthExporters.asProbes(sized)));
     List<Part> parts =
         chosen.parts().stream()
             .map(part -> site.isOneNamespace() ? part : Selections.inItsNamespace(part, site))

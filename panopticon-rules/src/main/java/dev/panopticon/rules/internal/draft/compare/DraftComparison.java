@@ -68,7 +68,7 @@ public final class DraftComparison {
       }
       if (hasLostCounter(part, old)) {
         edits.addAll(newCounter(part, old));
-      } else if (lacksPack(part, old)) {
+      } else if (lacksPack(part, old) || countsContainers(part, old)) {
         replaced.add("  # " + old.at().component());
         replaced.addAll(entries.text(part));
       } else if (file.isOlder()) {
@@ -246,6 +246,13 @@ public final class DraftComparison {
         && part.packs().stream()
             .filter(pack -> !pack.suitsAnyJob())
             .anyMatch(pack -> asking.stream().noneMatch(one -> one.part().has(pack.name())));
+  }
+
+  /** The template for Docker rates each service, instead of the number of all containers. */
+  private boolean countsContainers(Part part, WrittenPart old) {
+    return part.packs().stream().anyMatch(Pack::isTemplate)
+        && old.part().has("containers")
+        && !file.followsWorkloads();
   }
 
   private List<String> missingEdges(Part part, Part old) {

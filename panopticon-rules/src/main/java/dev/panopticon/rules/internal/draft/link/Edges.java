@@ -87,6 +87,12 @@ final class Edges {
 
   /** Returns a part with its links, and with the hint from which its other dependencies follow. */
   Part withLinks(Part part) {
+    if (part.packs().stream().anyMatch(Pack::isTemplate)) {
+      // Discovery finds the stack and the team of each member, which may run on any machine.
+      Map<String, Edge> machines = new TreeMap<>();
+      all(Kind.MACHINES).forEach(one -> machines.put(one.id(), Edge.GUESS));
+      return part.withLinks(new Links(List.of(), Map.of(), machines, Optional.empty()));
+    }
     Map<String, Map<String, List<String>>> proxies = new TreeMap<>();
     behind
         .getOrDefault(part.id(), Map.of())

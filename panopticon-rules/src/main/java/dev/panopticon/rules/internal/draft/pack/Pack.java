@@ -184,6 +184,11 @@ public record Pack(
     return !isAddition() && kind() != Kind.SERVICE;
   }
 
+  /** Returns whether it makes a component a template for workloads. */
+  public boolean isTemplate() {
+    return hints.addsTo().equals("templates");
+  }
+
   /** Returns the selectors that find its jobs. The first one finds its main job. */
   public List<String> selectors() {
     return parameters().stream().filter(Parameter::isJob).map(Parameter::foundBy).toList();

@@ -65,6 +65,11 @@ public final class DraftText {
     # Each deployment and stateful set becomes a component by itself, with the template that fits its metrics and its
     # namespace as its stack. To say more about one, use its name: `cart: { depends-on: { postgres: hard } }`.
     """;
+  private static final String DOCKER =
+      """
+    # Each service of Compose or Swarm becomes a component by itself, as classpath:workload.yaml does it for Kubernetes,
+    # with its project as its stack. To retire one that you have removed, use its name: `adminer: { enabled: false }`.
+    """;
   private static final String NEVER_UP =
       "# enabled: false   # it was never up, and this line ignores it; once it works, make sure that it has a `stack`";
 
@@ -192,6 +197,9 @@ public final class DraftText {
       text.append(isCompact ? "" : "\n");
       if (draft.lacksRequests(part) && !(isCompact && part.lacksCounter())) {
         line(1, "# No request metrics were found, so failed requests are not noticed.");
+      }
+      if (part.packs().stream().anyMatch(Pack::isTemplate)) {
+        DOCKER.lines().forEach(line -> line(1, line));
       }
       component(part, shared.keySet());
       if (part.kind() == Kind.UNKNOWN && !part.isApplication() && !hasExample) {

@@ -27,14 +27,6 @@ final class Month {
   private final List<Event> events = new ArrayList<>();
   private int nextNumber;
 
-  private record Event(String title, Expected expected, Instant from, Instant to) {
-    List<Seen> of(List<Seen> rounds) {
-      return rounds.stream()
-          .filter(one -> !one.at().isBefore(from) && one.at().isBefore(to))
-          .toList();
-    }
-  }
-
   /** Gives the site some history. Event 0 is a calm time. */
   Month(Site site) {
     this.site = site;

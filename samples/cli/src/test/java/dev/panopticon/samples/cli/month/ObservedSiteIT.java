@@ -37,8 +37,6 @@ class ObservedSiteIT {
   private final List<Event> events = new ArrayList<>();
   private boolean isExporterLockedOut;
 
-  private record Event(String title, Expected expected, Instant from, Instant to) {}
-
   static Stream<Observation> observations() {
     long first = Long.getLong("seed", 1) * 1_000;
     int count = Integer.getInteger("observations", TestSize.isQuick() ? 1 : 20);
@@ -113,7 +111,7 @@ class ObservedSiteIT {
     try (SiteServer server = new SiteServer(site, folder)) {
       String rules = server.init(calm);
       List<Seen> rounds = server.replay(rules, calm, site.scrapes.now());
-      assertThat(events.stream().flatMap(event -> mistakes(event, rounds)).toList())
+      assertThat(events.stream().flatMap(event -> event.mistakes(rounds)).toList())
           .as("%s%n%s", observed, rules)
           .isEmpty();
     }
@@ -139,17 +137,6 @@ class ObservedSiteIT {
     script.run();
     site.run(RECOVERY_MINUTES);
     events.add(new Event(title, expected, from, site.scrapes.now()));
-  }
-
-  private static Stream<String> mistakes(Event event, List<Seen> rounds) {
-    List<Seen> own =
-        rounds.stream()
-            .filter(one -> !one.at().isBefore(event.from()) && one.at().isBefore(event.to()))
-            .toList();
-    List<String> all = event.expected().mistakes(own).toList();
-    return all.isEmpty()
-        ? Stream.of()
-        : Stream.of(event.title() + ": " + all + Seen.story(own) + "\n");
   }
 
   private void lockOutExporter() {

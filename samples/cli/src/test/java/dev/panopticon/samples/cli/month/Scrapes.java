@@ -19,6 +19,10 @@ final class Scrapes {
   private static final double STALE = Double.longBitsToDouble(0x7ff0000000000002L);
   private static final int SERIES_PER_REQUEST = 1_000;
 
+  /** cAdvisor gives these samples a timestamp, so Prometheus does not mark their end. */
+  private static final String WITH_TIMESTAMPS =
+      "container_(last_seen|health_state|memory_working_set_bytes)";
+
   private final Instant start =
       Instant.now().truncatedTo(ChronoUnit.DAYS).minus(Duration.ofDays(2));
   private final Map<Key, Series> latest = new HashMap<>();
@@ -110,7 +114,7 @@ final class Scrapes {
             one.key().metric(),
             labels,
             oldest,
-            hasMarkers ? newest : newest + SECONDS,
+            hasMarkers && !one.key().metric().matches(WITH_TIMESTAMPS) ? newest : newest + SECONDS,
             age -> age == newest ? STALE : shift + one.values().get((oldest - age) / SECONDS));
       }
       request.sendTo(server);

@@ -39,6 +39,10 @@ final class SiteServer implements AutoCloseable {
   private final Path file;
 
   SiteServer(Site site, Path folder) throws IOException, InterruptedException {
+    this(site.scrapes, folder);
+  }
+
+  SiteServer(Scrapes scrapes, Path folder) throws IOException, InterruptedException {
     file = Files.createDirectories(folder).resolve("cluster.yaml");
     server =
         ServerProcess.startPrometheus(
@@ -53,7 +57,7 @@ final class SiteServer implements AutoCloseable {
             .withDeadline(Duration.ofMinutes(5))
             .withHistoryDeadline(Duration.ofMinutes(5));
     try {
-      site.scrapes.sendTo(server.uri());
+      scrapes.sendTo(server.uri());
     } catch (Throwable failure) {
       close();
       throw failure;

@@ -1,0 +1,220 @@
+package dev.panopticon.rules.internal.discovery;
+
+import dev.panopticon.core.check.About;
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.rules.internal.inventory.Census;
+import dev.panopticon.rules.internal.inventory.FoundWorkload;
+import dev.panopticon.rules.internal.inventory.StackChoice;
+import dev.panopticon.rules.internal.inventory.Target;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.loader.ComponentKind;
+import dev.panopticon.rules.internal.loader.Components;
+import dev.panopticon.rules.internal.loader.Family;
+import dev.panopticon.rules.internal.loader.FamilyRules;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
+import dev.panopticon.rules.internal.loader.Stacks;
+import dev.panopticon.rules.internal.loader.WorkloadRules;
+import dev.panopticon.rules.internal.loader.WorkloadStandIns;
+import dev.panopticon.rules.internal.mapping.MappingReader;
+import dev.panopticon.rules.internal.words.Ids;
+import dev.panopticon.rules.internal.words.Words;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.problem.Problems;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the written component that rates the targets of a Docker service. That component gets the
+ * checks on its containers, so that both are one cause.
+ */
+final class DockerOwners {
+  private static final Pattern FIRST_COMMAND = Pattern.compile("^First: `[^`]+`");
+  private static final Pattern UNIT_LOG =
+      Pattern.compile(
+          "^First: `journalctl [^`]+` on a failing machine(, or the log of its container)?");
+
+  private final List<FoundWorkload> services;
+  private final Map<WorkloadName, String> owners = new HashMap<>();
+  private final Set<WorkloadName> agents = new LinkedHashSet<>();
+
+  DockerOwners(FamilyRules rules, Census census) {
+    census.workloads().stream()
+        .filter(DockerOwners::isExporter)
+        .forEach(one -> agents.add(one.name()));
+    this.services =
+        census.workloads().stream()
+            .filter(one -> one.docker().isPresent() && !agents.contains(one.name()))
+            .toList();
+    for (LoadedComponent written :
+        services.isEmpty() ? List.<LoadedComponent>of() : rules.written().values()) {
+      if (!WorkloadRules.isAddition(written)
+          && !written.source().map().has(Family.EACH)
+          && !WorkloadRules.isProbe(written)
+          && written.component().group().isEmpty()) {
+        serviceOf(written, WorkloadRules.targetsOf(written, census.inventory()))
+            .ifPresent(
+                name -> {
+                  if (written.component().representsMachines()) {
+                    agents.add(name);
+                  } else {
+                    owners.putIfAbsent(name, written.component().id());
+                  }
+                });
+      }
+    }
+  }
+
+  private static boolean isExporter(FoundWorkload found) {
+    return found.docker().stream()
+        .flatMap(one -> Stream.concat(Stream.of(one.service().name()), one.images().stream()))
+        .anyMatch(name -> name.matches(Words.EXPORTER_DEPLOYMENTS) || name.contains("cadvisor"));
+  }
+
+  /** The first kind of match that leads to exactly one service decides. */
+  private Optional<WorkloadName> serviceOf(LoadedComponent written, List<Target> targets) {
+    List<String> hosts =
+        Target.values(targets, one -> one.address().fullName().replaceFirst("^tasks[.]", ""));
+    List<String> names = List.of(written.component().id());
+    Predicate<FoundWorkload> isJob = one -> readsJob(written.component(), one);
+    return Stream.<Predicate<FoundWorkload>>of(
+            one -> hasName(one, hosts) && (isJob.test(one) || hasName(one, names)),
+            one -> hasName(one, hosts),
+            isJob,
+            one -> hasName(one, hosts.stream().map(DockerOwners::measured).toList()),
+            one -> hasName(one, names),
+            one -> runsImageOf(written, one))
+        .map(test -> services.stream().filter(test).map(FoundWorkload::name).toList())
+        .filter(found -> found.size() == 1)
+        .map(found -> found.get(0))
+        .findFirst();
+  }
+
+  private static String measured(String exporter) {
+    return exporter.replaceFirst("[-_](exporter|metrics)", "");
+  }
+
+  private static Stream<String> names(FoundWorkload service) {
+    return Stream.concat(Stream.of(service.name().name()), service.services().stream());
+  }
+
+  private static boolean hasName(FoundWorkload service, List<String> names) {
+    return names(service)
+        .map(Ids::words)
+        .anyMatch(names.stream().map(Ids::words).toList()::contains);
+  }
+
+  /** The targets of a service may vanish with its containers, so the rules are asked. */
+  private static boolean readsJob(Component written, FoundWorkload service) {
+    return Coverage.selections(written.checks().stream().filter(Signs::readsTargets)).stream()
+        .anyMatch(
+            read ->
+                names(service)
+                    .flatMap(name -> Stream.of(name, name.replaceFirst("-", "_")))
+                    .anyMatch(
+                        job ->
+                            read.job().matches(Labels.of(Map.of(Labels.NAME, "up", "job", job)))));
+  }
+
+  private static boolean runsImageOf(LoadedComponent written, FoundWorkload service) {
+    String title = written.component().about().title();
+    if (title.isEmpty() || ComponentKind.of(written).kind() != Kind.STORE) {
+      return false;
+    }
+    String word = Ids.words(title).get(0);
+    String system = Words.SYSTEM_NAMES.getOrDefault(word, word);
+    return service.docker().stream()
+        .flatMap(one -> one.images().stream())
+        .anyMatch(image -> image.startsWith(system));
+  }
+
+  /** Returns the id of the written component for each service that has one. */
+  Map<WorkloadName, String> written() {
+    return owners;
+  }
+
+  /** Returns whether a service only reports on others, so that its scrapes show its loss. */
+  boolean isAgent(WorkloadName name) {
+    return agents.contains(name);
+  }
+
+  /** Returns a written component with the checks, the stack and the team of its service. */
+  static LoadedComponent join(LoadedComponent written, LoadedComponent service) {
+    Component own = written.component();
+    Component found = service.component();
+    List<String> ids = own.checks().stream().map(Check::id).toList();
+    List<LoadedCheck> added =
+        service.checks().stream().filter(one -> !ids.contains(one.check().id())).toList();
+    Map<String, String> labels = new HashMap<>(found.labels());
+    labels.putAll(own.labels());
+    Component both =
+        Components.copy(
+                own,
+                Stream.concat(
+                        own.checks().stream().map(one -> withStepOf(found, one)),
+                        added.stream().map(LoadedCheck::check))
+                    .toList(),
+                own.dependencies())
+            .labels(labels)
+            .changes(found.changes())
+            .reasons(found.reasons())
+            .build();
+    return new LoadedComponent(
+        both,
+        written.source().withMap(withStacks(written, service)),
+        written.parameters(),
+        Stream.concat(written.checks().stream(), added.stream()).toList());
+  }
+
+  /** The shipped packs for services start with a command for a systemd unit. */
+  private static Check withStepOf(Component service, Check check) {
+    About about = check.about();
+    Matcher own = UNIT_LOG.matcher(about.runbook());
+    Matcher command = FIRST_COMMAND.matcher(service.about().runbook());
+    return own.find() && command.find()
+        ? Check.builder(check.id(), check.question(), check.voters(), check.bands())
+            .settingsOf(check)
+            .about(
+                new About(
+                    about.title(),
+                    about.description(),
+                    command.group() + about.runbook().substring(own.end()),
+                    about.links()))
+            .build()
+        : check;
+  }
+
+  /**
+   * A component in the default stack joins its project. A service stays in the default stack too,
+   * because it may need what runs outside of Docker.
+   */
+  private static Mapping withStacks(LoadedComponent written, LoadedComponent service) {
+    Mapping keys = written.source().map();
+    List<String> own = stacks(written);
+    Kind kind = ComponentKind.of(written).kind();
+    if (!own.equals(List.of(StackChoice.DEFAULT))) {
+      return keys;
+    }
+    Set<String> all = new LinkedHashSet<>(kind == Kind.STORE ? List.of() : own);
+    all.addAll(kind == Kind.PROXY ? List.of(Position.ALL) : stacks(service));
+    return keys.overriddenBy(WorkloadStandIns.keys(Map.of(Stacks.KEY, all), keys.place()));
+  }
+
+  private static List<String> stacks(LoadedComponent component) {
+    return Stacks.read(new MappingReader(component.source().map(), new Problems()));
+  }
+}

@@ -1,0 +1,164 @@
+package dev.panopticon.rules.internal.inventory;
+
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.rules.internal.inventory.DockerService.Form;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Decides which services of Docker should run. Nothing exports that, so a service is expected once
+ * it has run for a while. It stays for a day, unless the engines show that it was removed.
+ */
+final class DockerList {
+  /** Docker waits at most a minute before it starts a crashed container again. */
+  private static final int MAX_PAUSE_SECONDS = 180;
+
+  /** cAdvisor and the engines are scraped at different times. */
+  private static final int REMOVAL_SECONDS = 90;
+
+  /** The samples of one scrape are at most this far apart. */
+  private static final int SCRAPE_SECONDS = 4;
+
+  private final Map<DockerService, Memory> known = new HashMap<>();
+  private boolean hasReadPast;
+
+  /** The observations of one service. Times are in seconds since 1970. */
+  private static final class Memory {
+    private final Set<String> containers = new TreeSet<>();
+    private final Set<String> images = new TreeSet<>();
+    private double since = Double.POSITIVE_INFINITY;
+    private double lastSeen = Double.NEGATIVE_INFINITY;
+    private boolean isExpected;
+  }
+
+  /** Takes the answers of a round. */
+  void update(DockerQuestions questions, Replies replies, List<Target> targets, Instant now) {
+    List<Sample> seen = replies.needed(questions.lastSeen());
+    if (!hasReadPast && replies.failure().isEmpty() && replies.canCompute()) {
+      hasReadPast = readPast(questions, replies);
+    }
+    seen.stream().sorted(Comparator.comparing(Sample::value)).forEach(this::add);
+    for (Sample start : replies.samples(questions.started())) {
+      DockerService.of(start.labels())
+          .map(known::get)
+          .ifPresent(one -> one.since = Math.min(one.since, start.value()));
+    }
+    known.forEach(
+        (service, one) ->
+            one.isExpected |= one.lastSeen - one.since >= service.form().minAge().toSeconds());
+    if (replies.failure().isEmpty()) {
+      forget(areAllSeen(questions, replies, seen, targets), now.getEpochSecond());
+    }
+  }
+
+  /** Reads what a list that had been running would remember, and returns whether it could. */
+  private boolean readPast(DockerQuestions questions, Replies replies) {
+    Map<Duration, Query> queries = questions.past();
+    replies.ask(queries.values());
+    queries.forEach(
+        (age, query) -> {
+          for (Sample old : replies.needed(query)) {
+            if (DockerService.of(old.labels())
+                .filter(one -> one.form().minAge().equals(age))
+                .isPresent()) {
+              add(old).ifPresent(one -> one.isExpected = true);
+            }
+          }
+        });
+    return replies.failure().isEmpty();
+  }
+
+  private Optional<Memory> add(Sample lastSeen) {
+    return DockerService.of(lastSeen.labels())
+        .map(
+            service -> {
+              Memory one = known.computeIfAbsent(service, first -> new Memory());
+              if (lastSeen.value() > one.lastSeen + MAX_PAUSE_SECONDS) {
+                one.since = lastSeen.value();
+              }
+              one.lastSeen = Math.max(one.lastSeen, lastSeen.value());
+              String container = lastSeen.labels().value("name");
+              one.containers.add(service.isOfSwarm() ? service.stem(container) : container);
+              one.images.add(lastSeen.labels().value("image").replaceAll(".*/|[:@].*", ""));
+              return one;
+            });
+  }
+
+  /**
+   * Returns whether the engines have no other containers than those that cAdvisor sees running.
+   * Compose keeps a container that has crashed or was stopped.
+   */
+  private static boolean areAllSeen(
+      DockerQuestions questions, Replies replies, List<Sample> seen, List<Target> targets) {
+    Map<String, Double> lastScrapes = new HashMap<>();
+    seen.forEach(one -> lastScrapes.merge(one.labels().value("instance"), one.value(), Math::max));
+    long running =
+        seen.stream()
+            .filter(
+                one ->
+                    one.value() + SCRAPE_SECONDS
+                        >= lastScrapes.getOrDefault(one.labels().value("instance"), 0.0))
+            .count();
+    List<Sample> states = replies.samples(questions.engines());
+    List<Target> agents =
+        targets.stream().filter(one -> one.job().label().equals(questions.job())).toList();
+    return !agents.isEmpty()
+        && agents.stream().allMatch(Target::isUp)
+        && states.stream().map(one -> Target.key(one.labels())).distinct().count() == agents.size()
+        && states.stream().mapToDouble(Sample::value).sum() == running;
+  }
+
+  private void forget(boolean areAllSeen, long now) {
+    known
+        .entrySet()
+        .removeIf(
+            one -> {
+              double absence = now - one.getValue().lastSeen;
+              return one.getValue().isExpected
+                  ? absence > WorkloadMemory.REMEMBERED.toSeconds()
+                      || (areAllSeen
+                          && one.getKey().form() == Form.COMPOSE
+                          && absence > REMOVAL_SECONDS)
+                  : absence > 2 * MAX_PAUSE_SECONDS;
+            });
+  }
+
+  /** Returns the services that should run, sorted by project and name. */
+  List<FoundWorkload> workloads() {
+    Map<WorkloadName, FoundWorkload> all = new TreeMap<>();
+    known.entrySet().stream()
+        .filter(one -> one.getValue().isExpected)
+        .sorted(Comparator.comparing(one -> one.getValue().lastSeen))
+        .map(one -> found(one.getKey(), one.getValue()))
+        .forEach(one -> all.put(one.name(), one));
+    return List.copyOf(all.values());
+  }
+
+  private static FoundWorkload found(DockerService service, Memory memory) {
+    Set<String> hosts = new TreeSet<>(memory.containers);
+    hosts.addAll(service.longNames());
+    return new FoundWorkload(
+        new WorkloadName(service.workload().namespace(), service.name()),
+        FoundWorkload.State.WANTED,
+        true,
+        Map.of(service.workload(), 1),
+        Double.POSITIVE_INFINITY,
+        Map.of(),
+        hosts,
+        Set.of(),
+        Optional.of(
+            new FoundWorkload.OnDocker(
+                service,
+                memory.containers.stream().map(service::stem).distinct().toList(),
+                Set.copyOf(memory.images))));
+  }
+}

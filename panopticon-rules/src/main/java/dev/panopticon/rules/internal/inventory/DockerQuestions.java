@@ -1,0 +1,65 @@
+package dev.panopticon.rules.internal.inventory;
+
+import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.text.Names;
+import dev.panopticon.core.sample.Query;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The queries about the containers of a site.
+ *
+ * @param job the job of cAdvisor
+ */
+public record DockerQuestions(String job, List<LabelMatcher> where) {
+  private static final String LAST_SEEN = "container_last_seen";
+
+  /** Returns the queries of every round. */
+  List<Query> frequent() {
+    return List.of(lastSeen(), started(), engines());
+  }
+
+  Query lastSeen() {
+    return byContainer("max", containers(LAST_SEEN));
+  }
+
+  Query started() {
+    return byContainer("min", containers("container_start_time_seconds"));
+  }
+
+  /** Returns the query for the numbers of containers that the engines have in each state. */
+  Query engines() {
+    return Query.of(MatcherInserter.insert(where, "engine_daemon_container_states_containers"));
+  }
+
+  /** Returns the queries for when each container was last seen at the ages that make a service. */
+  Map<Duration, Query> past() {
+    Map<Duration, Query> all = new TreeMap<>();
+    for (DockerService.Form form : DockerService.Form.values()) {
+      all.computeIfAbsent(form.minAge(), this::lastSeenAtAge);
+    }
+    return all;
+  }
+
+  private Query lastSeenAtAge(Duration age) {
+    return byContainer(
+        "max",
+        "last_over_time((%1$s and %1$s offset %2$dm)[%3$dh:5m])"
+            .formatted(
+                containers(LAST_SEEN), age.toMinutes() + 5, WorkloadMemory.REMEMBERED.toHours()));
+  }
+
+  private String containers(String metric) {
+    return MatcherInserter.insert(
+        where, "%s{job=%s,name!=\"\"}".formatted(metric, Names.quoted(job)));
+  }
+
+  private static Query byContainer(String function, String series) {
+    return Query.of(
+        "%s by (instance, %s) (%s)"
+            .formatted(function, Names.labels(DockerService.LABELS), series));
+  }
+}

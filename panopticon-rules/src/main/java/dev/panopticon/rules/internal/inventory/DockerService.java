@@ -1,0 +1,116 @@
+package dev.panopticon.rules.internal.inventory;
+
+import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.sample.Labels;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A service of Compose or Swarm, or a container that belongs to neither.
+ *
+ * @param project its Compose project or Swarm stack; an empty string if it has none
+ */
+public record DockerService(Form form, String project, String name) {
+  private static final String LABEL = "container_label_com_docker_";
+  private static final String COMPOSE_PROJECT = LABEL + "compose_project";
+  private static final String COMPOSE_SERVICE = LABEL + "compose_service";
+  private static final String ONE_OFF = LABEL + "compose_oneoff";
+  private static final String STACK = LABEL + "stack_namespace";
+  private static final String SWARM_SERVICE = LABEL + "swarm_service_name";
+
+  /** The labels of cAdvisor that lead from a container to its service. */
+  static final List<String> LABELS =
+      List.of("name", "image", COMPOSE_PROJECT, COMPOSE_SERVICE, ONE_OFF, STACK, SWARM_SERVICE);
+
+  /** Docker allows no other names, and these are safe in queries and commands. */
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][\\w.-]{0,252}");
+
+  /** A task has the name of its service, its slot or node, and its id. */
+  private static final Pattern TASK = Pattern.compile("([\\w-]+)\\.[a-z0-9]+\\.[a-z0-9]{25}");
+
+  private static final Pattern RUN_OF_COMPOSE = Pattern.compile(".+[-_]run[-_][0-9a-f]{12}");
+
+  /** What runs it. */
+  public enum Form {
+    COMPOSE,
+    SWARM,
+    CONTAINER;
+
+    /**
+     * Returns for how long it must have run to be expected. The migrations of a deployment end
+     * within minutes, but a container without labels may be any job of cron.
+     */
+    Duration minAge() {
+      return this == CONTAINER ? Duration.ofHours(1) : Duration.ofMinutes(5);
+    }
+  }
+
+  /** Returns the service of a series of cAdvisor, unless its container runs only once. */
+  static Optional<DockerService> of(Labels series) {
+    boolean isOneOff =
+        series.value(ONE_OFF).equalsIgnoreCase("true")
+            || RUN_OF_COMPOSE.matcher(series.value("name")).matches();
+    return Optional.of(read(series))
+        .filter(one -> !isOneOff && NAME.matcher(one.name).matches())
+        .filter(one -> one.project.isEmpty() || NAME.matcher(one.project).matches());
+  }
+
+  private static DockerService read(Labels series) {
+    String service = series.value(SWARM_SERVICE);
+    if (!service.isEmpty()) {
+      String stack = series.value(STACK);
+      return service.startsWith(stack + "_")
+          ? new DockerService(Form.SWARM, stack, service.substring(stack.length() + 1))
+          : new DockerService(Form.SWARM, "", service);
+    }
+    if (!series.value(COMPOSE_SERVICE).isEmpty()) {
+      return new DockerService(
+          Form.COMPOSE, series.value(COMPOSE_PROJECT), series.value(COMPOSE_SERVICE));
+    }
+    Matcher task = TASK.matcher(series.value("name"));
+    return task.matches()
+        ? new DockerService(Form.SWARM, "", task.group(1))
+        : new DockerService(Form.CONTAINER, "", series.value("name"));
+  }
+
+  /** Returns the workload that it is. Its project is its namespace. */
+  Workload workload() {
+    return new Workload(
+        project.isEmpty() ? StackChoice.DEFAULT : project, Workload.CONTAINER, name);
+  }
+
+  /** Returns whether its containers may run on any node. */
+  public boolean isOfSwarm() {
+    return form == Form.SWARM;
+  }
+
+  /** Returns the names that include its project, as those of hosts, jobs and backends may. */
+  List<String> longNames() {
+    return project.isEmpty() ? List.of() : List.of(project + "-" + name, name + "-" + project);
+  }
+
+  /** Returns the name of one of its containers without what tells it from the others. */
+  String stem(String container) {
+    return switch (form) {
+      case COMPOSE -> container.replaceFirst("(?<=[-_]" + Pattern.quote(name) + ")[-_][0-9]+$", "");
+      case SWARM -> nameInSwarm();
+      case CONTAINER -> name;
+    };
+  }
+
+  /** Returns the command that shows why it does not run. */
+  public String command() {
+    return switch (form) {
+      case COMPOSE -> "docker compose -p %s logs --tail 50 %s".formatted(project, name);
+      case SWARM -> "docker service ps --no-trunc " + nameInSwarm();
+      case CONTAINER -> "docker logs --tail 50 " + name;
+    };
+  }
+
+  private String nameInSwarm() {
+    return project.isEmpty() ? name : project + "_" + name;
+  }
+}

@@ -1,0 +1,162 @@
+# A template for the services of Compose and Swarm, and for other long-running containers, through cAdvisor.
+# Each becomes a component while Panopticon runs. If the file already has a component for its targets, that gets these
+# checks. Discovery fills in `docker_containers` and `docker_command`.
+#
+#   check               fails if                                             rating                       after
+#   containers          no container runs                                    critical                     2m
+#   container-crashes   every container ends soon after its start            critical                     3m to 7m
+#   container-health    a container fails its health check                   warning, critical if all do  5m
+#   container-restarts  some containers keep being started again             warning                      15m
+#   container-memory    a container is near its memory limit                 warning                      5m
+#
+# Starts are counted as in service.yaml, with `resets`, which all servers compute alike.
+# cAdvisor gives most samples a timestamp, so Prometheus shows a container for 5 minutes after its end.
+panopticon: 1
+component: docker-services
+title: Docker services
+description: A service of Compose or Swarm, or a container. It is found while Panopticon runs.
+runbook: >-
+  First: `${docker_command}`, then look at its last change. If you have removed it, write `${name}: { enabled: false }`
+  under `components`. Otherwise it is forgotten after a day.
+parameters:
+  container_job: { type: text, default: cadvisor, description: the job label of cAdvisor }
+  container_memory:
+    type: number
+    default: 0.9          # ours: the kernel kills at the limit; the working set leaves out what it can free
+    min: 0
+    max: 1
+    description: used share of its memory limit up to which a container is healthy
+  docker_hold:
+    type: duration
+    default: 2m           # ours: an update replaces a container within seconds
+    description: how long a service may have no container
+  docker_containers: { type: list, default: [CONTAINER], description: "the names of its containers, without their numbers or the ids of tasks" }
+  docker_command: { type: text, default: docker ps -a, description: the command that shows what is wrong with them }
+suppress: { PAN-089: the example clusters of this folder have no families }
+init:
+  kind: platform
+  adds-to: templates
+  replaces: [swarm-mode-trends/failing, swarm-mode-trends/restarting]
+needs:
+  exporter: cAdvisor, through Prometheus
+  versions: 0.30 to 0.60; health checks from 0.55 on
+each: workload
+voters: any
+jobs: ${container_job}
+changes:
+  version: >-
+    label_replace(group by (instance, image) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}),
+    "version", "$1", "image", "(?:.*/)?([^@]+).*")
+reasons:
+  container-memory:
+    query: >-
+      max_over_time(container_oom_events_total{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}[5m])
+      > min_over_time(container_oom_events_total{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}[5m])
+      or max_over_time(container_memory_working_set_bytes{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}[5m])
+      > 0.95 * (max_over_time(container_spec_memory_limit_bytes{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}[5m]) > 0)
+    fault: its container {{ $labels.name }} has reached its memory limit
+    runbook: "First: `docker inspect -f '{{json .State}}' {{ $labels.name }}`, then undo the last change or give it more memory."
+  container-health:
+    query: >-
+      container_health_state{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"} == 0
+      and on (instance, id) container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"} < time() - 60
+      unless on (instance) cadvisor_version_info{job="${container_job}",cadvisorVersion=~"v?0[.]54[.].*"}
+    fault: its container {{ $labels.name }} does not pass its health check
+    runbook: "First: `docker inspect -f '{{json .State.Health}}' {{ $labels.name }}` shows what the last checks printed."
+  container-crashes:
+    query: >-
+      max(resets((time() / 3 - max by (instance) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}))[4m:15s])) >= 3
+      unless max(max_over_time((time() - container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"})[1m:15s])) > 90
+    fault: its containers keep ending soon after their start
+checks:
+  up:                     # the only check of the template's own component
+    title: Scrapes
+    fault: does not answer
+    runbook: "First: `docker ps -a --filter name=cadvisor` on the machine. The containers may be well."
+    silent: unknown
+    else: unknown
+    for: 1m               # it restarts within seconds
+  containers:
+    title: Running containers
+    fault: has no running container
+    means: pods
+    unit: containers
+    queries:
+      # For each machine on which it has run within the last day, whether cAdvisor answers.
+      seen: >-
+        max by (instance) (up{job="${container_job}"})
+        and on (instance) (last_over_time(container_last_seen{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}[27h:5m])
+        or container_last_seen{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"})
+      running: >-         # in the last scrape
+        count by (instance) (container_last_seen{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}
+        >= on (instance) group_left () max by (instance) (container_last_seen{job="${container_job}"}) - 4)
+    join-on: [instance]
+    silent: unknown
+    absent: 0
+    value: running
+    valid: seen == 1
+    healthy: running > 0
+    combine: { healthy: all, warning: any }   # for a service of Swarm, any machine is enough
+    for: docker_hold
+  container-crashes:
+    title: Starts of containers that did not last
+    fault: has containers that end soon after each start
+    means: pods
+    unit: starts
+    # Ours: in two minutes none has reached an age of one, or in six minutes none an age of three.
+    query: >-
+      resets((time() / 3 - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}))[2m:15s]) >= 2
+      unless on () max_over_time((time() - container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"})[2m:15s]) > 60
+      or resets((time() / 3 - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}))[6m:15s]) >= 3
+      unless on () max_over_time((time() - container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"})[6m:15s]) > 180
+      or 0 * max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"})
+    by: job
+    voters: 0
+    healthy: value == 0
+    for: 30s
+  container-health:
+    title: Health checks of containers
+    fault: does not pass its health checks
+    # 1 is healthy, -1 has no health check, and 0 is starting or unhealthy. cAdvisor 0.54 reports 0 instead of -1.
+    query: >-
+      container_health_state{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}
+      and on (instance, id) container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}
+      unless on (instance) cadvisor_version_info{job="${container_job}",cadvisorVersion=~"v?0[.]54[.].*"}
+    by: [host, name]
+    fold: max
+    voters: 0
+    healthy: value != 0
+    combine: { healthy: all, warning: any }
+    for: 5m               # ours: a start may take minutes
+  container-restarts:
+    title: Starts of containers in 15 minutes
+    fault: has containers that end again and again
+    means: pods
+    unit: starts
+    # Ours: all the time, one is younger than three minutes. An older cAdvisor reports when a container was created, so
+    # there a restart by Compose shows only in its counters.
+    query: >-
+      resets((time() / 3 - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}))[15m:30s])
+      unless max_over_time((time() - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}))[15m:30s]) > 180
+      or max by (job) (resets(container_cpu_usage_seconds_total{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}[15m])
+      and resets(container_cpu_usage_seconds_total{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}[3m]) > 0)
+    by: job
+    voters: 0
+    healthy: value < 5
+    else: warning
+  container-memory:
+    title: Memory usage of containers
+    fault: reaches its memory limit
+    unit: bytes
+    queries:
+      limit: container_spec_memory_limit_bytes{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}    # 0: none
+      used: container_memory_working_set_bytes{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}
+    by: [host, name]
+    join-on: [instance, name, id]    # a container that is created again keeps its name
+    voters: 0
+    absent: 0
+    value: used
+    healthy: limit == 0 || used <= container_memory * limit
+    else: warning
+    combine: worst
+    for: 5m               # ours

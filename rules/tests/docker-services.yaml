@@ -1,0 +1,87 @@
+# The Compose service web runs on two machines, and the Swarm service mail has moved from one to the other.
+panopticon-tests: 1
+rules: ../docker-services.yaml
+samples: |
+  up{job="cadvisor",instance="a:8080"} 1 1700000000000
+  up{job="cadvisor",instance="b:8080"} 1
+  up{job="cadvisor",instance="c:8080"} 1
+  container_last_seen{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web"} 1700000000
+  container_start_time_seconds{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web"} 1699990000
+  container_last_seen{job="cadvisor",instance="b:8080",id="/12",name="mail.1.x1",container_label_com_docker_swarm_service_name="mail"} 1700000000
+  container_start_time_seconds{job="cadvisor",instance="b:8080",id="/12",name="mail.1.x1",container_label_com_docker_swarm_service_name="mail"} 1699990000
+  container_memory_working_set_bytes{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1"} 500
+  container_spec_memory_limit_bytes{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1"} 1000
+  container_memory_working_set_bytes{job="cadvisor",instance="b:8080",id="/12",name="mail.1.x1"} 9000
+  container_spec_memory_limit_bytes{job="cadvisor",instance="b:8080",id="/12",name="mail.1.x1"} 0
+  up{job="other",instance="x:1"} 0
+answer:
+  web/containers/seen: &both |
+    n{instance="a:8080"} 1
+    n{instance="b:8080"} 1
+  web/containers/running: *both
+  web/container-crashes: &none "# no sample"
+  web/container-health: n{instance="a:8080",name="shop-web-1"} 1
+  web/container-restarts: *none
+  mail/containers/seen: *both
+  mail/containers/running: n{instance="b:8080"} 1
+  mail/container-crashes: *none
+  mail/container-health: n{instance="b:8080",name="mail.1.x1"} -1
+  mail/container-restarts: *none
+tests:
+  all services run:
+    expect: { cluster: healthy, web/containers: healthy, mail/containers: healthy }
+    root-causes: []
+  outage, no container is left:
+    steps:
+      - { at: 0s, expect: { mail: healthy } }
+      - { at: 1s, answer: { mail/containers/running: *none }, expect: { mail: healthy } }
+      - { at: 120s, expect: { mail: healthy } }
+      - { at: 121s, expect: { mail/containers: critical, web: healthy } }
+  outage, a service of Compose has stopped on one of its machines:
+    answer: { web/containers/running: 'n{instance="a:8080"} 1' }
+    expect: { web/containers: warning }
+  the only machine that runs a service cannot be seen:
+    set: { 'up{instance="b:8080"}': 0 }
+    answer:
+      mail/containers/seen: n{instance="b:8080"} 0
+      mail/containers/running: n{instance="b:8080"} 1
+    expect: { mail/containers: unknown, docker-services/up: warning }
+  no cAdvisor answers:
+    steps:
+      - { at: 0s, expect: { docker-services/up: healthy } }
+      - { at: 1s, set: { 'up{job="cadvisor"}': 0 }, expect: { docker-services/up: healthy } }
+      - { at: 60s, expect: { docker-services/up: healthy } }
+      - { at: 61s, expect: { docker-services/up: unknown } }
+  outage, every container crashes:
+    steps:
+      - { at: 0s, expect: { web: healthy } }
+      - { at: 1s, answer: { web/container-crashes: 'n{job="cadvisor"} 2' }, expect: { web: healthy } }
+      - { at: 30s, expect: { web: healthy } }
+      - { at: 31s, expect: { web/container-crashes: critical } }
+  outage, the only container is unhealthy:
+    steps:
+      - { at: 0s, expect: { web: healthy } }
+      - { at: 1s, answer: { web/container-health: 'n{instance="a:8080",name="shop-web-1"} 0' }, expect: { web: healthy } }
+      - { at: 300s, expect: { web: healthy } }
+      - { at: 301s, expect: { web/container-health: critical } }
+  outage, one of two containers is unhealthy:
+    answer:
+      web/container-health: |
+        n{instance="a:8080",name="shop-web-1"} 0
+        n{instance="a:8080",name="shop-web-2"} 1
+    expect: { web/container-health: warning }
+  four starts in a quarter of an hour:
+    answer: { mail/container-restarts: 'n{job="cadvisor"} 4' }
+    expect: { mail/container-restarts: healthy }
+  outage, some containers keep being started:
+    answer: { mail/container-restarts: 'n{job="cadvisor"} 5' }
+    expect: { mail/container-restarts: warning }
+  a container uses 90 % of its memory limit:
+    set: { 'container_memory_working_set_bytes{id="/11"}': 900 }
+    expect: { web/container-memory: healthy }
+  outage, a container stays at its memory limit:
+    steps:
+      - { at: 0s, expect: { web: healthy } }
+      - { at: 1s, set: { 'container_memory_working_set_bytes{id="/11"}': 901 }, expect: { web: healthy } }
+      - { at: 300s, expect: { web: healthy } }
+      - { at: 301s, expect: { web/container-memory: warning } }
