@@ -132,6 +132,13 @@
       <artifactId>playwright</artifactId>
       <version>${playwright.version}</version>
       <scope>test</scope>
+      <exclusions>
+        <!-- Failsafe adds these 200 MB below. The SBOM plugin would compute eight checksums of them, and use none. -->
+        <exclusion>
+          <groupId>com.microsoft.playwright</groupId>
+          <artifactId>driver-bundle</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Only for the axe.min.js in it, which the tests run in a page. -->
     <dependency>
@@ -168,6 +175,13 @@
         <configuration>
           <!-- With the jar, each library would be on the class path twice. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+          <additionalClasspathDependencies>
+            <additionalClasspathDependency>
+              <groupId>com.microsoft.playwright</groupId>
+              <artifactId>driver-bundle</artifactId>
+              <version>${playwright.version}</version>
+            </additionalClasspathDependency>
+          </additionalClasspathDependencies>
         </configuration>
       </plugin>
       <plugin>
