@@ -48,6 +48,19 @@
       </resource>
     </resources>
     <plugins>
+      <!-- In this order, the classes that run all rule tests start early, and the other JVM takes the rest meanwhile. -->
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <runOrder>reversealphabetical</runOrder>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <runOrder>reversealphabetical</runOrder>
+        </configuration>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
