@@ -95,17 +95,22 @@ public final class QueryRequests {
 
   /** Returns a request without credentials: a long query is posted. */
   HttpRequest.Builder of(Query query, List<Parameter> optional) {
-    return isLong(query)
+    String encoded = encoded(query);
+    return encoded.length() > MAX_ENCODED_IN_ADDRESS
         ? common(
             HttpRequest.newBuilder(address)
                 .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(BodyPublishers.ofString(form(query, optional))))
-        : inAddress(query, optional);
+                .POST(BodyPublishers.ofString(form(encoded, optional))))
+        : inAddress(encoded, optional);
   }
 
   /** Returns a request that is not posted, for servers that do not take that. */
   HttpRequest.Builder inAddress(Query query, List<Parameter> optional) {
-    return common(HttpRequest.newBuilder(URI.create(address + "?" + form(query, optional))));
+    return inAddress(encoded(query), optional);
+  }
+
+  private HttpRequest.Builder inAddress(String encoded, List<Parameter> optional) {
+    return common(HttpRequest.newBuilder(URI.create(address + "?" + form(encoded, optional))));
   }
 
   boolean isLong(Query query) {
@@ -113,8 +118,8 @@ public final class QueryRequests {
         || encoded(query).length() > MAX_ENCODED_IN_ADDRESS;
   }
 
-  private String form(Query query, List<Parameter> optional) {
-    StringBuilder form = new StringBuilder("query=").append(encoded(query)).append(options);
+  private String form(String encoded, List<Parameter> optional) {
+    StringBuilder form = new StringBuilder("query=").append(encoded).append(options);
     optional.forEach(one -> form.append('&').append(one.name()).append('=').append(one.value()));
     return form.toString();
   }
