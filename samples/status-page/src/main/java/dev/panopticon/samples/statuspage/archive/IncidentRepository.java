@@ -432,7 +432,11 @@ public final class IncidentRepository {
             "incident_story",
             "incident_alias",
             "incident_tracked")) {
-      database.update("delete from " + table + " where incident not in (select id from incident)");
+      // With "not in", H2 would read all incidents again for each row.
+      database.update(
+          "delete from "
+              + table
+              + " part where not exists (select 1 from incident i where i.id = part.incident)");
     }
   }
 

@@ -19,6 +19,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Clock;
@@ -238,6 +239,29 @@ class ArchiveTest extends ArchiveFixture {
       assertThat(spans(archive, DISK, later, later + 10))
           .containsExactly("%d-%d healthy".formatted(later, later + 10));
       assertThat(archive.ratings().changes(DISK, 10)).hasSize(1);
+    }
+  }
+
+  @Test
+  void details_areDeletedWithTheirIncident_andOnlyThen() throws Exception {
+    long later = Archive.KEPT.toSeconds();
+    try (Archive archive = open()) {
+      take(archive, 0, "critical");
+      take(archive, 10, "healthy");
+      take(archive, later, "critical");
+    }
+    try (Archive archive = open()) {
+      take(archive, later + 60, "critical");
+      assertThat(archive.incidents().since(NOON)).hasSize(1);
+    }
+
+    try (Connection file =
+            DriverManager.getConnection("jdbc:h2:" + folder.resolve("test"), "sa", "");
+        Statement statement = file.createStatement();
+        ResultSet details =
+            statement.executeQuery("select count(distinct incident) from incident_detail")) {
+      details.next();
+      assertThat(details.getInt(1)).isEqualTo(1);
     }
   }
 

@@ -15,23 +15,30 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The archive after many rounds. */
 class LongArchiveIT extends ArchiveFixture {
+  /** Faster flapping would put hundreds of recent incidents into the state of each round. */
+  private static final long STEP_SECONDS = 30;
+
   @ParameterizedTest
   @ValueSource(longs = {1, 401, 403, 1199})
   void oneCriticalRound_amongMany_isNotThinnedAway(long spike) {
     TestSize.skipUnlessFullOr(Long.toString(spike), "403");
     try (Archive archive = open()) {
-      for (long second = 0; second < 1200; second++) {
-        String steady = second % 2 == 0 ? "healthy" : "warning";
-        take(archive, second, second == spike ? "critical" : steady);
+      for (long round = 0; round < 1200; round++) {
+        String steady = round % 2 == 0 ? "healthy" : "warning";
+        take(archive, STEP_SECONDS * round, round == spike ? "critical" : steady);
       }
-      assertThat(archive.numbers().lines(Subject.check("disk", "c"), at(0), at(1200)).values())
+      assertThat(
+              archive
+                  .numbers()
+                  .lines(Subject.check("disk", "c"), at(0), at(STEP_SECONDS * 1200))
+                  .values())
           .singleElement()
           .satisfies(
               points ->
                   assertThat(points)
                       .hasSizeLessThanOrEqualTo(501)
                       .isSortedAccordingTo(Comparator.comparing(VoterValueRepository.Point::at))
-                      .contains(new VoterValueRepository.Point(at(spike), 0)));
+                      .contains(new VoterValueRepository.Point(at(STEP_SECONDS * spike), 0)));
     }
   }
 
