@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.RuleFiles;
@@ -94,6 +95,33 @@ class InitFilesTest {
                 .filter(line -> line.startsWith("labels"))
                 .collect(Collectors.joining()))
         .isEqualTo(added);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          REFILLING | samples have just resumed after a gap, so run init --force in five minutes
+          NONE      | a query failed or took too long, so try init --force with a longer --deadline
+          """)
+  void fittedTo_checksWithoutAnswers_advisesToWaitOnlyAfterAGap(Answer.Gap gap, String advice)
+      throws IOException, DraftException {
+    ClusterDraft draft = RecordedSite.read("packs-creeping").draft();
+    Cluster loaded =
+        RuleFiles.load(Files.writeString(folder.resolve("cluster.yaml"), draft.text()));
+    Answer failure =
+        new Answer.Failed("no samples", Answer.Trouble.NO_ANSWER, /* isWrongQuery= */ false, gap);
+    Map<Query, Answer> answers =
+        loaded.queries().stream().collect(Collectors.toMap(query -> query, query -> failure));
+
+    ClusterDraft fitted = draft.fittedTo(loaded, new Snapshot(Instant.EPOCH, answers));
+
+    assertThat(fitted.summary())
+        .filteredOn(line -> line.startsWith("left out: the search for missing metrics"))
+        .singleElement()
+        .asString()
+        .endsWith(advice);
   }
 
   @ParameterizedTest(name = "{0}")

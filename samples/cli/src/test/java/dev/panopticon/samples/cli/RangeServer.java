@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * Remembers two hosts, of which {@code b} was down from 12:00 to 12:10 UTC on New Year's Day 2026.
+ * A query with the metric {@code unavailable} gets the status 503.
  */
 public final class RangeServer implements AutoCloseable {
   private static final long DOWN = Instant.parse("2026-01-01T12:00:00Z").getEpochSecond();
@@ -41,7 +42,12 @@ public final class RangeServer implements AutoCloseable {
 
   private static void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
-      byte[] reply = reply(form(exchange)).getBytes(UTF_8);
+      Map<String, String> form = form(exchange);
+      if (form.getOrDefault("query", "").contains("unavailable")) {
+        exchange.sendResponseHeaders(503, -1);
+        return;
+      }
+      byte[] reply = reply(form).getBytes(UTF_8);
       exchange.getResponseHeaders().set("Content-Type", "application/json");
       exchange.sendResponseHeaders(200, reply.length);
       exchange.getResponseBody().write(reply);

@@ -69,6 +69,33 @@ class ReplayCommandTest {
             """);
   }
 
+  @ParameterizedTest
+  @CsvSource({"web_build_info, 0", "unavailable, 1"})
+  void replay_lookupOfChanges_warnsOnceIfItFails(String metric, int warnings, @TempDir Path folder)
+      throws IOException {
+    String rules =
+        Files.readString(Path.of(PAIR))
+            .replace("voters: nodes", "voters: nodes\n    changes: { version: " + metric + " }");
+    String file = Files.writeString(folder.resolve("pair.yaml"), rules).toString();
+
+    try (RangeServer server = RangeServer.start()) {
+      CommandRun ran =
+          CommandRun.panopticon(
+              "replay", file, "--prometheus", server.url(), "--from", FROM, "--to", TO);
+
+      assertThat(ran.exitCode()).as(ran.err()).isZero();
+      assertThat(ran.out()).contains("critical 8.34 %, 1 incident of 10m");
+      assertThat(ran.err().lines())
+          .hasSize(warnings)
+          .allSatisfy(
+              line ->
+                  assertThat(line)
+                      .startsWith("panopticon replay: some earlier samples could not be read (")
+                      .contains("HTTP 503")
+                      .endsWith("use a longer --deadline"));
+    }
+  }
+
   @Test
   void pager_namesTheParametersOfAPack(@TempDir Path folder) throws IOException {
     Path file =
