@@ -31,9 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 class InitIT {
   private static final Duration SOME_SCRAPES = Duration.ofMinutes(2);
 
+  /** A scrape times out after its interval, and one second is too short on a busy machine. */
   private static final String CONFIG =
       """
-      global: { scrape_interval: 1s }
+      global: { scrape_interval: 5s }
       scrape_configs:
         - job_name: 'Cache "1"'
           static_configs: [ { targets: [ADDRESS], labels: { __metrics_path__: /cache } } ]

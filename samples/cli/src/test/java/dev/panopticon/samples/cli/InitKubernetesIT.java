@@ -14,6 +14,7 @@ import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.samples.lab.Await;
 import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.testing.Polling;
 import dev.panopticon.testing.Programs;
 import dev.panopticon.testing.TestSize;
 import java.io.IOException;
@@ -52,6 +53,12 @@ class InitKubernetesIT {
   /** The samples of each cluster, by its name. */
   private final Map<String, String> clusters = new ConcurrentHashMap<>();
 
+  /**
+   * The clusters whose samples have no timestamps, so that a series ends when a scrape lacks it.
+   * The samples of the others outlast a scrape that times out on a busy machine.
+   */
+  private final Set<String> changing = ConcurrentHashMap.newKeySet();
+
   private final AtomicInteger version = new AtomicInteger();
   private HttpServer exporter;
   private ServerProcess prometheus;
@@ -63,11 +70,17 @@ class InitKubernetesIT {
     exporter.createContext(
         "/",
         exchange -> {
-          String text = "version " + version + "\n" + String.join("", clusters.values());
+          long now = Instant.now().getEpochSecond();
+          StringBuilder text = new StringBuilder("version " + version + "\n");
+          clusters.forEach(
+              (name, lines) ->
+                  text.append(
+                      changing.contains(name) ? lines : lines.replace("\n", " " + now + "000\n")));
           exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
           exchange.sendResponseHeaders(200, 0);
-          String now = Long.toString(Instant.now().getEpochSecond());
-          exchange.getResponseBody().write(text.replace("NOW", now).getBytes(UTF_8));
+          exchange
+              .getResponseBody()
+              .write(text.toString().replace("NOW", "" + now).getBytes(UTF_8));
           exchange.close();
         });
     exporter.start();
@@ -176,10 +189,15 @@ class InitKubernetesIT {
             "--deadline=1m");
     assertThat(check.exitCode()).as(check.out() + check.err()).isLessThan(2);
 
+    changing.add(cluster);
+    serve(cluster, absent, down);
     serve(cluster, absent, down + "|10.0.0.3");
-    assertThat(CommandRun.inFolder(folder, Map.of(), "status", "--deadline=1m").out())
-        .contains(": WARNING at ", "\nk3 is gone")
-        .containsOnlyOnce("First:");
+    Polling.await()
+        .untilAsserted(
+            () ->
+                assertThat(CommandRun.inFolder(folder, Map.of(), "status", "--deadline=1m").out())
+                    .contains(": WARNING at ", "\nk3 is gone")
+                    .containsOnlyOnce("First:"));
   }
 
   @Test
