@@ -1,12 +1,12 @@
 # A template for the services of Compose and Swarm, and for other long-running containers, through cAdvisor.
 # Each becomes a component while Panopticon runs. If the file already has a component for its targets, that gets these
-# checks. Discovery fills in `docker_containers` and `docker_command`.
+# checks. Discovery fills in `docker_containers`, `docker_machines` and `docker_command`.
 #
 #   check               fails if                                             rating                       after
 #   containers          no container runs                                    critical                     2m
 #   container-crashes   every container ends soon after its start            critical                     3m to 7m
 #   container-health    a container fails its health check                   warning, critical if all do  5m
-#   container-restarts  some containers keep being started again             warning                      15m
+#   container-restarts  some containers keep being started again             warning                      15m to 1h
 #   container-memory    a container is near its memory limit                 warning                      5m
 #
 # Starts are counted as in service.yaml, with `resets`, which all servers compute alike.
@@ -16,8 +16,8 @@ component: docker-services
 title: Docker services
 description: A service of Compose or Swarm, or a container. It is found while Panopticon runs.
 runbook: >-
-  First: `${docker_command}`, then look at its last change. If you have removed it, write `${name}: { enabled: false }`
-  under `components`. Otherwise it is forgotten after a day.
+  First: `${docker_command}`, then look at its last change. If you have removed it, give `${name}` the line
+  `enabled: false` under `components`. Otherwise it is forgotten after a day.
 parameters:
   container_job: { type: text, default: cadvisor, description: the job label of cAdvisor }
   container_memory:
@@ -30,7 +30,8 @@ parameters:
     type: duration
     default: 2m           # ours: an update replaces a container within seconds
     description: how long a service may have no container
-  docker_containers: { type: list, default: [CONTAINER], description: "the names of its containers, without their numbers or the ids of tasks" }
+  docker_containers: { type: list, default: [CONTAINER], description: "the names of its containers, or of its service in Swarm" }
+  docker_machines: { type: number, default: 1000, min: 1, description: how many of the machines that have run it still count }
   docker_command: { type: text, default: docker ps -a, description: the command that shows what is wrong with them }
 suppress: { PAN-089: the example clusters of this folder have no families }
 init:
@@ -45,28 +46,28 @@ voters: any
 jobs: ${container_job}
 changes:
   version: >-
-    label_replace(group by (instance, image) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}),
+    label_replace(group by (instance, image) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}),
     "version", "$1", "image", "(?:.*/)?([^@]+).*")
 reasons:
   container-memory:
     query: >-
-      max_over_time(container_oom_events_total{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}[5m])
-      > min_over_time(container_oom_events_total{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}[5m])
-      or max_over_time(container_memory_working_set_bytes{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}[5m])
-      > 0.95 * (max_over_time(container_spec_memory_limit_bytes{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}[5m]) > 0)
+      max_over_time(container_oom_events_total{job="${container_job}",name=~"(${docker_containers})([.].+)?"}[5m])
+      > min_over_time(container_oom_events_total{job="${container_job}",name=~"(${docker_containers})([.].+)?"}[5m])
+      or max_over_time(container_memory_working_set_bytes{job="${container_job}",name=~"(${docker_containers})([.].+)?"}[5m])
+      > 0.95 * (max_over_time(container_spec_memory_limit_bytes{job="${container_job}",name=~"(${docker_containers})([.].+)?"}[5m]) > 0)
     fault: its container {{ $labels.name }} has reached its memory limit
     runbook: "First: `docker inspect -f '{{json .State}}' {{ $labels.name }}`, then undo the last change or give it more memory."
   container-health:
     query: >-
-      container_health_state{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"} == 0
-      and on (instance, id) container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"} < time() - 60
+      container_health_state{job="${container_job}",name=~"(${docker_containers})([.].+)?"} == 0
+      and on (instance, id) container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"} < time() - 60
       unless on (instance) cadvisor_version_info{job="${container_job}",cadvisorVersion=~"v?0[.]54[.].*"}
     fault: its container {{ $labels.name }} does not pass its health check
     runbook: "First: `docker inspect -f '{{json .State.Health}}' {{ $labels.name }}` shows what the last checks printed."
   container-crashes:
     query: >-
-      max(resets((time() / 3 - max by (instance) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}))[4m:15s])) >= 3
-      unless max(max_over_time((time() - container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"})[1m:15s])) > 90
+      max(resets((time() / 3 - max by (instance) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}))[4m:15s])) >= 3
+      unless max(max_over_time((time() - container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"})[1m:15s])) > 90
     fault: its containers keep ending soon after their start
 checks:
   up:                     # the only check of the template's own component
@@ -82,19 +83,24 @@ checks:
     means: pods
     unit: containers
     queries:
-      # For each machine on which it has run within the last day, whether cAdvisor answers.
+      # Whether cAdvisor answers on each machine on which it last ran. If none of those is a target any more, those that answer count.
       seen: >-
-        max by (instance) (up{job="${container_job}"})
-        and on (instance) (last_over_time(container_last_seen{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}[27h:5m])
-        or container_last_seen{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"})
+        max by (instance) (up{job="${container_job}"}) and on (instance) (container_last_seen{job="${container_job}",name=~"(${docker_containers})([.].+)?"}
+        or topk(${docker_machines}, max by (instance) (last_over_time(container_last_seen{job="${container_job}",name=~"(${docker_containers})([.].+)?"}[27h:5m]))))
+        or on () max by (instance) (up{job="${container_job}"} == 1)
+      # A cAdvisor that has lost Docker sees no container, not even its own.
+      blind: >-
+        group by (instance) (last_over_time(container_last_seen{job="${container_job}",name=~".*cadvisor.*"}[27h:5m]))
+        unless on (instance) container_last_seen{job="${container_job}",name!=""}
+        >= on (instance) group_left () max by (instance) (container_last_seen{job="${container_job}"}) - 4
       running: >-         # in the last scrape
-        count by (instance) (container_last_seen{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}
+        count by (instance) (container_last_seen{job="${container_job}",name=~"(${docker_containers})([.].+)?"}
         >= on (instance) group_left () max by (instance) (container_last_seen{job="${container_job}"}) - 4)
     join-on: [instance]
     silent: unknown
     absent: 0
     value: running
-    valid: seen == 1
+    valid: seen == 1 && blind == 0
     healthy: running > 0
     combine: { healthy: all, warning: any }   # for a service of Swarm, any machine is enough
     for: docker_hold
@@ -103,13 +109,13 @@ checks:
     fault: has containers that end soon after each start
     means: pods
     unit: starts
-    # Ours: in two minutes none has reached an age of one, or in six minutes none an age of three.
+    # Ours: no container has lived for a minute in the last two minutes, or for three in the last six.
     query: >-
-      resets((time() / 3 - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}))[2m:15s]) >= 2
-      unless on () max_over_time((time() - container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"})[2m:15s]) > 60
-      or resets((time() / 3 - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}))[6m:15s]) >= 3
-      unless on () max_over_time((time() - container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"})[6m:15s]) > 180
-      or 0 * max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"})
+      resets((time() / 3 - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}))[2m:15s]) >= 2
+      unless on () max_over_time((time() - container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"})[2m:15s]) > 60
+      or resets((time() / 3 - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}))[6m:15s]) >= 3
+      unless on () max_over_time((time() - container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"})[6m:15s]) > 180
+      or 0 * max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"})
     by: job
     voters: 0
     healthy: value == 0
@@ -119,8 +125,8 @@ checks:
     fault: does not pass its health checks
     # 1 is healthy, -1 has no health check, and 0 is starting or unhealthy. cAdvisor 0.54 reports 0 instead of -1.
     query: >-
-      container_health_state{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}
-      and on (instance, id) container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}
+      container_health_state{job="${container_job}",name=~"(${docker_containers})([.].+)?"}
+      and on (instance, id) container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}
       unless on (instance) cadvisor_version_info{job="${container_job}",cadvisorVersion=~"v?0[.]54[.].*"}
     by: [host, name]
     fold: max
@@ -129,17 +135,19 @@ checks:
     combine: { healthy: all, warning: any }
     for: 5m               # ours: a start may take minutes
   container-restarts:
-    title: Starts of containers in 15 minutes
+    title: Recent starts of containers
     fault: has containers that end again and again
     means: pods
     unit: starts
-    # Ours: all the time, one is younger than three minutes. An older cAdvisor reports when a container was created, so
-    # there a restart by Compose shows only in its counters.
+    # Ours: a container has been started every three minutes for 15 minutes, or every ten for an hour. An older cAdvisor
+    # reports when a container was created, so there a restart by Compose shows only in its counters.
     query: >-
-      resets((time() / 3 - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}))[15m:30s])
-      unless max_over_time((time() - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}))[15m:30s]) > 180
-      or max by (job) (resets(container_cpu_usage_seconds_total{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}[15m])
-      and resets(container_cpu_usage_seconds_total{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}[3m]) > 0)
+      resets((time() / 3 - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}))[15m:30s])
+      unless max_over_time((time() - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}))[15m:30s]) > 180
+      or resets((time() / 3 - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}))[1h:1m])
+      unless max_over_time((time() - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}))[1h:1m]) > 600
+      or max by (job) (resets(container_cpu_usage_seconds_total{job="${container_job}",name=~"(${docker_containers})([.].+)?"}[15m])
+      and resets(container_cpu_usage_seconds_total{job="${container_job}",name=~"(${docker_containers})([.].+)?"}[3m]) > 0)
     by: job
     voters: 0
     healthy: value < 5
@@ -149,8 +157,8 @@ checks:
     fault: reaches its memory limit
     unit: bytes
     queries:
-      limit: container_spec_memory_limit_bytes{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}    # 0: none
-      used: container_memory_working_set_bytes{job="${container_job}",name=~"(${docker_containers})([-_][0-9]+|[.].+)?"}
+      limit: container_spec_memory_limit_bytes{job="${container_job}",name=~"(${docker_containers})([.].+)?"}    # 0: none
+      used: container_memory_working_set_bytes{job="${container_job}",name=~"(${docker_containers})([.].+)?"}
     by: [host, name]
     join-on: [instance, name, id]    # a container that is created again keeps its name
     voters: 0

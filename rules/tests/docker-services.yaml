@@ -19,7 +19,9 @@ answer:
     n{instance="a:8080"} 1
     n{instance="b:8080"} 1
   web/containers/running: *both
-  web/container-crashes: &none "# no sample"
+  web/containers/blind: &none "# no sample"
+  mail/containers/blind: *none
+  web/container-crashes: *none
   web/container-health: n{instance="a:8080",name="shop-web-1"} 1
   web/container-restarts: *none
   mail/containers/seen: *both
@@ -46,6 +48,9 @@ tests:
       mail/containers/seen: n{instance="b:8080"} 0
       mail/containers/running: n{instance="b:8080"} 1
     expect: { mail/containers: unknown, docker-services/up: warning }
+  cAdvisor has lost Docker:
+    answer: { web/containers/running: *none, web/containers/blind: *both }
+    expect: { web/containers: unknown }
   no cAdvisor answers:
     steps:
       - { at: 0s, expect: { docker-services/up: healthy } }

@@ -15,7 +15,7 @@ public final class HostNames {
   public static final String QUERY =
       "group by (instance, nodename) (node_uname_info or on (instance) last_over_time(node_uname_info[1d:5m]))";
 
-  /** An exporter in a container reports the id of that, unless it is given a host name. */
+  /** An exporter in a container reports the container's id, unless it is given a host name. */
   private static final Pattern CONTAINER_ID = Pattern.compile("[0-9a-f]{12}");
 
   private HostNames() {}

@@ -48,49 +48,60 @@ final class DockerOwners {
       Pattern.compile(
           "^First: `journalctl [^`]+` on a failing machine(, or the log of its container)?");
 
+  private static final Map<String, String> FORKS = Map.of("mariadb", "mysql", "valkey", "redis");
+
   private final List<FoundWorkload> services;
   private final Map<WorkloadName, String> owners = new HashMap<>();
   private final Set<WorkloadName> agents = new LinkedHashSet<>();
 
   DockerOwners(FamilyRules rules, Census census) {
-    census.workloads().stream()
-        .filter(DockerOwners::isExporter)
-        .forEach(one -> agents.add(one.name()));
-    this.services =
-        census.workloads().stream()
-            .filter(one -> one.docker().isPresent() && !agents.contains(one.name()))
+    List<FoundWorkload> all =
+        census.workloads().stream().filter(one -> one.docker().isPresent()).toList();
+    List<LoadedComponent> candidates =
+        rules.written().values().stream()
+            .filter(one -> !all.isEmpty() && WorkloadRules.isWhole(one))
+            .filter(
+                one -> !one.source().map().has(Family.EACH) && one.component().group().isEmpty())
             .toList();
-    for (LoadedComponent written :
-        services.isEmpty() ? List.<LoadedComponent>of() : rules.written().values()) {
-      if (!WorkloadRules.isAddition(written)
-          && !written.source().map().has(Family.EACH)
-          && !WorkloadRules.isProbe(written)
-          && written.component().group().isEmpty()) {
-        serviceOf(written, WorkloadRules.targetsOf(written, census.inventory()))
-            .ifPresent(
-                name -> {
-                  if (written.component().representsMachines()) {
-                    agents.add(name);
-                  } else {
-                    owners.putIfAbsent(name, written.component().id());
-                  }
-                });
+    List<String> hosts = all.isEmpty() ? List.of() : hosts(census.inventory().targets());
+    all.stream()
+        .filter(one -> isScrapedExporter(one, hosts, candidates))
+        .forEach(one -> agents.add(one.name()));
+    this.services = all.stream().filter(one -> !agents.contains(one.name())).toList();
+    for (LoadedComponent written : candidates) {
+      if (!WorkloadRules.isProbe(written) && !written.component().representsMachines()) {
+        serviceOf(written, hosts(WorkloadRules.targetsOf(written, census.inventory())))
+            .ifPresent(name -> owners.putIfAbsent(name, written.component().id()));
       }
     }
   }
 
-  private static boolean isExporter(FoundWorkload found) {
-    return found.docker().stream()
-        .flatMap(one -> Stream.concat(Stream.of(one.service().name()), one.images().stream()))
-        .anyMatch(name -> name.matches(Words.EXPORTER_DEPLOYMENTS) || name.contains("cadvisor"));
+  private static List<String> hosts(List<Target> targets) {
+    return Target.values(targets, one -> one.address().fullName().replaceFirst("^tasks[.]", ""));
+  }
+
+  /** A name alone proves nothing, because a worker may export invoices. */
+  private static boolean isScrapedExporter(
+      FoundWorkload found, List<String> hosts, List<LoadedComponent> written) {
+    List<String> names =
+        found.docker().stream()
+            .flatMap(one -> Stream.concat(Stream.of(one.service().name()), one.images().stream()))
+            .toList();
+    List<String> jobs =
+        names.stream()
+            .filter(name -> name.contains("exporter"))
+            .flatMap(name -> Stream.of(name, measured(name)))
+            .toList();
+    return names.stream().anyMatch(name -> name.contains("cadvisor"))
+        || (!jobs.isEmpty()
+            && (hasName(found, hosts)
+                || written.stream().anyMatch(one -> readsJob(one.component(), jobs))));
   }
 
   /** The first kind of match that leads to exactly one service decides. */
-  private Optional<WorkloadName> serviceOf(LoadedComponent written, List<Target> targets) {
-    List<String> hosts =
-        Target.values(targets, one -> one.address().fullName().replaceFirst("^tasks[.]", ""));
+  private Optional<WorkloadName> serviceOf(LoadedComponent written, List<String> hosts) {
     List<String> names = List.of(written.component().id());
-    Predicate<FoundWorkload> isJob = one -> readsJob(written.component(), one);
+    Predicate<FoundWorkload> isJob = one -> readsJob(written.component(), names(one).toList());
     return Stream.<Predicate<FoundWorkload>>of(
             one -> hasName(one, hosts) && (isJob.test(one) || hasName(one, names)),
             one -> hasName(one, hosts),
@@ -119,11 +130,11 @@ final class DockerOwners {
   }
 
   /** The targets of a service may vanish with its containers, so the rules are asked. */
-  private static boolean readsJob(Component written, FoundWorkload service) {
+  private static boolean readsJob(Component written, List<String> names) {
     return Coverage.selections(written.checks().stream().filter(Signs::readsTargets)).stream()
         .anyMatch(
             read ->
-                names(service)
+                names.stream()
                     .flatMap(name -> Stream.of(name, name.replaceFirst("-", "_")))
                     .anyMatch(
                         job ->
@@ -139,7 +150,11 @@ final class DockerOwners {
     String system = Words.SYSTEM_NAMES.getOrDefault(word, word);
     return service.docker().stream()
         .flatMap(one -> one.images().stream())
-        .anyMatch(image -> image.startsWith(system));
+        .anyMatch(
+            image ->
+                FORKS
+                    .getOrDefault(image, image)
+                    .matches(Pattern.quote(system) + "(ql|db|-server)?"));
   }
 
   /** Returns the id of the written component for each service that has one. */

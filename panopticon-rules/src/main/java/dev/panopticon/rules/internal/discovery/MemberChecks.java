@@ -11,6 +11,7 @@ import dev.panopticon.rules.internal.inventory.Owners;
 import dev.panopticon.rules.internal.inventory.Sign;
 import dev.panopticon.rules.internal.loader.BackendChecks;
 import dev.panopticon.rules.internal.loader.Components;
+import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.RequestReader;
@@ -143,8 +144,8 @@ record MemberChecks(WorkloadChoice choice, WorkloadPlaces.Placement placement) {
   }
 
   /** Adapts the checks that were read to the state of the workload, and adds its team. */
-  LoadedComponent finished(
-      LoadedComponent loaded, WorkloadTemplate template, TestNamespaces tests) {
+  LoadedComponent finished(LoadedComponent loaded, WorkloadTemplate template, FamilyRules rules) {
+    TestNamespaces tests = rules.workloads().orElseThrow().tests();
     Component read = loaded.component();
     boolean countsRequests =
         (!choice.isBasic() || template.isPlain())
@@ -172,7 +173,10 @@ record MemberChecks(WorkloadChoice choice, WorkloadPlaces.Placement placement) {
     if (template.isPlain() && placement.kind() != Kind.STORE && !hasUsers(checks.values())) {
       checks.replaceAll((id, check) -> withHoldTimeOfPods(check, loaded));
     }
-    String team = read.labels().getOrDefault("team", choice.team());
+    // The name of a project is often just that of a folder, so the team of the cluster comes first.
+    boolean hasTeam =
+        choice.docker().isPresent() && rules.reader().defaults().section("labels").has("team");
+    String team = read.labels().getOrDefault("team", hasTeam ? "" : choice.team());
     Component component =
         Components.copy(
                 read,

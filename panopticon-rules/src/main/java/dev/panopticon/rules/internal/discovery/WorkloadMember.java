@@ -198,11 +198,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
                   new Dependencies(problems),
                   reader.context(loaded.parameters(), written, problems))
               .addTo(id, rules.disabled());
-          return checks()
-              .finished(
-                  Objects.requireNonNull(around.get(id)),
-                  template,
-                  rules.workloads().orElseThrow().tests());
+          return checks().finished(Objects.requireNonNull(around.get(id)), template, rules);
         });
   }
 
@@ -351,8 +347,12 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
           .withName(id)
           .replacing(
               Map.of(
-                  WorkloadStandIns.CONTAINERS, choice.docker().get().containers(),
-                  WorkloadStandIns.COMMAND, service.command()));
+                  WorkloadStandIns.CONTAINERS,
+                  choice.docker().get().containers(),
+                  WorkloadStandIns.MACHINES,
+                  service.isOfSwarm() ? 1 : WorkloadStandIns.MACHINES,
+                  WorkloadStandIns.COMMAND,
+                  service.command()));
     }
     ParameterScope placed =
         scope

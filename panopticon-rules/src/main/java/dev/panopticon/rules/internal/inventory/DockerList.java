@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Decides which services of Docker should run. Nothing exports that, so a service is expected once
@@ -33,7 +34,7 @@ final class DockerList {
 
   /** The observations of one service. Times are in seconds since 1970. */
   private static final class Memory {
-    private final Set<String> containers = new TreeSet<>();
+    private final Map<String, Double> containers = new TreeMap<>();
     private final Set<String> images = new TreeSet<>();
     private double since = Double.POSITIVE_INFINITY;
     private double lastSeen = Double.NEGATIVE_INFINITY;
@@ -43,14 +44,9 @@ final class DockerList {
   /** Takes the answers of a round. */
   void update(DockerQuestions questions, Replies replies, List<Target> targets, Instant now) {
     List<Sample> seen = replies.needed(questions.lastSeen());
-    if (!hasReadPast && replies.failure().isEmpty() && replies.canCompute()) {
-      hasReadPast = readPast(questions, replies);
-    }
     seen.stream().sorted(Comparator.comparing(Sample::value)).forEach(this::add);
-    for (Sample start : replies.samples(questions.started())) {
-      DockerService.of(start.labels())
-          .map(known::get)
-          .ifPresent(one -> one.since = Math.min(one.since, start.value()));
+    if (!hasReadPast && replies.failure().isEmpty()) {
+      hasReadPast = readPast(questions, replies);
     }
     known.forEach(
         (service, one) ->
@@ -60,10 +56,16 @@ final class DockerList {
     }
   }
 
-  /** Reads what a list that had been running would remember, and returns whether it could. */
+  /** Restores the services of the last day after a restart, and returns whether it could. */
   private boolean readPast(DockerQuestions questions, Replies replies) {
-    Map<Duration, Query> queries = questions.past();
-    replies.ask(queries.values());
+    Map<Duration, Query> queries = replies.canCompute() ? questions.past() : Map.of();
+    replies.ask(Stream.concat(queries.values().stream(), Stream.of(questions.started())).toList());
+    // Later starts are not read, because an older cAdvisor reports when a container was created.
+    for (Sample start : replies.samples(questions.started())) {
+      DockerService.of(start.labels())
+          .map(known::get)
+          .ifPresent(one -> one.since = Math.min(one.since, start.value()));
+    }
     queries.forEach(
         (age, query) -> {
           for (Sample old : replies.needed(query)) {
@@ -86,8 +88,11 @@ final class DockerList {
                 one.since = lastSeen.value();
               }
               one.lastSeen = Math.max(one.lastSeen, lastSeen.value());
-              String container = lastSeen.labels().value("name");
-              one.containers.add(service.isOfSwarm() ? service.stem(container) : container);
+              one.containers.merge(
+                  service.stem(lastSeen.labels().value("name")), lastSeen.value(), Math::max);
+              one.containers
+                  .values()
+                  .removeIf(last -> one.lastSeen - last > WorkloadMemory.REMEMBERED.toSeconds());
               one.images.add(lastSeen.labels().value("image").replaceAll(".*/|[:@].*", ""));
               return one;
             });
@@ -144,7 +149,7 @@ final class DockerList {
   }
 
   private static FoundWorkload found(DockerService service, Memory memory) {
-    Set<String> hosts = new TreeSet<>(memory.containers);
+    Set<String> hosts = new TreeSet<>(memory.containers.keySet());
     hosts.addAll(service.longNames());
     return new FoundWorkload(
         new WorkloadName(service.workload().namespace(), service.name()),
@@ -157,8 +162,6 @@ final class DockerList {
         Set.of(),
         Optional.of(
             new FoundWorkload.OnDocker(
-                service,
-                memory.containers.stream().map(service::stem).distinct().toList(),
-                Set.copyOf(memory.images))));
+                service, List.copyOf(memory.containers.keySet()), Set.copyOf(memory.images))));
   }
 }

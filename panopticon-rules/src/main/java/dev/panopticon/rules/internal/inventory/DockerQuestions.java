@@ -19,7 +19,7 @@ public record DockerQuestions(String job, List<LabelMatcher> where) {
 
   /** Returns the queries of every round. */
   List<Query> frequent() {
-    return List.of(lastSeen(), started(), engines());
+    return List.of(lastSeen(), engines());
   }
 
   Query lastSeen() {
@@ -35,7 +35,10 @@ public record DockerQuestions(String job, List<LabelMatcher> where) {
     return Query.of(MatcherInserter.insert(where, "engine_daemon_container_states_containers"));
   }
 
-  /** Returns the queries for when each container was last seen at the ages that make a service. */
+  /**
+   * Returns the queries for when each container was last seen after running long enough to be
+   * expected.
+   */
   Map<Duration, Query> past() {
     Map<Duration, Query> all = new TreeMap<>();
     for (DockerService.Form form : DockerService.Form.values()) {

@@ -31,12 +31,18 @@ public record DockerService(Form form, String project, String name) {
   /** A task has the name of its service, its slot or node, and its id. */
   private static final Pattern TASK = Pattern.compile("([\\w-]+)\\.[a-z0-9]+\\.[a-z0-9]{25}");
 
+  private static final Pattern RELEASE =
+      Pattern.compile(
+          "(.+?)[-_](?=[a-f]*[0-9])[0-9a-f]{7,40}(?:(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})?");
+
   private static final Pattern RUN_OF_COMPOSE = Pattern.compile(".+[-_]run[-_][0-9a-f]{12}");
 
-  /** What runs it. */
+  /** How a container was started. */
   public enum Form {
     COMPOSE,
     SWARM,
+    /** Containers whose names end with the hash of a release, as those of Kamal and Nomad do. */
+    RELEASES,
     CONTAINER;
 
     /**
@@ -44,7 +50,7 @@ public record DockerService(Form form, String project, String name) {
      * within minutes, but a container without labels may be any job of cron.
      */
     Duration minAge() {
-      return this == CONTAINER ? Duration.ofHours(1) : Duration.ofMinutes(5);
+      return this == COMPOSE || this == SWARM ? Duration.ofMinutes(5) : Duration.ofHours(1);
     }
   }
 
@@ -71,8 +77,12 @@ public record DockerService(Form form, String project, String name) {
           Form.COMPOSE, series.value(COMPOSE_PROJECT), series.value(COMPOSE_SERVICE));
     }
     Matcher task = TASK.matcher(series.value("name"));
-    return task.matches()
-        ? new DockerService(Form.SWARM, "", task.group(1))
+    if (task.matches()) {
+      return new DockerService(Form.SWARM, "", task.group(1));
+    }
+    Matcher release = RELEASE.matcher(series.value("name"));
+    return release.matches()
+        ? new DockerService(Form.RELEASES, "", release.group(1))
         : new DockerService(Form.CONTAINER, "", series.value("name"));
   }
 
@@ -92,13 +102,9 @@ public record DockerService(Form form, String project, String name) {
     return project.isEmpty() ? List.of() : List.of(project + "-" + name, name + "-" + project);
   }
 
-  /** Returns the name of one of its containers without what tells it from the others. */
+  /** Returns the name of one of its containers, without the slot and the id of a task. */
   String stem(String container) {
-    return switch (form) {
-      case COMPOSE -> container.replaceFirst("(?<=[-_]" + Pattern.quote(name) + ")[-_][0-9]+$", "");
-      case SWARM -> nameInSwarm();
-      case CONTAINER -> name;
-    };
+    return isOfSwarm() ? nameInSwarm() : container;
   }
 
   /** Returns the command that shows why it does not run. */
@@ -106,6 +112,7 @@ public record DockerService(Form form, String project, String name) {
     return switch (form) {
       case COMPOSE -> "docker compose -p %s logs --tail 50 %s".formatted(project, name);
       case SWARM -> "docker service ps --no-trunc " + nameInSwarm();
+      case RELEASES -> "docker ps -a --filter name=" + name;
       case CONTAINER -> "docker logs --tail 50 " + name;
     };
   }

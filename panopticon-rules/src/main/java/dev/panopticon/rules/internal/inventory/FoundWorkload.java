@@ -31,7 +31,7 @@ public record FoundWorkload(
   /**
    * A workload that runs on Docker.
    *
-   * @param containers the names of its containers, without their numbers or the ids of tasks
+   * @param containers the names of its containers, or of its service in Swarm
    * @param images the names of its images, without registries and tags
    */
   public record OnDocker(DockerService service, List<String> containers, Set<String> images) {

@@ -149,6 +149,7 @@ public record Questions(
     Set<Query> all = frequent();
     if (docker.isPresent()) {
       all.addAll(docker.get().past().values());
+      all.add(docker.get().started());
       return all;
     }
     all.addAll(occasional());

@@ -26,6 +26,7 @@ public final class WorkloadStandIns {
   public static final List<String> HOSTS = List.of("HOST");
 
   public static final List<String> CONTAINERS = List.of("CONTAINER");
+  public static final double MACHINES = 1000;
   public static final String COMMAND = "docker ps -a";
 
   private WorkloadStandIns() {}

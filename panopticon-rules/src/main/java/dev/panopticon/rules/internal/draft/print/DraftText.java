@@ -67,8 +67,8 @@ public final class DraftText {
     """;
   private static final String DOCKER =
       """
-    # Each service of Compose or Swarm becomes a component by itself, as classpath:workload.yaml does it for Kubernetes,
-    # with its project as its stack. To retire one that you have removed, use its name: `adminer: { enabled: false }`.
+    # Each service of Compose or Swarm becomes a component by itself, with its project as its stack. To retire one that
+    # you have removed, use its name: `adminer: { enabled: false }`. For Kubernetes, there is classpath:workload.yaml.
     """;
   private static final String NEVER_UP =
       "# enabled: false   # it was never up, and this line ignores it; once it works, make sure that it has a `stack`";

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +130,29 @@ class DockerSiteIT {
     Instant calm = last(site);
     console.runs = false;
     site.run(10);
+
+    try (SiteServer server = new SiteServer(site.scrapes, folder)) {
+      assertThat(server.status(server.init(calm), last(site)).rating()).isEqualTo(rating);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "invoice-exporter, '', CRITICAL",
+    "node, '', CRITICAL",
+    "node-exporter, '', HEALTHY",
+    "web, cadvisor, UNKNOWN"
+  })
+  void stoppedService_isAnOutage_unlessOnlyTheMonitoringLacksIt(
+      String stopped, String alsoStopped, Rating rating) throws Exception {
+    DockerSite site = new DockerSite(Engine.COMPOSE);
+    List<Service> services =
+        Stream.of(stopped, "cadvisor").map(name -> site.add("shop", name, "app:1")).toList();
+    site.others = out -> out.gauge("up", "job=node,instance=10.0.0.1:9100", 1);
+    site.run(20);
+    Instant calm = last(site);
+    services.forEach(one -> one.runs = !List.of(stopped, alsoStopped).contains(one.name));
+    site.run(4);
 
     try (SiteServer server = new SiteServer(site.scrapes, folder)) {
       assertThat(server.status(server.init(calm), last(site)).rating()).isEqualTo(rating);
