@@ -93,12 +93,13 @@ class InitPacksIT {
 
   /**
    * The packs that cannot do without the metric that finds them: their checks build on it, their
-   * other metrics have names that any program may use, or another pack recognizes their instances.
+   * other metrics have names that any program may use or are all zero, or another pack recognizes
+   * their instances.
    */
   private static final String NEED_THEIR_METRIC =
       "cassandra-criteo|flux|glusterfs-space|istio|rabbitmq|weave-net"
           + "|containers|keycloak|zookeeper"
-          + "|galera|glusterfs|kafka|mysql|systemd-units";
+          + "|galera|glusterfs|kafka|kafka-kraft|mysql|systemd-units";
 
   /** The labels whose values differ between two clusters. */
   private static final String IDENTITIES =

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * The series that show a system although the selector in its {@code found-by} matches nothing. They
- * are weaker evidence, so they only count for an instance in which no pack has found anything.
+ * are weaker evidence, so they only count for an instance in which no pack has found anything, and
+ * only if one of them has been above zero in its job.
  */
 public final class OtherSigns {
   private static final String CONNECTION = "_up";
@@ -131,7 +132,19 @@ public final class OtherSigns {
         .filter(one -> !one.equals(name) && !one.equals(prefix + "up"))
         .filter(one -> !(name.endsWith(CONNECTION) && one.endsWith("_total")))
         // Matchers tell the system from others that have the same metrics.
-        .map(one -> selector.matchers().isEmpty() ? one : unless(one, name));
+        .map(
+            one ->
+                selector.matchers().isEmpty() ? one : unless(one + absentLabels(selector), name));
+  }
+
+  /** A label that must be absent tells programs apart in any metric, as cAdvisor from a kubelet. */
+  private static String absentLabels(Selector selector) {
+    List<String> matchers =
+        selector.matchers().stream()
+            .filter(one -> one.operator().equals("=") && one.value().equals("\"\""))
+            .map(one -> one.label() + "=" + one.value())
+            .toList();
+    return matchers.isEmpty() ? "" : "{" + String.join(",", matchers) + "}";
   }
 
   private static String unless(String query, String metric) {

@@ -11,7 +11,7 @@ import java.util.Set;
 /**
  * What the series of one job say, apart from its requests.
  *
- * @param connection its one metric that ends in {@code _up} and is 0 or 1
+ * @param connection the metric that says whether it reaches its system, such as {@code ldap_up}
  * @param lastSuccesses its metrics with the time at which a batch job last succeeded
  * @param clientOf the packs of the stores whose clients have series like its own
  * @param conditions the packs whose condition {@code when} it meets

@@ -19,8 +19,6 @@ import dev.panopticon.rules.internal.inventory.Inventory;
 import dev.panopticon.rules.internal.inventory.Job;
 import dev.panopticon.rules.internal.inventory.Target.State;
 import dev.panopticon.rules.internal.probe.Selectors;
-import dev.panopticon.rules.internal.words.Ids;
-import dev.panopticon.rules.internal.words.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,7 +29,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Asks for the calls, the backends and the {@link JobFacts} of all jobs.
@@ -46,11 +43,12 @@ record FactSurvey(
     Applications applications,
     RetiredTargets retired,
     Map<String, String> omissions) {
-  private static final String CONNECTIONS = "count by (job, instance, __name__) (%s <= 1)";
-
   Map<Job, JobFacts> run() throws RefusalException {
     List<Job> open = jobsExcept(Pack::isSystem);
-    Map<Job, String> connections = open.isEmpty() ? Map.of() : connectionMetrics(open);
+    Map<Job, String> connections =
+        open.isEmpty()
+            ? Map.of()
+            : new ConnectionSurvey(server, inventory, applications, omissions).run(open);
     // A node exporter serves the text files that cron jobs write.
     List<Sample> successes =
         lastSuccesses(jobsExcept(pack -> pack.isSystem() && pack.kind() != Kind.MACHINES));
@@ -227,44 +225,5 @@ record FactSurvey(
         .distinct()
         .sorted()
         .toList();
-  }
-
-  /** Returns the one metric of each job that ends with {@code _up} and is 0 or 1. */
-  private Map<Job, String> connectionMetrics(List<Job> jobs) throws RefusalException {
-    String series = "{__name__=~\".+_up\",%s}".formatted(Job.among(Job.labels(jobs)));
-    Optional<List<Sample>> found = server.tryToAsk(CONNECTIONS.formatted(series));
-    Map<Job, String> up = new HashMap<>();
-    for (Sample sample : found.isPresent() ? found.get() : likelyConnections(jobs)) {
-      inventory
-          .jobOf(sample.labels())
-          .filter(jobs::contains)
-          .filter(job -> !applications.isBackendHealth(sample.labels().metric()))
-          .ifPresent(
-              job -> up.merge(job, sample.labels().metric(), (a, b) -> a.equals(b) ? a : ""));
-    }
-    up.values().removeIf(String::isEmpty);
-    return up;
-  }
-
-  /**
-   * Tries common names and those that the jobs suggest, on a server that refuses a pattern of
-   * names.
-   */
-  private List<Sample> likelyConnections(List<Job> jobs) throws RefusalException {
-    omissions.put(
-        "metrics that end in _up and have unusual names",
-        "the server refuses a pattern of names, or takes too long");
-    String all = Job.among(Job.labels(jobs));
-    List<String> queries = new ArrayList<>();
-    Words.EXPORTER_PREFIXES.forEach(
-        word -> queries.add(CONNECTIONS.formatted(MatcherInserter.insert(all, word + "_up"))));
-    for (Job job : jobs) {
-      String name = Ids.ofUnknownJob(job.name());
-      Stream.concat(Stream.of(name.replace('-', '_')), Stream.of(name.split("-", -1)))
-          .filter(word -> word.matches("[a-z].*"))
-          .distinct()
-          .forEach(word -> queries.add(CONNECTIONS.formatted(job.limit(word + "_up"))));
-    }
-    return server.askAll(queries).values().stream().flatMap(List::stream).toList();
   }
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Asks a server which instances have the metrics by which packs are chosen. */
@@ -20,6 +21,10 @@ final class PackSelectors {
   private static final String NOW = "last_over_time(%s[5m])";
 
   private static final String LAST_DAY = "last_over_time(%s[1d])";
+
+  /** The present comes first, because a whole day is expensive to read. */
+  private static final List<String> ABOVE_ZERO = List.of("%s > 0", "max_over_time(%s[1d]) > 0");
+
   private static final String FOUND = "found";
 
   /** The length from which a query takes no further selectors. The source may expand each one. */
@@ -34,6 +39,10 @@ final class PackSelectors {
   record Found(String selector, Labels labels) {
     String job() {
       return labels.value("job");
+    }
+
+    private List<String> inJob() {
+      return List.of(selector, job());
     }
   }
 
@@ -56,9 +65,33 @@ final class PackSelectors {
       Set<Labels> known = found.stream().map(Found::labels).collect(Collectors.toSet());
       List<String> parts = new ArrayList<>();
       queries.forEach((selector, query) -> parts.add(count(selector, query)));
-      ask(parts).stream().filter(one -> !known.contains(one.labels())).forEach(found::add);
+      List<Found> hints = ask(parts).stream().filter(one -> !known.contains(one.labels())).toList();
+      found.addAll(inUse(hints, queries));
     }
     return found;
+  }
+
+  /**
+   * Leaves out the jobs in which all metrics of a system have been zero for a day. A program may
+   * export those of a feature that it does not use, as a Docker engine does outside a swarm. One
+   * instance speaks for its whole job, because followers and workers often have only zeros.
+   *
+   * @param queries the query with which each selector was found
+   */
+  private List<Found> inUse(List<Found> hints, Map<String, String> queries)
+      throws RefusalException {
+    List<Found> unproved = new ArrayList<>(hints);
+    for (String test : ABOVE_ZERO) {
+      List<String> parts =
+          unproved.stream()
+              .map(Found::selector)
+              .distinct()
+              .map(selector -> count(selector, queries.getOrDefault(selector, selector), test))
+              .toList();
+      Set<List<String>> proved = ask(parts).stream().map(Found::inJob).collect(Collectors.toSet());
+      unproved.removeIf(one -> proved.contains(one.inJob()));
+    }
+    return hints.stream().filter(Predicate.not(Set.copyOf(unproved)::contains)).toList();
   }
 
   /**
