@@ -1,4 +1,5 @@
-# Each router connects to every other. One that has its own address as a peer fails to connect to itself, and is critical.
+# Each router connects to every other. It also keeps trying each address that it was given, which may be its own or that
+# of a retired host. So failed attempts are no fault, and `nodes` must be raised when a router is added.
 panopticon: 1
 component: weave-net
 title: Weave Net
@@ -8,7 +9,7 @@ parameters:
   nodes: { type: number, min: 1, description: number of routers }
   lost_peers_tolerated:
     type: number
-    default: 0            # strict: a single failed connection is critical
+    default: 0            # strict: a single lost connection is critical
     min: 0
     description: lost connections per router that are only a warning while a majority is connected
   weave_job: { type: text, default: weave, description: the job label of the routers, found-by: weave_connections }
@@ -35,13 +36,15 @@ checks:
       established <= 1e9
       && connecting >= 0 && failed >= 0 && pending >= 0 && retrying >= 0
     # A router does not count itself: it expects nodes - 1, or quorum(nodes) - 1 for a majority.
-    healthy: established >= nodes - 1 && connecting + failed + pending + retrying == 0
+    # A pending connection has reached a router, but gets no heartbeat from it.
+    healthy: established >= nodes - 1 && pending == 0
     # Warning while the missing ones are still connecting, or few enough to be tolerated.
     warning: >-
       established >= quorum(nodes) - 1
       && established + connecting >= nodes - 1 - lost_peers_tolerated
-      && failed + pending + retrying <= lost_peers_tolerated
+      && pending <= lost_peers_tolerated
     expect: established <= nodes - 1
+    suppress: { PAN-087: failed attempts are no fault; overrides may still rate them }
     combine: worst
 for: 1m                   # ours: a router restarts and reconnects within that
 init:

@@ -51,18 +51,27 @@ tests:
     expect:
       weave-net/connections: warning
       weave-net/connections/node1: warning
-  one connection is tried again beside all others:
+  everyday event, each router was launched with its own address too:
+    set: { 'weave_connections{state="failed"}': 1 }
+    expect: { cluster: healthy }
+  everyday event, the routers keep trying the addresses of retired hosts:
+    set: { 'weave_connections{state="retrying"}': 1, 'weave_connections{state="connecting"}': 1 }
+    expect: { cluster: healthy }
+  a router that has its own address reconnects to another:
     set:
-      'weave_connections{instance="node1:6782",state="retrying"}': 1
-    expect:
-      weave-net/connections: critical
-      weave-net/connections/node1: critical
-  one connection more is being made:
-    set:
+      'weave_connections{instance="node1:6782",state="established"}': 1
       'weave_connections{instance="node1:6782",state="connecting"}': 1
-    expect:
-      weave-net/connections: warning
-      weave-net/connections/node1: warning
+      'weave_connections{state="failed"}': 1
+    expect: { weave-net/connections: warning, weave-net/connections/node1: warning, weave-net/connections/node2: healthy }
+  a router that has its own address loses a connection, which is tolerated:
+    parameters: { lost_peers_tolerated: 1 }
+    set:
+      'weave_connections{instance="node1:6782",state="established"}': 1
+      'weave_connections{instance="node1:6782",state="failed"}': 2
+    expect: { weave-net/connections: warning, weave-net/connections/node1: warning }
+  outage, a fourth router joins, and gets no heartbeat from one:
+    set: { 'weave_connections{instance="node1:6782",state="pending"}': 1 }
+    expect: { weave-net/connections: critical, weave-net/connections/node1: critical }
   the most connections that are plausible:
     set:
       'weave_connections{instance="node1:6782",state="established"}': 1000000000

@@ -68,7 +68,7 @@ class ConsequenceTableTest {
 
   @Test
   void weaveCritical_applicationIsCritical() {
-    Scene scene = Scene.healthy(3).set(weave(1, "failed"), 1);
+    Scene scene = Scene.healthy(3).set(weave(1, "established"), 1).set(weave(1, "failed"), 1);
     assertComponents(scene, Map.of("weave-net", CRITICAL, "application", CRITICAL));
   }
 

@@ -25,7 +25,7 @@ class ShortConditionsTest {
             "elasticsearch.yaml checks disk healthy: 134",
             "mongodb.yaml checks one-primary warning: 168",
             "postgres-exporter.yaml checks one-primary warning: 141",
-            "weave-net.yaml checks connections warning: 151");
+            "weave-net.yaml checks connections warning: 131");
   }
 
   private static void collect(String path, Map<?, ?> keys, List<String> tooLong) {

@@ -22,14 +22,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WeaveTableTest {
 
   /** The row in words of its own: what one router's counts deserve. */
-  private static Rating expected(int nodes, int established, int connecting, int lost) {
+  private static Rating expected(int nodes, int established, int connecting, int pending) {
     int peers = nodes - 1;
     int least = nodes / 2;
-    if (established >= peers && connecting == 0 && lost == 0) {
+    if (established >= peers && pending == 0) {
       return Rating.HEALTHY;
     }
     boolean covered = established + connecting >= peers;
-    return covered && established >= least && lost == 0 ? Rating.WARNING : Rating.CRITICAL;
+    return covered && established >= least && pending == 0 ? Rating.WARNING : Rating.CRITICAL;
   }
 
   static List<Arguments> counts() {
@@ -57,7 +57,7 @@ class WeaveTableTest {
       set(scene, state, lost);
       assertThat(scene.check("weave-net/connections"))
           .as(state)
-          .isEqualTo(expected(nodes, established, connecting, lost));
+          .isEqualTo(expected(nodes, established, connecting, state.equals("pending") ? lost : 0));
     }
   }
 
@@ -85,10 +85,10 @@ class WeaveTableTest {
       scene.add(series.with("type", "sleeve"), 1).add(series.with("type", "fastdp"), 1);
     }
     assertThat(scene.cluster()).isEqualTo(Rating.HEALTHY);
-    Labels failed =
+    Labels pending =
         Labels.of(
-            "weave_connections", "state", "failed", "type", "sleeve", "instance", "node1:6782");
-    assertThat(scene.add(failed, 1).check("weave-net/connections")).isEqualTo(Rating.CRITICAL);
+            "weave_connections", "state", "pending", "type", "sleeve", "instance", "node1:6782");
+    assertThat(scene.add(pending, 1).check("weave-net/connections")).isEqualTo(Rating.CRITICAL);
   }
 
   @ParameterizedTest(name = "{0} tolerated: established {1}, failed {2} of 5: {3}")

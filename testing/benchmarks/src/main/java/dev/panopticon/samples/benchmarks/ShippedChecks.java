@@ -70,10 +70,10 @@ final class ShippedChecks {
     if (established > 1e9 || connecting < 0 || failed < 0 || pending < 0 || retrying < 0) {
       return Vote.SILENT;
     }
-    if (established >= 2 && connecting + failed + pending + retrying == 0) {
+    if (established >= 2 && pending == 0) {
       return Vote.HEALTHY;
     }
-    return established >= 1 && established + connecting >= 2 && failed + pending + retrying <= 0
+    return established >= 1 && established + connecting >= 2 && pending <= 0
         ? Vote.WARNING
         : Vote.CRITICAL;
   }
