@@ -358,3 +358,21 @@ checks:
     healthy: active >= required
     combine: worst
     for: 15m              # as in the exporter's mixin, critical
+  zfs:
+    title: State of ZFS pools
+    fault: have a ZFS pool that is degraded or unavailable
+    runbook: >-
+      First: `zpool status -x` names the disks that failed. Replace them with `zpool replace`. A degraded pool still
+      works, but losing one more disk may lose the data.
+    queries:
+      boot:   # every machine has it, with or without ZFS
+        - node_boot_time_seconds{job="${host_job}"}
+        - node_boot_time{job="${host_job}"}
+      # Each pool has a series for each state, which is 1 for the current one.
+      troubled: node_zfs_zpool_state{job="${host_job}",state!="online"}
+    join-on: [instance]
+    absent: 0
+    value: troubled
+    healthy: troubled == 0
+    combine: worst
+    for: 1m               # as in the catalogue of awesome-prometheus-alerts; critical, like `raid`

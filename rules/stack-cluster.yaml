@@ -74,7 +74,6 @@ parameters:
   alertmanagers: 2
 include:
   - { file: containers.yaml, bind: { host: host } }
-  - { file: systemd-units.yaml, bind: { host: host } }
   - { file: zookeeper-exporter.yaml, bind: { host: host } }
   - consul.yaml
   - { file: nomad.yaml, bind: { host: host, discovery: consul-servers } }
@@ -113,6 +112,11 @@ include:
 components:
   host:                   # the name that consul.yaml and glusterfs.yaml expect
     extends: [linux-host.yaml, linux-host-trends.yaml, linux-host-pressure-trends.yaml]
+    checks:
+      units: { enabled: false }   # systemd-units rates this
+  systemd-units:
+    extends: [systemd-units.yaml, systemd-units-trends.yaml]
+    bind: { host: host }
   consul-servers:
     extends: [consul-servers.yaml, consul-servers-trends.yaml]
     bind: { host: host }

@@ -7,7 +7,11 @@ title: systemd
 description: Services, timers and sockets that systemd runs on each machine, outside of containers.
 runbook: "First: `systemctl --failed` on the machine, then `journalctl -u UNIT -n 50` for one of the units."
 parameters:
-  hosts: { type: number, min: 1, description: number of machines }
+  hosts:
+    type: number
+    min: 1
+    description: number of machines
+    found-by: count(node_systemd_system_running{job="${host_job}"})    # some may run without the collector
   systemd_needed:
     type: list
     default: [systemd-journald.service]       # runs on every machine with systemd
@@ -26,7 +30,7 @@ roles:
   host: { description: the machines themselves, optional: true }
 depends-on:
   host: warn
-init: { kind: platform }
+init: { kind: platform, replaces: linux-host-pressure-trends/units }
 needs:
   exporter: node_exporter with --collector.systemd
   versions: 0.16 to 1.12
@@ -65,6 +69,9 @@ checks:
   failed:
     title: Failed units
     fault: has units that failed
+    runbook: >-
+      First: `systemctl --failed` on the machine, then `journalctl -u UNIT -n 50` for one of the units. If a unit may
+      fail, add it to the parameter `systemd_ignored`.
     query: node_systemd_unit_state{job="${host_job}",name!~"${systemd_ignored}",state="failed"}
     healthy: value == 0
     else: warning         # as in the exporter's mixin; a stopped unit is inactive, and has not failed

@@ -108,11 +108,11 @@ tests:
   a machine is gone:
     parameters: *three
     without: h3
-    expect: { linux-host: warning, linux-host/up: warning, linux-host/memory: warning, linux-host/space: warning, linux-host/space-left: warning, linux-host/inodes: warning, linux-host/inodes-left: warning, linux-host/writable: warning, linux-host/clock: warning, linux-host/clock-synchronised: warning, linux-host/files: warning, linux-host/raid: warning }
+    expect: { linux-host: warning, linux-host/up: warning, linux-host/memory: warning, linux-host/space: warning, linux-host/space-left: warning, linux-host/inodes: warning, linux-host/inodes-left: warning, linux-host/writable: warning, linux-host/clock: warning, linux-host/clock-synchronised: warning, linux-host/files: warning, linux-host/raid: warning, linux-host/zfs: warning }
   outage, two machines are gone:
     parameters: *three
     without: [h2, h3]
-    expect: { linux-host: critical, linux-host/up: critical, linux-host/memory: unknown, linux-host/space: unknown, linux-host/space-left: unknown, linux-host/inodes: unknown, linux-host/inodes-left: unknown, linux-host/writable: unknown, linux-host/clock: unknown, linux-host/clock-synchronised: unknown, linux-host/files: unknown, linux-host/raid: unknown }
+    expect: { linux-host: critical, linux-host/up: critical, linux-host/memory: unknown, linux-host/space: unknown, linux-host/space-left: unknown, linux-host/inodes: unknown, linux-host/inodes-left: unknown, linux-host/writable: unknown, linux-host/clock: unknown, linux-host/clock-synchronised: unknown, linux-host/files: unknown, linux-host/raid: unknown, linux-host/zfs: unknown }
   15 % of the memory:
     parameters: *three
     set: { 'node_memory_MemAvailable_bytes{instance="h1:9100"}': 15 }
@@ -275,11 +275,35 @@ tests:
     parameters: *three
     remove: node_md_disks
     expect: { linux-host/raid/h1: critical }
+  everyday event, one machine has ZFS pools:
+    parameters: *three
+    add: &pools
+      'node_zfs_zpool_state{job="node",instance="h1:9100",zpool="rpool",state="degraded"}': 0
+      'node_zfs_zpool_state{job="node",instance="h1:9100",zpool="rpool",state="suspended"}': 0
+      'node_zfs_zpool_state{job="node",instance="h1:9100",zpool="tank",state="degraded"}': 0
+      'node_zfs_zpool_state{job="node",instance="h1:9100",zpool="tank",state="suspended"}': 0
+    expect: { cluster: healthy, linux-host/zfs: healthy }
+  outage, a ZFS pool has lost a disk:
+    parameters: *three
+    add: *pools
+    steps:
+      - at: 1m
+        set: { 'node_zfs_zpool_state{zpool="tank",state="degraded"}': 1 }
+        expect: { linux-host: healthy }
+      - { at: 1m59s, expect: { linux-host/zfs: healthy } }
+      - { at: 2m, expect: { linux-host/zfs: critical, linux-host/zfs/h1: critical, linux-host/zfs/h2: healthy }, explains: tank }
+  outage, a ZFS pool is suspended:
+    parameters: *three
+    add:
+      'node_zfs_zpool_state{job="node",instance="h2:9100",zpool="tank",state="degraded"}': 0
+      'node_zfs_zpool_state{job="node",instance="h2:9100",zpool="tank",state="suspended"}': 1
+    expect: { linux-host/zfs: critical, linux-host/zfs/h2: critical }
+    explains: suspended
   older names:
     parameters: *three
     remove: [node_memory_MemAvailable_bytes, node_memory_MemTotal_bytes, node_filesystem_avail_bytes, node_filesystem_size_bytes, node_boot_time_seconds, node_md_disks]
     add: { 'node_memory_MemAvailable{job="node",instance="h1:9100"}': 50, 'node_memory_MemTotal{job="node",instance="h1:9100"}': 100, 'node_filesystem_avail{job="node",instance="h1:9100",device="/dev/sda1",mountpoint="/",fstype="ext4"}': 50, 'node_filesystem_size{job="node",instance="h1:9100",device="/dev/sda1",mountpoint="/",fstype="ext4"}': 100, 'node_boot_time{job="node",instance="h1:9100"}': 1, 'node_boot_time{job="node",instance="h2:9100"}': 1, 'node_boot_time{job="node",instance="h3:9100"}': 1, 'node_md_disks_active{job="node",instance="h1:9100",device="md0"}': 2 }
-    expect: { linux-host/memory/h1: healthy, linux-host/memory/h2: silent, linux-host/space/h1: healthy, linux-host/space/h2: silent, linux-host/raid: healthy }
+    expect: { linux-host/memory/h1: healthy, linux-host/memory/h2: silent, linux-host/space/h1: healthy, linux-host/space/h2: silent, linux-host/raid: healthy, linux-host/zfs: healthy }
   trouble that stays:
     parameters: *three
     steps:

@@ -284,8 +284,9 @@ final class ComponentKeys {
         Key.optional(
             "replaces",
             names,
-            "The checks that this family rates instead, as `PACK/CHECK`. If its members are jobs, "
-                + "a `PACK` turns the services that have it into members."),
+            "The checks that this pack rates instead, as `PACK/CHECK`. Unless it is a family, that "
+                + "applies only to its own jobs. If the members of a family are jobs, a `PACK` "
+                + "turns the services that have it into members."),
         Key.optional(
             "clients",
             Notation.PROMQL,

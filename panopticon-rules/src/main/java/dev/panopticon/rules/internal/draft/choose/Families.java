@@ -55,15 +55,16 @@ final class Families {
 
   /** Switches off the checks of other packs that a pack says it replaces. */
   static Draft withoutReplacedChecks(Draft draft, Pack pack, String why) {
-    Draft changed = draft;
+    return draft.map(one -> withoutReplacedChecks(one, pack, why));
+  }
+
+  static Part withoutReplacedChecks(Part part, Pack pack, String why) {
+    Part changed = part;
     for (String replaced : pack.hints().replaces()) {
       String[] path = replaced.split("/", 2);
-      changed =
-          changed.map(
-              one ->
-                  path.length == 2 && one.has(path[0])
-                      ? one.withoutCheck(one.idOf(path[0], path[1]), why)
-                      : one);
+      if (path.length == 2 && part.has(path[0])) {
+        changed = changed.withoutCheck(part.idOf(path[0], path[1]), why);
+      }
     }
     return changed;
   }

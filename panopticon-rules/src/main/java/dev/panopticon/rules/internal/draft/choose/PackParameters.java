@@ -70,7 +70,7 @@ record PackParameters(Site site, List<Part> all) {
   private Part system(Part part) {
     Pack base = part.packs().get(0);
     List<Target> targets = site.targets(part.jobs());
-    Part filled = withChangedChecks(withCounts(withLists(withJobs(part))));
+    Part filled = withoutReplacedChecks(withChangedChecks(withCounts(withLists(withJobs(part)))));
     Selection selection = Selections.of(site, namedJobs(part));
     boolean hasPeers = all.stream().filter(one -> one.packs().get(0).equals(base)).count() > 1;
     Job job = part.job();
@@ -179,6 +179,17 @@ record PackParameters(Site site, List<Part> all) {
                     "suppress",
                     Value.field("PAN-054", Value.text("each of them is needed")));
       }
+    }
+    return changed;
+  }
+
+  /** A fault that another pack rates for the same jobs would otherwise be two causes. */
+  private Part withoutReplacedChecks(Part part) {
+    Part changed = part;
+    for (Part other : all.stream().filter(one -> one.jobs().containsAll(part.jobs())).toList()) {
+      changed =
+          Families.withoutReplacedChecks(
+              changed, other.packs().get(0), "%s rates this".formatted(other.id()));
     }
     return changed;
   }
