@@ -90,6 +90,7 @@ samples: |
   node_md_disks{job="node",instance="h1:9100",device="md0",state="active"} 2
   node_md_disks{job="node",instance="h1:9100",device="md0",state="failed"} 0
   node_md_disks{job="node",instance="h1:9100",device="md0",state="spare"} 1
+  node_zfs_zpool_state{job="node",instance="h1:9100",zpool="rpool",state="online"} 1
 tests:
   everyday event, all machines work, one has a RAID, and one has mounts that the exporter may not read:
     parameters: &three { hosts: 3 }
