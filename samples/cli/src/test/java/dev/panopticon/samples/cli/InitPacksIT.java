@@ -73,12 +73,14 @@ class InitPacksIT {
       Map.of("consul.yaml", "consul", "glusterfs.yaml", "gluster", "weave-net.yaml", "weave");
 
   /**
-   * The packs without queries, the hosts of the lab (for which {@code init} takes linux-host.yaml),
-   * the additions to other packs, and the families, which it takes only for many services.
+   * The packs without queries, those for which {@code init} takes linux-host.yaml or
+   * docker-services.yaml, the additions to other packs, and the families, which it takes only for
+   * many services.
    */
   private static final Set<String> NOT_FOUND =
       Set.of(
           "application.yaml",
+          "containers.yaml",
           "docker.yaml",
           "docker-swarm.yaml",
           "host.yaml",
@@ -98,7 +100,7 @@ class InitPacksIT {
    */
   private static final String NEED_THEIR_METRIC =
       "cassandra-criteo|flux|glusterfs-space|istio|rabbitmq|weave-net"
-          + "|containers|keycloak|zookeeper"
+          + "|keycloak|zookeeper"
           + "|galera|glusterfs|kafka|kafka-kraft|mysql|systemd-units";
 
   /** The labels whose values differ between two clusters. */

@@ -74,6 +74,7 @@ final class Counterparts {
   private boolean isFollowed(Part part) {
     return file.followsWorkloads()
         && (draft.follows(part)
+            || part.packs().stream().anyMatch(Pack::isTemplate)
             || (draft.following().isEmpty() && draft.site().arePods(part.jobs())));
   }
 

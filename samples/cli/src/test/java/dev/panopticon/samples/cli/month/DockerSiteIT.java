@@ -179,6 +179,9 @@ class DockerSiteIT {
       String rules = server.init(calm);
 
       assertThat(server.update(rules, calm)).isEqualTo(rules);
+      assertThat(
+              server.draft(calm).comparedWith(Files.writeString(folder.resolve("new.yaml"), rules)))
+          .isEmpty();
       assertThat(server.discover(rules, calm).components()).map(Component::id).contains("web-1");
       assertThat(server.causes(rules, last(site)))
           .singleElement()
