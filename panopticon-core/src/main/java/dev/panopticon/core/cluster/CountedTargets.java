@@ -2,6 +2,7 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question;
+import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.sample.Answer;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,7 +35,6 @@ import java.util.stream.Stream;
  */
 record CountedTargets(Set<Query> queries, Map<Query, Query> ofAllRoles, String hostLabel) {
   private static final Pattern OF_TARGET = Pattern.compile(".+_(instance|identity)_info");
-  private static final Pattern ROLE = Pattern.compile(",role=\"\\w+\"");
 
   static CountedTargets of(Cluster cluster) {
     Set<Query> queries =
@@ -46,10 +47,9 @@ record CountedTargets(Set<Query> queries, Map<Query, Query> ofAllRoles, String h
             .collect(Collectors.toCollection(LinkedHashSet::new));
     Map<Query, Query> ofAllRoles = new LinkedHashMap<>();
     for (Query query : queries) {
-      String wider = ROLE.matcher(query.text()).replaceFirst("");
-      if (!wider.equals(query.text()) && isPlain(wider)) {
-        ofAllRoles.put(query, Query.of(wider).timed());
-      }
+      withoutRole(query)
+          .filter(CountedTargets::isPlain)
+          .ifPresent(wider -> ofAllRoles.put(query, Query.of(wider).timed()));
     }
     return new CountedTargets(queries, ofAllRoles, cluster.hostLabel());
   }
@@ -58,6 +58,21 @@ record CountedTargets(Set<Query> queries, Map<Query, Query> ofAllRoles, String h
     return ReadMetrics.names(query.text())
         .filter(OF_TARGET.asMatchPredicate())
         .anyMatch(name -> ReadMetrics.only(name, query.text()).isPresent());
+  }
+
+  /** Returns a selector without its matcher for one role, or nothing if it has none. */
+  private static Optional<String> withoutRole(Query query) {
+    String text = query.text();
+    List<Matcher> matchers = ReadMetrics.matchers(text);
+    for (int i = 0; i < matchers.size(); i++) {
+      Matcher one = matchers.get(i);
+      if (one.selectsBy("role") && one.operator().equals("=")) {
+        int start = i > 0 ? matchers.get(i - 1).end() : one.start();
+        int end = i == 0 && matchers.size() > 1 ? matchers.get(1).start() : one.end();
+        return Optional.of(text.substring(0, start) + text.substring(end));
+      }
+    }
+    return Optional.empty();
   }
 
   private static boolean isPlain(String query) {

@@ -87,7 +87,7 @@ class LostNodeTest {
           no leader is elected        | 110 11- 110 33- 00- --- | n3 warning [host]
           two leaders are left        | 110 11- 110 33- 11- --- | n3 warning [host]
           one exporter is down        | 110 11- 111 333 100 --- | ''
-          its only target is down     | 110 11- 11- 33- 10- --- | ''
+          one is down and one is gone | 110 11- 11- 33- 10- --- | n3 warning [host, db]
           and the others miss it      | 110 11- 11- 33- 10- 110 | n3 warning [host, db]
           the others still reach it   | 110 11- 110 33- 10- 111 | ''
           only the others miss it     | 111 111 111 333 100 110 | ''
@@ -130,6 +130,13 @@ class LostNodeTest {
                 .map(cause -> cause.id() + " " + cause.rating().word() + " " + cause.explains())
                 .collect(Collectors.joining("; ")))
         .isEqualTo(causes);
+  }
+
+  @Test
+  void in_onlyTargetOfANodeIsDown_findsNone() {
+    String elsewhere = samples("110 11- 111 333 100 ---").replace("n3:2", "n4:2");
+
+    assertThat(LostNode.in(evaluate(CLUSTER, elsewhere))).isEmpty();
   }
 
   @Test
