@@ -101,6 +101,7 @@ checks:
     absent: 0
     value: running
     valid: seen == 1 && blind == 0
+    suppress: { PAN-087: blind selects the machines that are rated here }
     healthy: running > 0
     combine: { healthy: all, warning: any }   # for a service of Swarm, any machine is enough
     for: docker_hold
@@ -152,6 +153,7 @@ checks:
     voters: 0
     healthy: value < 5
     else: warning
+    combine: worst
   container-memory:
     title: Memory usage of containers
     fault: reaches its memory limit

@@ -21,14 +21,14 @@ answer:
   web/containers/running: *both
   web/containers/blind: &none "# no sample"
   mail/containers/blind: *none
-  web/container-crashes: *none
+  web/container-crashes: &no-starts n{job="cadvisor"} 0
   web/container-health: n{instance="a:8080",name="shop-web-1"} 1
-  web/container-restarts: *none
+  web/container-restarts: *no-starts
   mail/containers/seen: *both
   mail/containers/running: n{instance="b:8080"} 1
-  mail/container-crashes: *none
+  mail/container-crashes: *no-starts
   mail/container-health: n{instance="b:8080",name="mail.1.x1"} -1
-  mail/container-restarts: *none
+  mail/container-restarts: *no-starts
 tests:
   all services run:
     expect: { cluster: healthy, web/containers: healthy, mail/containers: healthy }
@@ -39,6 +39,12 @@ tests:
       - { at: 1s, answer: { mail/containers/running: *none }, expect: { mail: healthy } }
       - { at: 120s, expect: { mail: healthy } }
       - { at: 121s, expect: { mail/containers: critical, web: healthy } }
+  outage, a service of Compose has stopped on all of its machines:
+    answer: { web/containers/running: *none }
+    expect: { web/containers: critical }
+  everyday event, Swarm moves a task to another machine:
+    answer: { mail/containers/running: 'n{instance="a:8080"} 1' }
+    expect: { cluster: healthy, mail/containers: healthy }
   outage, a service of Compose has stopped on one of its machines:
     answer: { web/containers/running: 'n{instance="a:8080"} 1' }
     expect: { web/containers: warning }
@@ -59,34 +65,52 @@ tests:
       - { at: 61s, expect: { docker-services/up: unknown } }
   outage, every container crashes:
     steps:
-      - { at: 0s, expect: { web: healthy } }
-      - { at: 1s, answer: { web/container-crashes: 'n{job="cadvisor"} 2' }, expect: { web: healthy } }
-      - { at: 30s, expect: { web: healthy } }
-      - { at: 31s, expect: { web/container-crashes: critical } }
+      - { at: 0s, expect: { cluster: healthy } }
+      - at: 1s
+        answer: { web/container-crashes: &crashes 'n{job="cadvisor"} 2', mail/container-crashes: *crashes }
+        expect: { cluster: healthy }
+      - { at: 30s, expect: { cluster: healthy } }
+      - { at: 31s, expect: { web/container-crashes: critical, mail/container-crashes: critical } }
   outage, the only container is unhealthy:
     steps:
-      - { at: 0s, expect: { web: healthy } }
-      - { at: 1s, answer: { web/container-health: 'n{instance="a:8080",name="shop-web-1"} 0' }, expect: { web: healthy } }
-      - { at: 300s, expect: { web: healthy } }
-      - { at: 301s, expect: { web/container-health: critical } }
-  outage, one of two containers is unhealthy:
+      - { at: 0s, expect: { cluster: healthy } }
+      - at: 1s
+        answer:
+          web/container-health: n{instance="a:8080",name="shop-web-1"} 0
+          mail/container-health: n{instance="b:8080",name="mail.1.x1"} 0
+        expect: { cluster: healthy }
+      - { at: 300s, expect: { cluster: healthy } }
+      - { at: 301s, expect: { web/container-health: critical, mail/container-health: critical } }
+  outage, one of three containers is unhealthy:
     answer:
       web/container-health: |
         n{instance="a:8080",name="shop-web-1"} 0
         n{instance="a:8080",name="shop-web-2"} 1
-    expect: { web/container-health: warning }
-  four starts in a quarter of an hour:
-    answer: { mail/container-restarts: 'n{job="cadvisor"} 4' }
-    expect: { mail/container-restarts: healthy }
+        n{instance="a:8080",name="shop-web-3"} 1
+      mail/container-health: |
+        n{instance="b:8080",name="mail.1.x1"} 0
+        n{instance="b:8080",name="mail.2.x2"} 1
+        n{instance="b:8080",name="mail.3.x3"} 1
+    expect: { web/container-health: warning, mail/container-health: warning }
+  everyday event, four starts in a quarter of an hour:
+    answer: { web/container-restarts: &four 'n{job="cadvisor"} 4', mail/container-restarts: *four }
+    expect: { web/container-restarts: healthy, mail/container-restarts: healthy }
   outage, some containers keep being started:
-    answer: { mail/container-restarts: 'n{job="cadvisor"} 5' }
-    expect: { mail/container-restarts: warning }
-  a container uses 90 % of its memory limit:
-    set: { 'container_memory_working_set_bytes{id="/11"}': 900 }
-    expect: { web/container-memory: healthy }
+    answer: { web/container-restarts: &five 'n{job="cadvisor"} 5', mail/container-restarts: *five }
+    expect: { web/container-restarts: warning, mail/container-restarts: warning }
+  everyday event, a container uses 90 % of its memory limit:
+    set: { container_spec_memory_limit_bytes: 1000, container_memory_working_set_bytes: 900 }
+    expect: { web/container-memory: healthy, mail/container-memory: healthy }
   outage, a container stays at its memory limit:
     steps:
-      - { at: 0s, expect: { web: healthy } }
-      - { at: 1s, set: { 'container_memory_working_set_bytes{id="/11"}': 901 }, expect: { web: healthy } }
-      - { at: 300s, expect: { web: healthy } }
-      - { at: 301s, expect: { web/container-memory: warning } }
+      - { at: 0s, expect: { cluster: healthy } }
+      - { at: 1s, set: { container_spec_memory_limit_bytes: 1000, container_memory_working_set_bytes: 901 }, expect: { cluster: healthy } }
+      - { at: 300s, expect: { cluster: healthy } }
+      - { at: 301s, expect: { web/container-memory: warning, mail/container-memory: warning } }
+  the starts and the memory are no numbers:
+    set: { container_memory_working_set_bytes: NaN }
+    answer: { web/container-restarts: &unusable 'n{job="cadvisor"} NaN', mail/container-restarts: *unusable }
+    expect: { web/container-restarts: unknown, mail/container-restarts: unknown, web/container-memory: unknown, mail/container-memory: unknown }
+  everyday event, a container without a limit uses much memory:
+    set: { container_spec_memory_limit_bytes: 0 }
+    expect: { web/container-memory: healthy, mail/container-memory: healthy }
