@@ -58,7 +58,7 @@ final class Visit implements AutoCloseable {
     page.onConsoleMessage(
         message -> {
           if (List.of("error", "warning").contains(message.type())) {
-            complaints.add(message.text());
+            complaints.add(message.text() + " at " + message.location());
           }
         });
     page.onPageError(complaints::add);
@@ -213,7 +213,7 @@ final class Visit implements AutoCloseable {
   /** Forgets what the console said of a server that was away on purpose. */
   void forgiveLostConnection() {
     complaints.removeIf(
-        text -> text.contains("net::ERR_") || text.contains("503") || text.contains("502"));
+        text -> text.contains("net::ERR_") || text.matches("(?s).*\\b50[23]\\b.* at .*"));
   }
 
   /** Forgets what the console said of pages that there are not. */
