@@ -141,6 +141,11 @@ class InitKubernetesIT {
         .isTrue();
   }
 
+  /** A comment gives the measured interval, which a late scrape changes between two runs. */
+  private static String withoutInterval(String rules) {
+    return rules.replaceAll("up to \\d+ s apart", "up to N s apart");
+  }
+
   private static boolean has(String text, String pattern) {
     return text.matches(".*(" + pattern + ").*");
   }
@@ -169,9 +174,8 @@ class InitKubernetesIT {
 
     CommandRun first = init(folder, cluster);
     assertThat(first.out()).as(first.err()).contains(": HEALTHY at ").doesNotContain("remark");
-    assertThat(folder.resolve("cluster.yaml"))
-        .hasContent(init(folder, cluster, "--dry-run").out())
-        .content()
+    assertThat(withoutInterval(Files.readString(folder.resolve("cluster.yaml"))))
+        .isEqualTo(withoutInterval(init(folder, cluster, "--dry-run").out()))
         .contains("linux-host: soft");
     assertThat(first.out())
         .as("checks that wait for trouble stay on")
