@@ -14,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,11 +30,14 @@ import org.yaml.snakeyaml.Yaml;
 /** The queries of all packs, before a real Prometheus. */
 class PacksIT {
   private static final Path RULES = Path.of("..", "..", "rules");
+  private static final Path HOSTS_WITH_UNITS = Path.of("src/test/resources/hosts-with-units.yaml");
 
   @TempDir Path temp;
 
   private static Set<Query> queries() {
-    return RuleFiles.load(RULES.resolve("stack-cluster.yaml")).queries();
+    return Stream.of(RULES.resolve("stack-cluster.yaml"), HOSTS_WITH_UNITS)
+        .flatMap(file -> RuleFiles.load(file).queries().stream())
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   @Test
