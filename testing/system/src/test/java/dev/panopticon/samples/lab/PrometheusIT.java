@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -90,15 +91,10 @@ class PrometheusIT {
     awaitRating(source, Rating.HEALTHY);
 
     lab.edit("consul/node1:9107.prom", "consul_raft_leader 1", "consul_raft_leader 0");
-    ClusterStatus one = awaitRating(source, Rating.WARNING);
-    assertThat(rootCauses(one)).containsExactly("consul");
-    assertThat(one.explain()).contains("consul/raft-leader", "node1: 0, needs value == 1");
+    awaitFault(source, Rating.WARNING, "consul/raft-leader", "node1");
 
     lab.edit("consul/node2:9107.prom", "consul_raft_leader 1", "consul_raft_leader 0");
-    ClusterStatus two = awaitRating(source, Rating.CRITICAL);
-    assertThat(rootCauses(two)).containsExactly("consul");
-    assertThat(two.explain())
-        .containsPattern("(node1: 0, node2|node2: 0, node1): 0, needs value == 1");
+    awaitFault(source, Rating.CRITICAL, "consul/raft-leader", "node1: 0, node2|node2: 0, node1");
 
     lab.restore();
     awaitRating(source, Rating.HEALTHY);
@@ -117,9 +113,7 @@ class PrometheusIT {
         "gluster/node2:9189.prom",
         "gluster_volume_writeable\\{(.*)} 1",
         "gluster_volume_writeable{$1} 0");
-    ClusterStatus readOnly = awaitRating(source, Rating.CRITICAL);
-    assertThat(rootCauses(readOnly)).containsExactly("glusterfs");
-    assertThat(readOnly.explain()).contains("glusterfs/writable", "node2: 0, needs value == 1");
+    awaitFault(source, Rating.CRITICAL, "glusterfs/writable", "node2");
 
     prometheus.close();
     ClusterStatus dead = evaluate(source);
@@ -241,6 +235,20 @@ class PrometheusIT {
     return Stream.of(
             "host/up-node", "host/up-cadvisor", "consul/up", "weave-net/up", "glusterfs/up")
         .allMatch(status.explain()::contains);
+  }
+
+  /** A scrape that times out can give the same rating, so this waits for the whole verdict. */
+  private void awaitFault(PrometheusSource source, Rating rating, String check, String nodes) {
+    Pattern votes = Pattern.compile("(" + nodes + "): 0, needs value == 1");
+    List<String> causes = List.of(check.substring(0, check.indexOf('/')));
+    awaitStatus(
+        source,
+        check + " alone fails, on " + nodes,
+        status ->
+            status.rating() == rating
+                && rootCauses(status).equals(causes)
+                && status.explain().contains(check)
+                && votes.matcher(status.explain()).find());
   }
 
   private ClusterStatus awaitRating(PrometheusSource source, Rating wanted) {
