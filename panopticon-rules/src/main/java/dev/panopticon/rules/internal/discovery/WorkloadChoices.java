@@ -80,8 +80,8 @@ final class WorkloadChoices {
   }
 
   /**
-   * Returns how each scrape could be rated, the best first. The application counts for more than
-   * its sidecars and its canary.
+   * Returns the options for rating each scrape, the best first. The application counts for more
+   * than its sidecars and its canary.
    */
   private static List<Option> options(FoundWorkload found, WorkloadRules rules) {
     List<Option> options = new ArrayList<>();

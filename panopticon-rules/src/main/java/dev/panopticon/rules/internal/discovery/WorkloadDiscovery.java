@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The discovery of the workloads of Kubernetes or Docker. A {@link WorkloadCensus} asks the source,
+ * The discovery of the workloads of Kubernetes or Docker. A {@link WorkloadCensus} lists them,
  * {@link WorkloadFindings} choose a template and a place for each workload, and {@link
  * WorkloadComponents} are built if the findings have changed.
  *

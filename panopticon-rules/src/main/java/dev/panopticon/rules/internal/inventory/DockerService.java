@@ -37,7 +37,7 @@ public record DockerService(Form form, String project, String name) {
 
   private static final Pattern RUN_OF_COMPOSE = Pattern.compile(".+[-_]run[-_][0-9a-f]{12}");
 
-  /** How a container was started. */
+  /** The kind of deployment that a container belongs to. */
   public enum Form {
     COMPOSE,
     SWARM,
