@@ -77,6 +77,8 @@ public final class Cluster {
     Duration together = Duration.ofMinutes(10);
     boolean downgradesUnneeded;
     boolean pages = true;
+    boolean isSourceReported;
+    boolean isRetired;
     Map<String, String> labels = Map.of();
     Set<String> disabled = Set.of();
     Coverage coverage = Coverage.NONE;
@@ -93,6 +95,8 @@ public final class Cluster {
       together = other.together;
       downgradesUnneeded = other.downgradesUnneeded;
       pages = other.pages;
+      isSourceReported = other.isSourceReported;
+      isRetired = other.isRetired;
       labels = other.labels;
       disabled = other.disabled;
       coverage = other.coverage;
@@ -101,7 +105,17 @@ public final class Cluster {
 
     List<Object> values() {
       return List.of(
-          id, about, hostLabel, together, downgradesUnneeded, pages, labels, disabled, coverage);
+          id,
+          about,
+          hostLabel,
+          together,
+          downgradesUnneeded,
+          pages,
+          isSourceReported,
+          isRetired,
+          labels,
+          disabled,
+          coverage);
     }
   }
 
@@ -283,20 +297,20 @@ public final class Cluster {
     if (component == null) {
       return settings.disabled.contains(ids[0])
           || settings.disabled.contains(path)
-          || isRetired(path);
+          || isDropped(path);
     }
     if (ids.length == 1 || component.checks().stream().anyMatch(one -> one.id().equals(ids[1]))) {
       return false;
     }
     return settings.disabled.contains(path)
-        || isRetired(path)
+        || isDropped(path)
         || discovery.stream()
             .flatMap(found -> found.members().entrySet().stream())
             .filter(family -> family.getValue().contains(ids[0]))
             .anyMatch(family -> settings.disabled.contains(family.getKey() + "/" + ids[1]));
   }
 
-  private boolean isRetired(String path) {
+  private boolean isDropped(String path) {
     return discovery.filter(found -> found.isRetired(path)).isPresent();
   }
 
@@ -370,6 +384,51 @@ public final class Cluster {
   /** Returns whether its alerts can be critical, which is the default. */
   public boolean pages() {
     return settings.pages;
+  }
+
+  /**
+   * Returns a copy that needs no alert about its source, because its fleet has one.
+   *
+   * <p><b>Internal:</b> public only for fleets.
+   *
+   * @hidden
+   */
+  public Cluster withSourceReported() {
+    return with(copy -> copy.isSourceReported = true);
+  }
+
+  /**
+   * Returns whether the alert of its fleet reports that the source fails.
+   *
+   * <p><b>Internal:</b> public only for fleets.
+   *
+   * @hidden
+   */
+  public boolean isSourceReported() {
+    return settings.isSourceReported;
+  }
+
+  /**
+   * Returns the rules for the last round of a cluster that was switched off. They have no
+   * components, and end all its incidents.
+   *
+   * <p><b>Internal:</b> public only for fleets.
+   *
+   * @hidden
+   */
+  public Cluster retired() {
+    return of(id(), List.of()).withLabels(labels()).with(copy -> copy.isRetired = true);
+  }
+
+  /**
+   * Returns whether these are the rules of a cluster that was switched off.
+   *
+   * <p><b>Internal:</b> public only for fleets.
+   *
+   * @hidden
+   */
+  public boolean isRetired() {
+    return settings.isRetired;
   }
 
   private Cluster with(Consumer<Settings> change) {
