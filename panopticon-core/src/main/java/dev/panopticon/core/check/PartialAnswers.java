@@ -282,7 +282,8 @@ final class PartialAnswers {
    */
   private boolean isMeasuredOutage(List<Query> partial, Votes votes) {
     return partial.stream()
-            .allMatch(query -> snapshot.answer(query).gap() == Answer.Gap.FAILED_STORE)
+            .map(query -> snapshot.answer(query).gap())
+            .allMatch(gap -> gap == Answer.Gap.FAILED_STORE || gap == Answer.Gap.FAILED_SHARD)
         && TrafficFormula.of(check).filter(one -> !(one.rule() instanceof SteadyRule)).isPresent()
         && isCriticalWithoutTheSilent(votes);
   }

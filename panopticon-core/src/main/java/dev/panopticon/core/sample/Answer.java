@@ -202,7 +202,9 @@ public sealed interface Answer {
     /** Earlier traffic could not be read, so the answer cannot end an open fault. */
     UNREAD_PAST,
     /** One of the stores behind the source failed, and the answer has the series of the others. */
-    FAILED_STORE
+    FAILED_STORE,
+    /** A storage node failed that holds some series of each target, and the answer has the rest. */
+    FAILED_SHARD
   }
 
   /** The reason why a query failed, such as an unreachable server or a rejected query. */

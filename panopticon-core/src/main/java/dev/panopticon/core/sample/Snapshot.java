@@ -1,5 +1,6 @@
 package dev.panopticon.core.sample;
 
+import dev.panopticon.core.internal.promql.EmptyStore;
 import dev.panopticon.core.internal.promql.PromqlParser;
 import java.time.Instant;
 import java.util.Collections;
@@ -7,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.DoublePredicate;
 
 /**
  * The query results that a {@link SampleSource} returned for a set of queries at one instant.
@@ -72,8 +74,8 @@ public record Snapshot(
    *   <li>No result is {@linkplain Answer.Samples#isPartial() marked as incomplete}.
    * </ul>
    *
-   * <p>Queries that read no series, such as {@code vector(1)}, are ignored, because every server
-   * has a sample for them.
+   * <p>Results that need no stored series are ignored, such as those of {@code vector(1)} and
+   * {@code absent(up)}.
    */
   public boolean isEmpty() {
     boolean isAnyEmpty = false;
@@ -81,12 +83,22 @@ public record Snapshot(
       if (entry.getValue() instanceof Answer.Samples found) {
         if (found.samples().isEmpty() && !found.isPartial()) {
           isAnyEmpty = true;
-        } else if (mayReadSeries(entry.getKey())) {
+        } else if (mayHaveData(entry.getKey(), found)) {
           return false;
         }
       }
     }
     return isAnyEmpty;
+  }
+
+  private static boolean mayHaveData(Query query, Answer.Samples found) {
+    if (!mayReadSeries(query)) {
+      return false;
+    }
+    DoublePredicate needsNoSeries = EmptyStore.mayReturn(query.text());
+    return found.isPartial()
+        || found.samples().stream()
+            .anyMatch(one -> !one.labels().metric().isEmpty() || !needsNoSeries.test(one.value()));
   }
 
   private static boolean mayReadSeries(Query query) {

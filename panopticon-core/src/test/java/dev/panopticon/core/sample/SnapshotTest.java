@@ -25,6 +25,35 @@ class SnapshotTest {
     assertThat(new Snapshot(Instant.EPOCH, answers).isEmpty()).isEqualTo(isEmpty);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          absent(up > 0)                      | 1 | true
+          absent_over_time(up[5m]) * 2        | 2 | true
+          sum(absent(up)) unless other        | 1 | true
+          absent(up) or vector(0)             | 1 | true
+          (count(up) or vector(0))            | 0 | true
+          (count(up) or vector(0))            | 3 | false
+          3 - (count(up) or vector(0))        | 3 | true
+          vector(scalar(up))                  | NaN | true
+          absent(up) and on () other          | 1 | false
+          count(up) + (sum(x) or vector(0))   | 1 | false
+          time() - timestamp(up)              | 1 | false
+          up default 0                        | 0 | false
+          """)
+  void isEmpty_ignoresResultsThatNeedNoSeries(String query, double value, boolean isEmpty) {
+    Map<Query, Answer> answers =
+        Map.of(
+            Query.of("up"),
+            Answer.of(),
+            Query.of(query),
+            Answer.of(Sample.of(Labels.none(), value)));
+
+    assertThat(new Snapshot(Instant.EPOCH, answers).isEmpty()).isEqualTo(isEmpty);
+  }
+
   @Test
   void isEmpty_withOnlyAConstant_isFalse() {
     assertThat(new Snapshot(Instant.EPOCH, Map.of(Query.of("vector(1)"), ONE)).isEmpty()).isFalse();

@@ -1,6 +1,7 @@
 package dev.panopticon.prometheus.internal.query;
 
 import dev.panopticon.core.internal.plan.QueryAges;
+import dev.panopticon.core.internal.promql.EmptyStore;
 import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlParser;
@@ -31,6 +32,7 @@ import java.util.function.UnaryOperator;
  */
 public final class DataHistory {
   private static final Query JOBS = Query.of("group by (job) (up)");
+  private static final Query OF_SEARCH = Query.of(EmptyStore.IS_EXPECTED);
   private static final int MAX_NAMED = 5;
 
   /** A job that pushes its samples has one of these series instead of {@code up}. */
@@ -68,7 +70,7 @@ public final class DataHistory {
       Set<Query> queries = snapshots.get(i).answers().keySet();
       // A search of the past often finds nothing, which needs no explanation.
       Snapshot all = snapshots.get(i);
-      if (hasNothingNow(all, isReadNow)) {
+      if (!queries.contains(OF_SEARCH) && hasNothingNow(all, isReadNow)) {
         open.put(i, pastByQueries.computeIfAbsent(queries, DataHistory::past));
       }
     }
@@ -114,7 +116,7 @@ public final class DataHistory {
     return found;
   }
 
-  /** The first answer with samples usually decides, which saves copying all the others. */
+  /** The first answer with a stored series usually decides, which saves copying all the others. */
   private static boolean hasNothingNow(Snapshot all, Predicate<Query> isReadNow) {
     Set<Query> queries = all.answers().keySet();
     boolean hasSeries =
@@ -124,7 +126,7 @@ public final class DataHistory {
                     all.answer(query) instanceof Answer.Samples found
                         && !found.samples().isEmpty()
                         && isReadNow.test(query)
-                        && !ScrapedJobs.selectors(query).isEmpty());
+                        && !found.samples().get(0).labels().metric().isEmpty());
     return !hasSeries
         && all.with(AnswerMaps.of(queries.stream().filter(isReadNow).toList(), all::answer))
             .isEmpty();

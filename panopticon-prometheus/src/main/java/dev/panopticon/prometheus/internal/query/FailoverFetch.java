@@ -248,7 +248,10 @@ public final class FailoverFetch {
 
   /** Returns whether another server may have a better answer. */
   private static boolean isUnsettled(Answer answer) {
-    return isMissing(answer) || isRejected(answer) || answer.gap() == Answer.Gap.FAILED_STORE;
+    return isMissing(answer)
+        || isRejected(answer)
+        || answer.gap() == Answer.Gap.FAILED_STORE
+        || answer.gap() == Answer.Gap.FAILED_SHARD;
   }
 
   private static String cause(Answer answer) {

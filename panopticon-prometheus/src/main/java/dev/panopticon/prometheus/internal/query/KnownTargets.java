@@ -113,6 +113,7 @@ public final class KnownTargets {
     return snapshot.with(answers);
   }
 
+  /** After the loss of a shard, the series {@code up} of a target says nothing about its others. */
   private static boolean lacksStore(Answer answer) {
     return answer.gap() == Answer.Gap.FAILED_STORE;
   }

@@ -17,16 +17,21 @@ import java.util.regex.Pattern;
 final class OptionalParameters {
   static final Duration RETRY_AFTER = Duration.ofMinutes(10);
 
-  static final Parameter WHOLE = new Parameter("partial_response", "false");
-  static final Parameter IN_PART = new Parameter("partial_response", "true");
+  private static final Parameter ALL_STORES = new Parameter("partial_response", "false");
+  private static final Parameter ALL_SHARDS = new Parameter("deny_partial_response", "1");
+  private static final Map<Parameter, Parameter> IN_PART =
+      Map.of(
+          ALL_STORES,
+          new Parameter(ALL_STORES.name(), "true"),
+          ALL_SHARDS,
+          new Parameter(ALL_SHARDS.name(), "0"));
 
   /**
    * The first makes VictoriaMetrics return its newest samples. The others make Thanos and
    * VictoriaMetrics fail rather than leave out what a dead store holds, which would make a count of
    * broken things too low.
    */
-  static final List<Parameter> ALL =
-      List.of(new Parameter("nocache", "1"), WHOLE, new Parameter("deny_partial_response", "1"));
+  static final List<Parameter> ALL = List.of(new Parameter("nocache", "1"), ALL_STORES, ALL_SHARDS);
 
   /** When each was refused, by the steady clock. */
   private final Map<Parameter, Long> refusedNanos = new ConcurrentHashMap<>();
@@ -42,6 +47,11 @@ final class OptionalParameters {
           .matcher(error)
           .find();
     }
+  }
+
+  /** Returns the same parameters with the values that allow a partial answer. */
+  static List<Parameter> lenient(List<Parameter> strict) {
+    return strict.stream().map(one -> IN_PART.getOrDefault(one, one)).toList();
   }
 
   /** Returns the parameters to send now. */

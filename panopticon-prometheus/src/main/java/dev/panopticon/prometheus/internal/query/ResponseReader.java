@@ -48,6 +48,9 @@ final class ResponseReader {
   private static final Pattern FAILED_STORE =
       Pattern.compile("proxy Series\\(\\): .{0,2000}rpc error");
 
+  /** What a cluster of VictoriaMetrics says in that case. */
+  private static final Pattern FAILED_SHARD = Pattern.compile("(?i) vmstorage[ :]|storage ?node");
+
   private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*+\"");
 
   /** The content type of VictoriaMetrics's response to a range selector. */
@@ -76,9 +79,8 @@ final class ResponseReader {
       byte[] body = start(response);
       String badRequest = status == BAD_DATA ? text(body) : "";
       Answer refusal = refusal(response, body);
-      boolean isOfFailedStore =
-          FailoverFetch.isMissing(refusal) && FAILED_STORE.matcher(text(body)).find();
-      return new Outcome(refusal, retry, status, badRequest, isOfFailedStore);
+      Answer.Gap gap = FailoverFetch.isMissing(refusal) ? gap(text(body)) : Answer.Gap.NONE;
+      return new Outcome(refusal, retry, status, badRequest, gap);
     }
     ContentEncoding encoding = ContentEncoding.of(response.headers());
     if (encoding == ContentEncoding.UNKNOWN) {
@@ -87,6 +89,13 @@ final class ResponseReader {
     return isJson(response)
         ? success(response, encoding, memory)
         : Outcome.of(Answer.failed(foreign(response)));
+  }
+
+  private static Answer.Gap gap(String error) {
+    if (FAILED_STORE.matcher(error).find()) {
+      return Answer.Gap.FAILED_STORE;
+    }
+    return FAILED_SHARD.matcher(error).find() ? Answer.Gap.FAILED_SHARD : Answer.Gap.NONE;
   }
 
   private static String header(HttpResponse<InputStream> response, String name) {

@@ -168,10 +168,10 @@ public final class RetryPolicy {
    * @param retry how often it may help to ask once more; never where it is answered
    * @param errorStatus the HTTP status of an error response; otherwise 0
    * @param badRequest the body of an HTTP 400, which must not be shown; otherwise empty
-   * @param isOfFailedStore whether Thanos says that one of its stores has failed
+   * @param gap what a partial answer would lack, if the error says that a part of the storage has
+   *     failed
    */
-  record Outcome(
-      Answer answer, Retry retry, int errorStatus, String badRequest, boolean isOfFailedStore) {
+  record Outcome(Answer answer, Retry retry, int errorStatus, String badRequest, Answer.Gap gap) {
     /** Returns whether the server, or a proxy before it, does not accept POST. */
     boolean isMethodRefused() {
       return errorStatus == 405 || errorStatus == 501;
@@ -184,11 +184,11 @@ public final class RetryPolicy {
 
     /** Returns an answer that stays the same however often it is asked for. */
     static Outcome of(Answer answer) {
-      return new Outcome(answer, Retry.NEVER, 0, "", /* isOfFailedStore= */ false);
+      return new Outcome(answer, Retry.NEVER, 0, "", Answer.Gap.NONE);
     }
 
     static Outcome failed(String cause, Retry retry) {
-      return new Outcome(Answer.failed(cause), retry, 0, "", /* isOfFailedStore= */ false);
+      return new Outcome(Answer.failed(cause), retry, 0, "", Answer.Gap.NONE);
     }
   }
 }

@@ -245,11 +245,10 @@ final class ServerFetch {
       List<Parameter> optional = upstream.parameters().at(options.retries().nanos());
       Outcome whole = ask(query, optional, memory);
       // Fresh samples of all targets would not show that a long range is complete.
-      return whole.isOfFailedStore()
-              && optional.contains(OptionalParameters.WHOLE)
+      return whole.gap() != Answer.Gap.NONE
               && requests.type() == QueryType.INSTANT
               && !RangeDurations.hasLongRange(ExcusedTargets.withoutFilter(query.text()))
-          ? askOtherStores(query, optional, memory).orElse(whole)
+          ? askOtherStores(query, optional, whole.gap(), memory).orElse(whole)
           : whole;
     }
 
@@ -268,12 +267,10 @@ final class ServerFetch {
 
     /** The answer counts as partial even without a warning, which a frontend may have dropped. */
     private Optional<Outcome> askOtherStores(
-        Query query, List<Parameter> optional, MemoryBudget memory) {
-      List<Parameter> lenient =
-          optional.stream()
-              .map(one -> one.equals(OptionalParameters.WHOLE) ? OptionalParameters.IN_PART : one)
-              .toList();
-      if (!(ask(query, lenient, memory).answer() instanceof Answer.Samples some)) {
+        Query query, List<Parameter> optional, Answer.Gap gap, MemoryBudget memory) {
+      List<Parameter> lenient = OptionalParameters.lenient(optional);
+      if (lenient.equals(optional)
+          || !(ask(query, lenient, memory).answer() instanceof Answer.Samples some)) {
         return Optional.empty();
       }
       List<String> warnings =
@@ -282,8 +279,7 @@ final class ServerFetch {
               : List.of("one of its stores has failed");
       return Optional.of(
           Outcome.of(
-              new Answer.Samples(some.samples(), warnings, /* isPartial= */ true)
-                  .withGap(Answer.Gap.FAILED_STORE)));
+              new Answer.Samples(some.samples(), warnings, /* isPartial= */ true).withGap(gap)));
     }
 
     private Outcome ask(Query query, List<Parameter> optional, MemoryBudget memory) {

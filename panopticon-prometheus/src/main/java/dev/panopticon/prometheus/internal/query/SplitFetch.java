@@ -1,7 +1,9 @@
 package dev.panopticon.prometheus.internal.query;
 
+import dev.panopticon.core.internal.promql.EmptyStore;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.internal.query.FailoverFetch.Upstream;
 import java.time.Duration;
@@ -169,6 +171,13 @@ public final class SplitFetch {
     return snapshots.stream().flatMap(one -> one.answers().values().stream());
   }
 
+  private static boolean hasData(Query query, Answer answer) {
+    return answer instanceof Answer.Samples some
+        && !some.samples().stream()
+            .mapToDouble(Sample::value)
+            .allMatch(EmptyStore.mayReturn(query.text()));
+  }
+
   private static long failures(@Nullable List<Snapshot> snapshots) {
     return snapshots == null
         ? Long.MAX_VALUE
@@ -300,8 +309,9 @@ public final class SplitFetch {
       if (scopes.size() == 1
           && isSlow
           && slow.isApart(scope)
-          && answers(own)
-              .noneMatch(one -> one instanceof Answer.Samples some && !some.samples().isEmpty())) {
+          && own.stream()
+              .flatMap(one -> one.answers().entrySet().stream())
+              .noneMatch(one -> hasData(one.getKey(), one.getValue()))) {
         answers(own)
             .filter(FailoverFetch::isMissing)
             .findFirst()

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.promql;
 
+import dev.panopticon.core.internal.promql.EmptyStore;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -15,11 +16,8 @@ import java.util.stream.Stream;
 
 /** Reads the answers to queries, where a failure needs no handling of its own. */
 public final class Answers {
-  /**
-   * If all answers of a fetch are empty, a source reads a day of their series to find out why. In a
-   * search that is an ordinary result, so it includes this query. A constant would not count.
-   */
-  public static final Query NEVER_EMPTY = Query.of("absent(panopticon_no_such_metric)");
+  /** Tells the source that it need not explain why the other answers of a fetch are empty. */
+  public static final Query NEVER_EMPTY = Query.of(EmptyStore.IS_EXPECTED);
 
   private Answers() {}
 

@@ -172,8 +172,32 @@ class SharedStoreIT {
   }
 
   @Test
-  void clusterThatVanishes_isAFaultOfTheSource_despiteKeptAnswers() throws IOException {
-    Cluster staging = load("where: { cluster: staging }");
+  void deadShard_showsMeasuredFaults_butNeverHealth() throws IOException {
+    List<Cluster> clusters = clusters();
+    assertThat(ratings(clusters, source)).isEqualTo(ALONE);
+
+    thanos.set("", Fault.DEAD_SHARD);
+    assertThat(ratings(clusters, source))
+        .containsExactly(Rating.CRITICAL, Rating.UNKNOWN, Rating.CRITICAL);
+
+    thanos.set("", Fault.DEAD_SHARD_OF_COUNTERS);
+    assertThat(ratings(clusters, source))
+        .containsExactly(Rating.UNKNOWN, Rating.UNKNOWN, Rating.CRITICAL);
+  }
+
+  @Test
+  void clusterThatVanishes_isAFaultOfTheSource_despiteKeptAnswersAndDefaults() throws IOException {
+    String defaults =
+        """
+          gaps:
+            by: []
+            checks:
+              none: { query: 'sum(absent(up{job="cart"})) or vector(0)', healthy: value == 0 }
+              few: { query: 'sum(up{job="cart"}) or vector(0)', healthy: value == 2 }
+        """;
+    Cluster staging =
+        RuleFiles.parse(
+            "site", RULES.formatted("where: { cluster: staging }") + defaults, Map.of());
     assertThat(staging.evaluate(source).rating()).isEqualTo(Rating.HEALTHY);
 
     thanos.set("staging", Fault.VANISHED);

@@ -30,7 +30,10 @@ final class ThanosProxy implements AutoCloseable {
     FAILS,
     DEAD_REPLICA,
     LOST_STORE,
-    VANISHED
+    VANISHED,
+    /** As a cluster of VictoriaMetrics, whose dead node held the counters of requests. */
+    DEAD_SHARD_OF_COUNTERS,
+    DEAD_SHARD
   }
 
   private final HttpClient client =
@@ -76,7 +79,11 @@ final class ThanosProxy implements AutoCloseable {
       affected.add(query);
     }
     boolean isPartial = now == Fault.DEAD_REPLICA || now == Fault.LOST_STORE;
-    if (now == Fault.FAILS || (isPartial && form.contains("&partial_response=false"))) {
+    if (now == Fault.DEAD_SHARD || now == Fault.DEAD_SHARD_OF_COUNTERS) {
+      answerWithoutShard(
+          exchange,
+          now == Fault.DEAD_SHARD ? form : form.replace("http_requests_total", "lost_total"));
+    } else if (now == Fault.FAILS || (isPartial && form.contains("&partial_response=false"))) {
       String error = isPartial ? "expanding series: proxy Series(): " + WHY : "context canceled";
       send(
           exchange,
@@ -87,6 +94,17 @@ final class ThanosProxy implements AutoCloseable {
       String body = forward(isLost ? form.replace(cluster, "nowhere") : form);
       send(
           exchange, 200, isPartial ? "{\"warnings\":[\"" + WHY + "\"]," + body.substring(1) : body);
+    }
+  }
+
+  private void answerWithoutShard(HttpExchange exchange, String form) throws IOException {
+    if (form.contains("deny_partial_response=1")) {
+      send(
+          exchange,
+          422,
+          "{\"status\":\"error\",\"errorType\":\"422\",\"error\":\"cannot perform search on vmstorage s2:8401: EOF\"}");
+    } else {
+      send(exchange, 200, "{\"isPartial\":true," + forward(form).substring(1));
     }
   }
 

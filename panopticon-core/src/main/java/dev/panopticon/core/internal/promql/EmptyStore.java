@@ -1,0 +1,69 @@
+package dev.panopticon.core.internal.promql;
+
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.DoublePredicate;
+import java.util.stream.Collectors;
+
+/**
+ * Finds what a query returns from a store without any series. Such a result, like the 1 of {@code
+ * absent(up)} or the 0 of {@code count(up) or vector(0)}, does not show that a store has data.
+ */
+public final class EmptyStore {
+
+  /**
+   * If a fetch finds nothing, a source reads a day of its series to find out why. In a search that
+   * is an ordinary result, so a search includes this query to say so.
+   */
+  public static final String IS_EXPECTED = "absent(panopticon_no_such_metric)";
+
+  /** Stands for a value that is not computed here. */
+  private static final Set<Double> ANY = Set.of(Double.NaN);
+
+  private EmptyStore() {}
+
+  /** Returns a test for the values that the query may return although it finds no series. */
+  public static DoublePredicate mayReturn(String query) {
+    Map<PromqlExpression, Set<Double>> known = new IdentityHashMap<>();
+    List<PromqlExpression> parts =
+        PromqlParser.tryParse(query).map(PromqlExpression::all).orElse(List.of());
+    // Operands come first, without recursion, because the tree of a long sum is deep.
+    for (int i = parts.size() - 1; i >= 0; i--) {
+      PromqlExpression part = parts.get(i);
+      known.put(part, values(part, part.operands().stream().map(known::get).toList(), query));
+    }
+    Set<Double> values = parts.isEmpty() ? Set.of() : known.getOrDefault(parts.get(0), ANY);
+    return value -> values.containsAll(ANY) || values.contains(value);
+  }
+
+  private static Set<Double> values(
+      PromqlExpression part, List<Set<Double>> operands, String query) {
+    if (part instanceof PromqlExpression.Selector) {
+      return Set.of();
+    }
+    if (part instanceof PromqlExpression.NumberLiteral) {
+      String text = query.substring(part.start(), part.end());
+      return text.matches("0|[1-9][0-9]*") ? Set.of(Double.valueOf(text)) : ANY;
+    }
+    if (part instanceof PromqlExpression.Parentheses) {
+      return operands.get(0);
+    }
+    return switch (operation(part)) {
+      case "absent", "absent_over_time" -> Set.of(1.0);
+      case "scalar" -> ANY;
+      case "or", "vector" -> operands.stream().flatMap(Set::stream).collect(Collectors.toSet());
+      case "unless" -> operands.stream().findFirst().orElse(ANY);
+      default -> operands.stream().anyMatch(Set::isEmpty) ? Set.of() : ANY;
+    };
+  }
+
+  private static String operation(PromqlExpression part) {
+    if (part instanceof PromqlExpression.Call call) {
+      return call.name().toLowerCase(Locale.ROOT);
+    }
+    return part instanceof PromqlExpression.Binary binary ? binary.operator() : "";
+  }
+}
