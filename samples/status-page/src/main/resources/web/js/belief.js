@@ -90,7 +90,8 @@ function noNews(title, at, headline) {
   };
 }
 
-function believedList(list) {
+/** Returns the list of clusters with those that are out of date rated unknown. */
+export function believedList(list) {
   const isLive = live.freshness() === "live";
   const isOld = (one) => !isLive || Date.parse(list.now) - Date.parse(one.at) > one.staleAfter * 1000;
   const clusters = worstFirst(list.clusters.map((one) => (isOld(one) ? outdatedEntry(one) : one)));

@@ -2,10 +2,10 @@
 
 import { care, isOpen } from "../acknowledge.js";
 import { address } from "../address.js";
-import { was } from "../belief.js";
+import { believedList, was } from "../belief.js";
 import { h, named, prose } from "../dom.js";
 import { serverTime } from "../live.js";
-import { notices, quiet } from "../parts.js";
+import { notices, quiet, section } from "../parts.js";
 import { coloured, glyph, isHealthy } from "../rating.js";
 import { say } from "../say.js";
 import { axis, strip, untilNow, whole } from "../strip.js";
@@ -34,6 +34,25 @@ export default {
     notices(list.clusters.flatMap((one) => one.notices.map((text) => `${one.title}: ${text}`))),
   ],
 };
+
+/** The section with which the first cluster's overview names all other clusters that are not healthy. */
+export function othersInTrouble(answer, status) {
+  if (status.state === "outdated") return null;
+  if (answer.error) return section("Other clusters", "clusters", quiet("Not available: ", prose(answer.error)));
+  const others = believedList(answer).clusters.filter((one) => one.id !== status.cluster && !isHealthy(one));
+  return (
+    others.length > 0 &&
+    section(
+      `${count(others.length, "other cluster")} in trouble`,
+      "clusters",
+      h(
+        "ul",
+        { class: "clusters" },
+        urgentFirst(others).map((one) => entry(one, whole(answer))),
+      ),
+    )
+  );
+}
 
 /** The clusters come worst first. Those whose faults are all taken care of move behind the other unhealthy ones. */
 function urgentFirst(clusters) {

@@ -122,7 +122,8 @@ function fault(cause, index, members, affected, status) {
   );
 }
 
-function list(title, id, components) {
+/** A section with a row for each component, if there is any. */
+export function list(title, id, components) {
   return components.length > 0 && section(title, id, plainRows(components));
 }
 

@@ -1,7 +1,7 @@
 // The overview: does the cluster work, and if not, why, since when, what to run first and what is affected.
 
 import { controls, isOpen, openFirst } from "../acknowledge.js";
-import { address, addressOf, addressOfIncident } from "../address.js";
+import { CLUSTER, IS_FRAMED, address, addressOf, addressOfIncident } from "../address.js";
 import { foreignSilences } from "../alerting.js";
 import { get } from "../api.js";
 import { lastKnownText } from "../belief.js";
@@ -16,8 +16,10 @@ import { isHealthy } from "../rating.js";
 import { facts, firstStep, say, stateOf } from "../say.js";
 import { axis, period, stretch, strip, untilNow } from "../strip.js";
 import { count } from "../words.js";
+import { othersInTrouble } from "./clusters.js";
 import { FEW_NODES, componentRows, isBlind } from "./overview-rows.js";
 import { jobs, remarks, ruleProblems } from "./overview-setup.js";
+import { teamChooser, teamRows, teamSentence } from "./overview-team.js";
 
 const HOURS = 24;
 const KEEP_MILLIS = 30e3;
@@ -33,8 +35,30 @@ export default {
   title: () => "",
   standsAlone: true,
   load,
-  view: ({ data, status }) => screen(data, { ...status, causes: openFirst(status.causes) }, status.causes[0]),
+  view,
 };
+
+/** Without samples, every team must read the same sentence about the source. */
+function view({ data, status, place }) {
+  const team = place.search.get("team") || null;
+  const others = data?.clusters && othersInTrouble(data.clusters, status);
+  const [headline, ...details] =
+    team && !isBlind(status)
+      ? screenOfTeam(data, status, team)
+      : screen(data, { ...status, causes: openFirst(status.causes) }, status.causes[0]);
+  return isHealthy(status) ? [others, headline, details] : [headline, others, details];
+}
+
+function screenOfTeam(data, status, team) {
+  return [
+    teamSentence(status, team),
+    notices(status.notices),
+    ruleProblems(status.rules),
+    teamChooser(status, team),
+    teamRows(status, team, strips(data?.history, status)),
+    remarks(status),
+  ];
+}
 
 function screen(data, status, worst) {
   const lacksJobs = status.state === "no-data" && status.source.missing.length > 0;
@@ -43,6 +67,7 @@ function screen(data, status, worst) {
     sentence(status, worst),
     notices(status.notices),
     ruleProblems(status.rules),
+    !isBlind(status) && teamChooser(status, null),
     lacksJobs
       ? [jobs(status.source), status.lastKnown && componentRows(status, stripOf)]
       : [
@@ -65,8 +90,13 @@ async function load({ search }) {
   if (search.has("alert")) await followAlert(search);
   const status = live.status();
   const check = status?.headlineSymptom;
-  const [past, symptom] = await Promise.all([loadPast(status), check && loadSymptom(check)]);
-  return symptom ? { ...past, symptom } : past;
+  const showsOthers = CLUSTER === null && !IS_FRAMED && status?.clusters > 1;
+  const [past, symptom, clusters] = await Promise.all([
+    loadPast(status),
+    check && loadSymptom(check),
+    showsOthers && get("clusters").catch((broken) => ({ error: broken.message })),
+  ]);
+  return symptom || clusters ? { ...past, symptom, clusters } : past;
 }
 
 /** The link of an alert leads on to its incident. Without one, the overview stays. */

@@ -5,7 +5,9 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.internal.text.Conventions;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Combination;
+import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.OptionalDouble;
 /** Describes the measured state of a check in a few words. */
 public final class CheckText {
   private static final int MAX_VOTERS = 12;
+  private static final int MAX_ADDRESSES = 3;
 
   private CheckText() {}
 
@@ -24,12 +27,40 @@ public final class CheckText {
     return number(measured)
         .map(number -> title(status) + ": " + number)
         .or(() -> ofOnlyVoter(measured))
+        .or(() -> ofAddresses(measured))
         .or(() -> ofHealthyWorkload(measured))
         .orElseGet(
             () ->
                 title(status)
                     + ": "
                     + measured.summary().replaceFirst(", one more loss is \\w+", ""));
+  }
+
+  /** Addresses fail on their own, so their names say more than their number. */
+  private static Optional<String> ofAddresses(CheckStatus status) {
+    Check check = status.check();
+    if (status.rating().isHealthy()
+        || check.meaning() != Meaning.PROBE
+        || check.voters().by().isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> failing =
+        status.voters().stream()
+            .filter(one -> one.vote() == Vote.CRITICAL || one.vote() == Vote.WARNING)
+            .filter(one -> !status.rating().isWorseThan(one.rating()))
+            .map(VoterStatus::displayName)
+            .sorted()
+            .toList();
+    if (failing.isEmpty()) {
+      return Optional.empty();
+    }
+    String names =
+        failing.size() > MAX_ADDRESSES ? Text.list(failing, MAX_ADDRESSES) : Text.and(failing);
+    return Optional.of(
+        check.unit().isPresent()
+            ? title(status) + ": the check fails on " + names
+            : Text.plural(failing.size(), "The probe of %s fails", "The probes of %s fail")
+                .formatted(names));
   }
 
   /** A workload has one vote, and "1 of 1 healthy" would be read as the number of its pods. */

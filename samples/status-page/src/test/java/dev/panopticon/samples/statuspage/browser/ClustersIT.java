@@ -75,6 +75,8 @@ class ClustersIT {
   void list_byKeyboard_leadsToTheWorstClusterAndStaysThere(Chromium chromium) throws Exception {
     try (Visit visit = chromium.visit(served.origin())) {
       assertThat(visit.open("/").at("h1")).hasText("Intranet works");
+      assertThat(visit.at("#clusters .name")).hasText(new String[] {"Warehouse", "Archive"});
+      visit.inspect("other-clusters");
       visit.link("all clusters").press("Enter");
       assertThat(visit.at(".clusters .name"))
           .hasText(new String[] {"Warehouse", "Archive", "Intranet"});

@@ -34,6 +34,58 @@ class StacksIT {
       """;
 
   @Test
+  void overview_ofATeam_leadsWithItsOwnFailure_andNamesAddresses(
+      Chromium chromium, @TempDir Path temp) throws Exception {
+    Path rules =
+        Files.writeString(
+            temp.resolve("site.yaml"),
+            """
+            panopticon: 1
+            cluster: site
+            for: 0
+            components:
+              redis: { jobs: redis, voters: 1, labels: { team: Data Platform } }
+              mail: { jobs: mail, voters: 1, labels: { team: office } }
+              tax: { jobs: tax, voters: 1, labels: { team: payments } }
+              ledger:
+                labels: { team: payments }
+                depends-on: { redis: maybe }
+                checks:
+                  answers: { query: probe_success, by: instance, voters: 4, combine: worst, symptom: true, healthy: value == 1 }
+            """);
+    Path samples =
+        Files.writeString(
+            temp.resolve("site.prom"),
+            """
+            up{job="redis",instance="r:1"} 0
+            up{job="mail",instance="m:1"} 1
+            up{job="tax",instance="t:1"} 1
+            probe_success{instance="https://a.example/"} 0
+            probe_success{instance="https://b.example/"} 1
+            probe_success{instance="https://c.example/"} 0
+            probe_success{instance="https://d.example/"} 1
+            """);
+    try (RunningPage served = LabPage.serve(temp, rules, "--interval=1s", "--samples", samples);
+        Visit visit = chromium.visit(served.origin())) {
+      visit.open("/").awaitRating("critical");
+      visit.picture("teams");
+      visit.link("payments").press("Enter");
+
+      assertThat(visit.at("h1")).containsText("payments: ledger");
+      assertThat(visit.at(".rows .name")).hasText(new String[] {"ledger", "redis", "tax"});
+      assertThat(visit.at("#failing"))
+          .containsText("The probes of https://a.example/ and https://c.example/ fail");
+      assertThat(visit.at("[data-action=acknowledge]")).hasAttribute("data-id", "ledger");
+      visit.inspect("team");
+
+      visit.link("office").press("Enter");
+      assertThat(visit.at("h1")).hasText("All components of office are healthy");
+      assertThat(visit.open("/?team=ofice").at("h1")).hasText("No component has the team ofice");
+      visit.assertQuiet();
+    }
+  }
+
+  @Test
   void manyStacks_showWhichOneFails(Chromium chromium, @TempDir Path temp) throws Exception {
     StringBuilder text = new StringBuilder(RULES);
     for (int i = 0; i < 70; i++) {
