@@ -17,6 +17,8 @@ module dev.panopticon.core {
       dev.panopticon.rules;
   exports dev.panopticon.core.internal.machine to
       dev.panopticon.rules;
+  exports dev.panopticon.core.internal.message to
+      dev.panopticon.prometheus;
   exports dev.panopticon.core.node to
       dev.panopticon.prometheus,
       dev.panopticon.rules;

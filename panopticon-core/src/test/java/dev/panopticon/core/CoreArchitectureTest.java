@@ -21,7 +21,7 @@ class CoreArchitectureTest {
   /** What runs threads and reads the time for a host application; the rest of watch is pure. */
   private static final String WATCHING =
       ".*\\.watch\\.(ProblemHandler|WatchClock|WatchLoop|Watch|WorkerThread"
-          + "|JointDiscovery|PooledWorker|SharedThreads)(\\$.*)?";
+          + "|IncidentDelivery|JointDiscovery|PooledWorker|SharedThreads)(\\$.*)?";
 
   /** Each line has a package, followed by those that it may use. */
   private static final List<List<String>> MAP =
@@ -43,7 +43,8 @@ class CoreArchitectureTest {
       series sample rating check cluster
       insight text promql sample rating machine check evidence node cluster
       incident text rating check evidence node cluster insight
-      watch text promql sample rating machine traffic check plan evidence node cluster insight incident
+      message text rating check evidence node cluster insight incident
+      watch message text promql sample rating machine traffic check plan evidence node cluster insight incident
       """
           .lines()
           .map(line -> List.of(line.split(" ", -1)))

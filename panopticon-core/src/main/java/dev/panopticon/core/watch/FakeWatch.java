@@ -36,6 +36,7 @@ import java.util.function.Consumer;
  */
 public final class FakeWatch extends Watch {
   private static final WatchClock CLOCK = WatchClock.OfTheMachine.INSTANCE;
+  private static final ProblemHandler PROBLEMS = new ProblemHandler(Optional.empty());
 
   private final Cluster cluster;
   private final WatchResults results;
@@ -47,7 +48,7 @@ public final class FakeWatch extends Watch {
   private FakeWatch(Cluster cluster, WatchResults results) {
     super(
         results,
-        new Listeners(results, new ProblemHandler(Optional.empty()), WorkerThread::new),
+        new Listeners(results, PROBLEMS, WorkerThread::new),
         () -> CompletableFuture.completedFuture(results),
         CLOCK);
     this.cluster = cluster;
@@ -60,7 +61,8 @@ public final class FakeWatch extends Watch {
    */
   public static FakeWatch of(Cluster cluster) {
     ClusterStatus unknown = cluster.evaluate(new Snapshot(CLOCK.now(), Map.of()));
-    FakeWatch watch = new FakeWatch(cluster, new WatchResults(StatusTracker.create(), unknown));
+    FakeWatch watch =
+        new FakeWatch(cluster, new WatchResults(StatusTracker.create(), unknown, PROBLEMS, CLOCK));
     watch.reset();
     return watch;
   }
@@ -71,7 +73,7 @@ public final class FakeWatch extends Watch {
    * given rating because of its own dependencies.
    *
    * <p>The listeners are called on this thread before the method returns. If one throws, so does
-   * this method.
+   * this method, and the event is not offered again.
    *
    * @throws IllegalArgumentException if the cluster has no such component
    * @throws IllegalStateException if the watch is closed
@@ -84,12 +86,13 @@ public final class FakeWatch extends Watch {
           "%s has no component '%s'; it has %s".formatted(cluster, component, Text.list(ids, 20)));
     }
     given.put(component, rating);
-    round();
+    publish(track());
   }
 
   /**
    * Makes all components healthy again, and notifies the listeners as after a poll. Use it between
-   * tests that share the watch.
+   * tests that share the watch. Open incidents are resolved. Earlier incidents, acknowledgements
+   * and maintenance windows are forgotten.
    *
    * @throws IllegalStateException if the watch is closed
    */
@@ -98,10 +101,19 @@ public final class FakeWatch extends Watch {
     cluster.components().stream()
         .filter(component -> component.group().isEmpty())
         .forEach(component -> given.put(component.id(), Rating.HEALTHY));
-    round();
+    publish(track().map(this::forgetThePast));
   }
 
-  private void round() {
+  private Round forgetThePast(Round round) {
+    TrackerState old = round.state();
+    TrackerState fresh =
+        new TrackerState(old.cluster(), old.at(), old.subjects(), Map.of(), List.of());
+    tracker().change(any -> fresh);
+    return new Round(
+        round.status(), fresh, round.transitions(), round.remarks(), round.earlierIncidents());
+  }
+
+  private Optional<Round> track() {
     if (isClosed) {
       throw new IllegalStateException("the watch is closed");
     }
@@ -110,7 +122,11 @@ public final class FakeWatch extends Watch {
         cluster
             .evaluate(snapshot)
             .whatIf(before -> new Change.Scenario(cluster, snapshot, given, List.of()));
-    tracker().track(status).ifPresent(unpublished::add);
+    return tracker().track(status);
+  }
+
+  private void publish(Optional<Round> round) {
+    round.ifPresent(unpublished::add);
     // If a listener changes a rating, all listeners must still receive the rounds in order.
     if (!isPublishing) {
       isPublishing = true;

@@ -6,7 +6,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -14,7 +13,7 @@ import java.util.stream.Stream;
  *
  * @param <T> the type of the queued items
  */
-abstract class ListenerQueue<T> {
+abstract class ListenerQueue<T> implements Listeners.Background {
   /** The maximum number of transitions and remarks that are queued for a blocked listener. */
   static final int MAX_EVENTS = 10_000;
 
@@ -44,7 +43,8 @@ abstract class ListenerQueue<T> {
   /** Returns the events that are lost if a queued item is not delivered. */
   abstract List<?> eventsOf(T undelivered);
 
-  Worker worker() {
+  @Override
+  public Worker worker() {
     return worker;
   }
 
@@ -63,7 +63,7 @@ abstract class ListenerQueue<T> {
       }
     }
     if (!refusal.isEmpty()) {
-      reportLost(refusal, events(round));
+      problems.reportLost(refusal, events(round));
     }
   }
 
@@ -86,19 +86,15 @@ abstract class ListenerQueue<T> {
   }
 
   /** Reports all queued events as lost, as well as any that arrive later. */
-  void close() {
+  @Override
+  public void close() {
     List<T> rest;
     synchronized (waiting) {
       isClosed = true;
       rest = List.copyOf(waiting);
       waiting.clear();
     }
-    rest.forEach(undelivered -> reportLost(CLOSED, eventsOf(undelivered)));
-  }
-
-  private void reportLost(String why, List<?> lost) {
-    lost.forEach(
-        what -> problems.report(new IllegalStateException(why + ", not delivered: " + what)));
+    rest.forEach(undelivered -> problems.reportLost(CLOSED, eventsOf(undelivered)));
   }
 
   /** Calls a listener for each round. If the listener is slow, rounds are merged. */
@@ -143,7 +139,7 @@ abstract class ListenerQueue<T> {
       int events() {
         return newest.transitions().size()
             + newest.remarks().size()
-            + newest.incidentEvents().size();
+            + IncidentEvent.between(newest.earlierIncidents(), newest.state().incidents()).size();
       }
 
       Round toRound() {
@@ -204,49 +200,39 @@ abstract class ListenerQueue<T> {
   }
 
   /**
-   * Calls a listener for each event. The queue holds no status, so a listener that hangs costs
+   * Calls a listener for each transition. The queue holds no status, so a listener that hangs costs
    * little memory.
    */
-  static final class EventQueue<E> extends ListenerQueue<E> {
+  static final class TransitionQueue extends ListenerQueue<Transition> {
+    private final Consumer<? super Transition> listener;
 
-    private final String name;
-    private final Function<Round, List<E>> events;
-    private final Consumer<? super E> listener;
-
-    EventQueue(
-        String name,
-        Function<Round, List<E>> events,
-        Consumer<? super E> listener,
-        ProblemHandler problems,
-        Worker worker) {
+    TransitionQueue(Consumer<? super Transition> listener, ProblemHandler problems, Worker worker) {
       super(problems, worker);
-      this.name = name;
-      this.events = events;
       this.listener = listener;
     }
 
     /** Queues all events of a round or none, so that one large round always fits. */
     @Override
-    String enqueue(Round round, Deque<E> queue) {
+    String enqueue(Round round, Deque<Transition> queue) {
       if (queue.size() >= MAX_EVENTS) {
-        return "a listener is %d %s behind".formatted(queue.size(), name);
+        return "a listener is %d transitions behind".formatted(queue.size());
       }
       queue.addAll(events(round));
       return "";
     }
 
     @Override
-    void callListener(E next) {
+    void callListener(Transition next) {
       listener.accept(next);
     }
 
     @Override
-    List<E> events(Round round) {
-      return events.apply(round);
+    List<Transition> events(Round round) {
+      return round.transitions().stream().filter(Transition::isToBeTold).toList();
     }
 
     @Override
-    List<E> eventsOf(E undelivered) {
+    List<Transition> eventsOf(Transition undelivered) {
       return List.of(undelivered);
     }
   }

@@ -2,6 +2,7 @@ package dev.panopticon.core.watch;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,9 +14,17 @@ final class Listeners {
   private final WatchResults results;
   private final ProblemHandler problems;
   private final Function<String, Worker> workers;
-  private final List<ListenerQueue<?>> queues = new ArrayList<>();
+  private final List<Background> queues = new ArrayList<>();
   private final Set<String> reportedErrors = ConcurrentHashMap.newKeySet();
   private boolean isEnded;
+
+  /** A listener that is called in the background. */
+  interface Background {
+    Worker worker();
+
+    /** Stops calling the listener, and reports the events that it did not get. */
+    void close();
+  }
 
   /**
    * Creates an empty set of listeners.
@@ -29,22 +38,11 @@ final class Listeners {
   }
 
   void onTransition(Consumer<? super Transition> listener) {
-    onEach(
-        "transitions",
-        round -> round.transitions().stream().filter(Transition::isToBeTold).toList(),
-        listener);
+    subscribe(worker -> new ListenerQueue.TransitionQueue(checked(listener), problems, worker));
   }
 
   void onIncident(Consumer<? super IncidentEvent> listener) {
-    onEach("events", Round::incidentEvents, listener);
-  }
-
-  private <E> void onEach(
-      String name, Function<Round, List<E>> events, Consumer<? super E> listener) {
-    add(
-        worker ->
-            new ListenerQueue.EventQueue<>(
-                name, events, this.<E>checked(listener), problems, worker));
+    add(worker -> results.incidents().add(checked(listener), worker));
   }
 
   void onCause(Consumer<? super CauseEvent> listener) {
@@ -62,7 +60,7 @@ final class Listeners {
   }
 
   void onRound(Consumer<? super Round> listener) {
-    add(worker -> new ListenerQueue.RoundQueue(checked(listener), problems, worker));
+    subscribe(worker -> new ListenerQueue.RoundQueue(checked(listener), problems, worker));
   }
 
   /**
@@ -81,21 +79,23 @@ final class Listeners {
             });
   }
 
-  private void add(Function<Worker, ListenerQueue<?>> factory) {
-    ListenerQueue<?> queue;
-    synchronized (this) {
-      if (isEnded) {
-        return;
-      }
-      queue = factory.apply(workers.apply("-listener-" + (queues.size() + 1)));
-      queues.add(queue);
+  private void subscribe(Function<Worker, ListenerQueue<?>> factory) {
+    add(factory).ifPresent(queue -> results.subscribe(queue::offer));
+  }
+
+  /** Gives a listener a worker, unless the watch is closed. */
+  private synchronized <T extends Background> Optional<T> add(Function<Worker, T> factory) {
+    if (isEnded) {
+      return Optional.empty();
     }
-    results.subscribe(queue::offer);
+    T queue = factory.apply(workers.apply("-listener-" + (queues.size() + 1)));
+    queues.add(queue);
+    return Optional.of(queue);
   }
 
   /** Ends the workers after the queued events. The future completes when they have ended. */
   CompletableFuture<?> end() {
-    List<ListenerQueue<?>> all = finalQueues();
+    List<Background> all = finalQueues();
     all.forEach(queue -> queue.worker().end());
     return ended(all);
   }
@@ -105,8 +105,8 @@ final class Listeners {
    * the watch still receives its events.
    */
   CompletableFuture<?> endNow() {
-    List<ListenerQueue<?>> all = finalQueues();
-    for (ListenerQueue<?> queue : all) {
+    List<Background> all = finalQueues();
+    for (Background queue : all) {
       if (!queue.worker().isThisThread()) {
         queue.close();
         queue.worker().endNow();
@@ -115,12 +115,12 @@ final class Listeners {
     return ended(all);
   }
 
-  private synchronized List<ListenerQueue<?>> finalQueues() {
+  private synchronized List<Background> finalQueues() {
     isEnded = true;
     return List.copyOf(queues);
   }
 
-  private static CompletableFuture<?> ended(List<ListenerQueue<?>> all) {
+  private static CompletableFuture<?> ended(List<Background> all) {
     return CompletableFuture.allOf(
         all.stream()
             .map(queue -> queue.worker().endedUnlessThisThread())

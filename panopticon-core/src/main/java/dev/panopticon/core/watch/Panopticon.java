@@ -142,8 +142,22 @@ public final class Panopticon {
    * Adds a listener that is told when an incident opens, gets worse, changes or is resolved. Use it
    * to notify people without an Alertmanager. It runs on a thread of its own.
    *
-   * <p>A watch that resumes {@linkplain #from a saved state} does not repeat the open incidents,
-   * and reports those that have ended meanwhile.
+   * <p>Each event is delivered at least once. It counts as delivered when the listener returns, so
+   * let the listener throw if it could not pass the event on:
+   *
+   * <ul>
+   *   <li>The exception goes to the {@linkplain #onProblem problem handler}. A later poll offers
+   *       the event again, after a delay that doubles from 1 second to 2 minutes.
+   *   <li>The events of one incident arrive in order. Other incidents and other listeners do not
+   *       wait for an event that has failed.
+   *   <li>A call that takes 5 minutes is interrupted.
+   *   <li>If over 1,000 events wait, outdated ones and those of resolved incidents are dropped, and
+   *       reported to the problem handler. An open incident is never dropped.
+   * </ul>
+   *
+   * <p>A watch that resumes {@linkplain #from a saved state} first offers its {@linkplain
+   * TrackerState#undelivered() undelivered events} to all listeners, so an event can arrive twice.
+   * It does not repeat other open incidents, and reports those that have ended meanwhile.
    */
   public Panopticon onIncident(Consumer<? super IncidentEvent> listener) {
     Objects.requireNonNull(listener, "listener");

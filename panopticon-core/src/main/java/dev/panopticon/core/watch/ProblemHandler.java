@@ -1,5 +1,6 @@
 package dev.panopticon.core.watch;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -22,6 +23,11 @@ final class ProblemHandler {
       problem.addSuppressed(worse);
       uncaught(problem);
     }
+  }
+
+  /** Reports each event that a listener did not get. */
+  void reportLost(String why, List<?> lost) {
+    lost.forEach(what -> report(new IllegalStateException(why + ", not delivered: " + what)));
   }
 
   static void uncaught(Throwable problem) {

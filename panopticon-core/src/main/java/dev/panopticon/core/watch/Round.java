@@ -57,7 +57,7 @@ public record Round(
 
   /** Returns what has happened to incidents in this round, the oldest incident first. */
   public List<IncidentEvent> incidentEvents() {
-    return IncidentEvent.between(earlierIncidents, state.incidents());
+    return IncidentEvent.between(earlierIncidents, this);
   }
 
   /**
@@ -142,5 +142,9 @@ public record Round(
     List<String> more = new ArrayList<>(remarks);
     more.add(remark);
     return new Round(status, state, transitions, more, earlierIncidents);
+  }
+
+  Round withUndelivered(List<IncidentEvent> events) {
+    return new Round(status, state.withUndelivered(events), transitions, remarks, earlierIncidents);
   }
 }

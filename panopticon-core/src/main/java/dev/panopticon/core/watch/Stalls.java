@@ -121,7 +121,8 @@ final class Stalls {
         checks,
         state.maintenance(),
         state.faults(),
-        state.incidents());
+        state.incidents(),
+        state.undelivered());
   }
 
   private static CheckMemory withCritical(Set<String> voters, CheckMemory memory) {

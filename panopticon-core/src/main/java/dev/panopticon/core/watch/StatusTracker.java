@@ -30,6 +30,7 @@ public final class StatusTracker {
   private final ChangeFinder changes = new ChangeFinder();
   private final Stalls stalls = new Stalls();
   private volatile TrackerState state;
+  private volatile boolean keepsEvents;
 
   private StatusTracker(TrackerState state) {
     this.state = state;
@@ -131,9 +132,23 @@ public final class StatusTracker {
   private Optional<Round> advance(Function<TrackerState, Optional<Round>> step) {
     synchronized (lock) {
       Optional<Round> round = step.apply(state);
-      round.ifPresent(taken -> state = taken.state());
+      round.ifPresent(taken -> state = keepsEvents ? withEvents(taken) : taken.state());
       return round;
     }
+  }
+
+  /**
+   * From now on, adds the incident events of each round to the state, so that no state can be saved
+   * that has an incident but lacks its undelivered event. The caller must remove them.
+   */
+  void keepEvents() {
+    keepsEvents = true;
+  }
+
+  private static TrackerState withEvents(Round round) {
+    List<IncidentEvent> events = new ArrayList<>(round.state().undelivered());
+    events.addAll(round.incidentEvents());
+    return round.state().withUndelivered(events);
   }
 
   /**

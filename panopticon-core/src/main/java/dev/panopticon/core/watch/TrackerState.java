@@ -36,6 +36,8 @@ import java.util.TreeMap;
  * @param faults one entry for each check that is not healthy, with the start time and the known
  *     causes of its problem
  * @param incidents the open incidents and those that ended in the last minutes, the oldest first
+ * @param undelivered the events that a listener of {@link Panopticon#onIncident} has not taken yet,
+ *     the oldest first. A watch that resumes from this state offers them again
  */
 public record TrackerState(
     String cluster,
@@ -44,7 +46,8 @@ public record TrackerState(
     Map<Subject, CheckMemory> checks,
     List<Maintenance> maintenance,
     List<Fault> faults,
-    List<Incident> incidents) {
+    List<Incident> incidents,
+    List<IncidentEvent> undelivered) {
 
   private static final TrackerState EMPTY =
       new TrackerState("", Optional.empty(), Map.of(), Map.of(), List.of());
@@ -61,6 +64,19 @@ public record TrackerState(
     maintenance = List.copyOf(maintenance);
     faults = List.copyOf(faults);
     incidents = List.copyOf(incidents);
+    undelivered = List.copyOf(undelivered);
+  }
+
+  /** Creates a tracker state without undelivered events. */
+  public TrackerState(
+      String cluster,
+      Optional<Instant> at,
+      Map<Subject, Tracked> subjects,
+      Map<Subject, CheckMemory> checks,
+      List<Maintenance> maintenance,
+      List<Fault> faults,
+      List<Incident> incidents) {
+    this(cluster, at, subjects, checks, maintenance, faults, incidents, List.of());
   }
 
   /** Creates a tracker state without incidents. The next round opens them for what still fails. */
@@ -298,7 +314,8 @@ public record TrackerState(
         ? Optional.of(
             new TrackerStep(this, rules, snapshot.at())
                 .evaluate(snapshot, nodes)
-                .continuing(incidents))
+                .continuing(incidents)
+                .withUndelivered(undelivered))
         : Optional.empty();
   }
 
@@ -313,12 +330,20 @@ public record TrackerState(
         ? Optional.of(
             new TrackerStep(this, status.cluster(), status.at())
                 .evaluate(status)
-                .continuing(incidents))
+                .continuing(incidents)
+                .withUndelivered(undelivered))
         : Optional.empty();
   }
 
   TrackerState withIncidents(List<Incident> others) {
-    return new TrackerState(cluster, at, subjects, checks, maintenance, faults, others);
+    return new TrackerState(
+        cluster, at, subjects, checks, maintenance, faults, others, undelivered);
+  }
+
+  TrackerState withUndelivered(List<IncidentEvent> events) {
+    return events.equals(undelivered)
+        ? this
+        : new TrackerState(cluster, at, subjects, checks, maintenance, faults, incidents, events);
   }
 
   private boolean isNewer(Instant next) {
@@ -357,7 +382,8 @@ public record TrackerState(
         checks,
         maintenance,
         FaultHistory.precededBy(faults, earlier),
-        incidents);
+        incidents,
+        undelivered);
   }
 
   private static Tracked joined(Tracked past, Tracked now) {
@@ -406,7 +432,8 @@ public record TrackerState(
         fresh,
         maintenance,
         FaultHistory.rewound(faults, to),
-        incidents);
+        incidents,
+        undelivered);
   }
 
   private static Tracked rewound(Tracked tracked, Instant to) {
@@ -429,14 +456,14 @@ public record TrackerState(
     if (!windows.contains(window)) {
       windows.add(window);
     }
-    return new TrackerState(cluster, at, subjects, checks, windows, faults, incidents);
+    return new TrackerState(cluster, at, subjects, checks, windows, faults, incidents, undelivered);
   }
 
   /** Returns a copy with the maintenance window removed, if it is there. */
   public TrackerState without(Maintenance window) {
     List<Maintenance> windows = new ArrayList<>(maintenance);
     windows.remove(window);
-    return new TrackerState(cluster, at, subjects, checks, windows, faults, incidents);
+    return new TrackerState(cluster, at, subjects, checks, windows, faults, incidents, undelivered);
   }
 
   /**
@@ -496,6 +523,7 @@ public record TrackerState(
     changed.put(
         subject,
         new Tracked(tracked.standing(), tracked.before(), tracked.told(), acknowledgement));
-    return new TrackerState(cluster, at, changed, checks, maintenance, faults, incidents);
+    return new TrackerState(
+        cluster, at, changed, checks, maintenance, faults, incidents, undelivered);
   }
 }

@@ -117,8 +117,8 @@ public sealed class Watch implements AutoCloseable permits FakeWatch {
 
   /**
    * Adds a listener to the running watch, like {@link Panopticon#onIncident}. The listener is first
-   * told how the incidents differ from those that the watch started with. A closed watch ignores
-   * it.
+   * given the undelivered events of the state that the watch started with, and told how the
+   * incidents have changed since. A closed watch ignores it.
    */
   public void onIncident(Consumer<? super IncidentEvent> listener) {
     listeners.onIncident(Objects.requireNonNull(listener, "listener"));

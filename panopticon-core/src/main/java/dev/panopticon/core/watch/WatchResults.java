@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 /** Holds the latest result of a watch, and passes each round to its subscribers. Thread-safe. */
 final class WatchResults {
   private final StatusTracker tracker;
+  private final IncidentDelivery incidents;
   private final KnownIds ids;
   private final List<Incident> restored;
   private final List<Consumer<? super Round>> subscribers = new CopyOnWriteArrayList<>();
@@ -21,8 +22,10 @@ final class WatchResults {
   private volatile ClusterStatus status;
   private volatile Optional<Round> lastRound = Optional.empty();
 
-  WatchResults(StatusTracker tracker, ClusterStatus status) {
+  WatchResults(
+      StatusTracker tracker, ClusterStatus status, ProblemHandler problems, WatchClock clock) {
     this.tracker = tracker;
+    this.incidents = new IncidentDelivery(tracker, problems, clock);
     this.ids = new KnownIds(tracker.state(), status);
     this.restored = tracker.state().incidents();
     this.status = status;
@@ -30,6 +33,10 @@ final class WatchResults {
 
   StatusTracker tracker() {
     return tracker;
+  }
+
+  IncidentDelivery incidents() {
+    return incidents;
   }
 
   KnownIds ids() {
@@ -53,10 +60,16 @@ final class WatchResults {
     first.countDown();
   }
 
-  synchronized void publish(Round round) {
-    ids.update(round);
-    lastRound = Optional.of(round);
-    status = round.status();
+  synchronized void publish(Round tracked) {
+    ids.update(tracked);
+    Round round =
+        incidents.enqueue(
+            tracked,
+            queued -> {
+              lastRound = Optional.of(queued);
+              status = queued.status();
+            });
+    incidents.offer(round.status().at());
     first.countDown();
     subscribers.forEach(subscriber -> subscriber.accept(round));
   }

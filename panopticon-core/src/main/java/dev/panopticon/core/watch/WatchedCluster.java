@@ -61,7 +61,8 @@ final class WatchedCluster {
     this.rated = first;
     this.lastNanos = settings.clock().nanos();
     Snapshot nothing = failed(first.queries(), settings.clock().now(), "not asked yet");
-    this.results = new WatchResults(tracker, first.evaluate(nothing));
+    this.results =
+        new WatchResults(tracker, first.evaluate(nothing), settings.problems(), settings.clock());
   }
 
   /** Returns the id that the cluster had when the watch started. */
@@ -104,7 +105,9 @@ final class WatchedCluster {
     }
     rated = reading.cluster();
     try {
-      evaluate(reading).map(round -> withChanges(round, isLate)).ifPresent(this::publish);
+      evaluate(reading)
+          .map(round -> withChanges(round, isLate))
+          .ifPresentOrElse(this::publish, () -> results.incidents().offer(afterLast()));
     } catch (Throwable thrown) {
       settings.problems().report(thrown);
       giveUp("the round failed: " + thrown);

@@ -66,7 +66,7 @@ final class IncidentJson {
     json.writeEndObject();
   }
 
-  private static void write(JsonGenerator json, Incident.Alert alert) {
+  static void write(JsonGenerator json, Incident.Alert alert) {
     json.writeStartObject();
     json.writeStringProperty("component", alert.component());
     json.writeStringProperty("severity", alert.severity().word());
@@ -141,7 +141,7 @@ final class IncidentJson {
     }
   }
 
-  private static Incident.Alert alert(JsonValue json) {
+  static Incident.Alert alert(JsonValue json) {
     json.withKeys(
         "component", "severity", "labels", "group", "nodes", "cause", "since", "reopened");
     Map<String, String> labels = new TreeMap<>();

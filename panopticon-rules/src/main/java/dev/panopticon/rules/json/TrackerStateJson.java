@@ -72,6 +72,10 @@ public final class TrackerStateJson {
     if (!state.incidents().isEmpty()) {
       JsonText.list(json, "incidents", state.incidents(), one -> IncidentJson.write(json, one));
     }
+    if (!state.undelivered().isEmpty()) {
+      JsonText.list(
+          json, "undelivered", state.undelivered(), one -> IncidentEventJson.write(json, one));
+    }
     json.writeEndObject();
   }
 

@@ -6,6 +6,7 @@ import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Acknowledgement;
+import dev.panopticon.core.watch.IncidentEvent;
 import dev.panopticon.core.watch.Maintenance;
 import dev.panopticon.core.watch.Standing;
 import dev.panopticon.core.watch.Subject;
@@ -35,7 +36,8 @@ final class TrackerStateReader {
   TrackerState read(JsonValue root) {
     root.get("schema")
         .expect(TrackerStateJson.SCHEMA, "other numbers are written by newer versions");
-    root.withKeys("schema", "cluster", "at", "subjects", "maintenance", "faults", "incidents");
+    root.withKeys(
+        "schema", "cluster", "at", "subjects", "maintenance", "faults", "incidents", "undelivered");
     String cluster = root.get("cluster").text();
     Optional<Instant> last = root.find("at").map(JsonValue::instant);
     last.ifPresent(instant -> at = instant);
@@ -51,8 +53,20 @@ final class TrackerStateReader {
             .flatMap(list -> list.items().stream())
             .map(IncidentJson::read)
             .toList();
+    List<IncidentEvent> undelivered =
+        root.find("undelivered").stream()
+            .flatMap(list -> list.items().stream())
+            .map(IncidentEventJson::read)
+            .toList();
     return new TrackerState(
-        cluster, last, subjects, checks, windows, List.copyOf(faults.values()), incidents);
+        cluster,
+        last,
+        subjects,
+        checks,
+        windows,
+        List.copyOf(faults.values()),
+        incidents,
+        undelivered);
   }
 
   private void subject(JsonValue json) {

@@ -45,7 +45,7 @@ class IncidentEventsTest {
           cluster: shop
           for: 1m
           components:
-            db: { jobs: db, voters: 3 }
+            db: { jobs: db, voters: 3, runbook: "First: `ssh HOST uptime`." }
             mail: { jobs: mail, voters: 3 }
             web:
               checks:
@@ -156,6 +156,62 @@ class IncidentEventsTest {
     assertThat(events)
         .map(event -> event.kind() + " " + event.incident().cause())
         .containsExactly("OPENED db", "RESOLVED db");
+  }
+
+  @Test
+  void fakeWatch_afterAReset_remembersNoEarlierTest() {
+    try (FakeWatch watch = FakeWatch.of(RULES)) {
+      watch.onIncident(events::add);
+      for (int test = 0; test < 5; test++) {
+        events.clear();
+        for (int outage = 0; outage < 3; outage++) {
+          watch.rate("db", Rating.HEALTHY);
+          watch.rate("db", Rating.CRITICAL);
+        }
+        Instant until = Instant.now().plusSeconds(3600);
+        watch.tracker().change(old -> old.with(Maintenance.ofComponent("db", now, until, "")));
+        watch.reset();
+
+        assertThat(events)
+            .map(event -> event.kind().name())
+            .containsExactly("OPENED", "RESOLVED", "OPENED", "RESOLVED", "OPENED", "RESOLVED");
+      }
+    }
+  }
+
+  @Test
+  void event_namesItsCluster_andHasTheFirstStep() {
+    play("30 db=1 600 db=0 120");
+
+    assertThat(events).map(IncidentEvent::cluster).containsOnly("shop");
+    assertThat(events.get(0).message()).startsWith("shop: ").endsWith("First: `ssh n1 uptime`.");
+    assertThat(events.get(1).message()).isEqualTo("shop: It is over: db is healthy again.");
+  }
+
+  @Test
+  void eventThatWasRefused_survivesARestartAsJson() throws InterruptedException {
+    play("db=1");
+    Panopticon refusing =
+        Panopticon.of(RULES, queries -> snapshot())
+            .onProblem(problem -> {})
+            .onIncident(
+                event -> {
+                  throw new IllegalStateException("the chat is down");
+                });
+    Round round;
+    try (Watch watch = refusing.start()) {
+      watch.awaitFirstRound(Polling.PATIENCE);
+      round = watch.lastRound().orElseThrow();
+    }
+    state = TrackerStateJson.read(TrackerStateJson.print(round.state()));
+    now = now.plusSeconds(60);
+
+    try (Watch watch =
+        Panopticon.of(RULES, queries -> snapshot()).from(state).onIncident(events::add).start()) {
+      Polling.await(() -> watch.tracker().state().undelivered().isEmpty(), events::toString);
+    }
+
+    assertThat(events).hasSize(1).isEqualTo(round.incidentEvents());
   }
 
   @Test

@@ -244,7 +244,7 @@ class TrackerStateJsonTest {
         "\"schema\":1, | ``| line 1, column 1: it must have the key schema",
         "\"cluster\" | \"clustre\""
             + " | line 1, column 23: clustre is an unknown key; known keys: schema, cluster, at,"
-            + " subjects, maintenance, faults, incidents",
+            + " subjects, maintenance, faults, incidents, undelivered",
         "\"test\" | \"Te st\" | line 1, column 23: cluster is not valid: a cluster id must be"
             + " lower-case letters, digits and hyphens, was \"Te st\"",
         "\"db/lag\" | \"db/\" | line 3, column 12: subjects[0].subject is not valid: a subject must"

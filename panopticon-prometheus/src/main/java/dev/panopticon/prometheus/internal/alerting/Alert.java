@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.internal.alerting;
 
+import dev.panopticon.core.incident.AlertMessage;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.internal.incident.FoundAlert;
 import dev.panopticon.core.rating.Rating;
@@ -10,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -22,14 +21,25 @@ import java.util.stream.Stream;
  * @param notes the annotations, which may change while it is firing
  * @param evidence the checks that must be seen to recover before the alert may end
  * @param seenAt when its fault was last measured; the epoch if that is not known
+ * @param title its own summary, if {@link GroupSummaries} has replaced that; otherwise empty
  */
-record Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence, Instant seenAt) {
+record Alert(
+    Name name,
+    Instant startsAt,
+    AlertMessage notes,
+    AlertEvidence evidence,
+    Instant seenAt,
+    String title) {
 
-  Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence) {
+  Alert(Name name, Instant startsAt, AlertMessage notes, AlertEvidence evidence, Instant seenAt) {
+    this(name, startsAt, notes, evidence, seenAt, "");
+  }
+
+  Alert(Name name, Instant startsAt, AlertMessage notes, AlertEvidence evidence) {
     this(name, startsAt, notes, evidence, Instant.EPOCH);
   }
 
-  Alert(Name name, Instant startsAt, Notes notes) {
+  Alert(Name name, Instant startsAt, AlertMessage notes) {
     this(name, startsAt, notes, AlertEvidence.NONE);
   }
 
@@ -140,47 +150,6 @@ record Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence, I
     }
   }
 
-  /** The annotations; those that are empty are left out. */
-  record Notes(
-      String summary, String explanation, String runbook, String links, String description) {
-    private static final Pattern URL = Pattern.compile("https?://[^\\s<>\"]*[^\\s<>\".,;)]");
-
-    Notes(String summary, String explanation, String runbook, String links) {
-      this(summary, explanation, runbook, links, "");
-    }
-
-    Notes with(AlertDescription message) {
-      return new Notes(summary, explanation, runbook, links, message.text());
-    }
-
-    /**
-     * Returns the first address in the runbook that is no part of a command, or else the link named
-     * runbook.
-     */
-    String runbookUrl() {
-      return Stream.concat(
-              Stream.of(runbook.replaceAll("`[^`]*`", "")),
-              links.lines().filter(line -> line.startsWith("runbook: ")))
-          .map(URL::matcher)
-          .filter(Matcher::find)
-          .map(Matcher::group)
-          .findFirst()
-          .orElse("");
-    }
-
-    /** Returns a copy whose summary and description begin with a sentence. */
-    Notes startingWith(String sentence) {
-      return summary.contains(sentence)
-          ? this
-          : new Notes(
-              (sentence + " " + summary).strip(),
-              explanation,
-              runbook,
-              links,
-              (sentence + " " + (description.isEmpty() ? summary : description)).strip());
-    }
-  }
-
   /**
    * Returns the labels by which the stock configurations of kube-prometheus and Debian group and
    * inhibit alerts. The slash keeps the values apart from real namespaces and services.
@@ -213,7 +182,7 @@ record Alert(Name name, Instant startsAt, Notes notes, AlertEvidence evidence, I
     return new Alert(name, startsAt, notes, newer, seenAt);
   }
 
-  Alert with(Notes newer) {
+  Alert with(AlertMessage newer) {
     return new Alert(name, startsAt, newer, evidence, seenAt);
   }
 

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.internal.alerting;
 
+import dev.panopticon.core.incident.AlertMessage;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.time.Instant;
@@ -16,8 +17,9 @@ import tools.jackson.core.json.JsonFactory;
 /** Writes and reads alerts as JSON for version 2 of Alertmanager's API. */
 final class AlertJson {
   private static final JsonFactory JSON = new JsonFactory();
-  private static final Alert.Notes HEARTBEAT =
-      new Alert.Notes("This alert fires for as long as the cluster is being watched.", "", "", "");
+  private static final AlertMessage HEARTBEAT =
+      new AlertMessage(
+          "This alert fires for as long as the cluster is being watched.", "", "", "", "");
 
   /**
    * The annotation that names the labels from the rules. An alert with any other extra label has
@@ -62,9 +64,10 @@ final class AlertJson {
     for (JsonValue alert : listed) {
       Map<String, String> labels = labels(alert);
       JsonValue annotations = alert.get("annotations");
-      Alert.Notes notes =
-          new Alert.Notes(
-              annotations.get("summary").text(),
+      String title = annotations.get("title").text();
+      AlertMessage notes =
+          new AlertMessage(
+              title.isEmpty() ? annotations.get("summary").text() : title,
               annotations.get("explanation").text(),
               annotations.get("runbook").text(),
               annotations.get("links").text(),
@@ -104,6 +107,7 @@ final class AlertJson {
 
   private void write(Alert alert, Instant endsAt) {
     Map<String, String> state = new LinkedHashMap<>();
+    state.put("title", alert.title());
     state.put("checks", alert.evidence().checksText());
     state.put("targets", alert.evidence().targetsText());
     state.put(RULE_LABELS, String.join(", ", alert.name().custom().keySet()));
@@ -113,7 +117,7 @@ final class AlertJson {
 
   private void write(
       Map<String, String> labels,
-      Alert.Notes notes,
+      AlertMessage notes,
       Map<String, String> moreAnnotations,
       Instant startsAt,
       Instant endsAt) {

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.internal.alerting;
 
+import dev.panopticon.core.incident.AlertMessage;
 import dev.panopticon.core.internal.text.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,8 +15,8 @@ import java.util.stream.Stream;
 /**
  * Gives all alerts of a group the summary of the first, which is their cause. Templates of pagers
  * show {@code CommonAnnotations.summary}, which is empty if any two alerts of a notification
- * differ, even resolved ones. An alert's own summary becomes the first line of its explanation. Not
- * thread-safe.
+ * differ, even resolved ones. An alert's own summary becomes its title, and the first line of its
+ * explanation. Not thread-safe.
  */
 final class GroupSummaries {
   private static final int MAX_NAMED = 5;
@@ -115,13 +116,18 @@ final class GroupSummaries {
   }
 
   private static Alert with(Map<String, String> summaries, Alert alert) {
-    Alert.Notes own = alert.notes();
+    AlertMessage own = alert.notes();
     String summary = summaries.getOrDefault(alert.name().fault(), own.summary());
     boolean isSaid =
         summary.startsWith(own.summary()) || own.explanation().startsWith(own.summary());
     String explanation =
         isSaid ? own.explanation() : (own.summary() + "\n" + own.explanation()).strip();
-    return alert.with(
-        new Alert.Notes(summary, explanation, own.runbook(), own.links(), own.description()));
+    return new Alert(
+        alert.name(),
+        alert.startsAt(),
+        new AlertMessage(summary, explanation, own.runbook(), own.links(), own.description()),
+        alert.evidence(),
+        alert.seenAt(),
+        summary.startsWith(own.summary()) ? "" : own.summary());
   }
 }

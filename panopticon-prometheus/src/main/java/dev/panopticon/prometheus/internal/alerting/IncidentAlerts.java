@@ -1,8 +1,8 @@
 package dev.panopticon.prometheus.internal.alerting;
 
-import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
+import dev.panopticon.core.internal.message.AlertTexts;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Standing;
@@ -12,8 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Gives the alerts of incidents the form that Alertmanager takes. It decides nothing. */
 final class IncidentAlerts {
@@ -31,30 +29,21 @@ final class IncidentAlerts {
    */
   IncidentAlerts(Round round, Map<Alert.Name, Alert> before, Instant now) {
     this.round = round;
-    this.texts = new AlertTexts(round);
+    this.texts = new AlertTexts(round.status(), round::isMuted);
     this.before = before;
     this.now = now;
   }
 
   /** Returns the alerts of an incident. The first one has the summary for their group. */
   List<Alert> of(Incident incident) {
-    Set<String> roots =
-        round.status().rootCauses().stream().map(RootCause::id).collect(Collectors.toSet());
-    return incident.alerts().stream()
-        .sorted(
-            Comparator.comparing((Incident.Alert one) -> failures(incident, one).isEmpty())
-                .thenComparing(
-                    one ->
-                        !one.component().equals(incident.cause()) && one.group().nodes().isEmpty())
-                .thenComparing(one -> !roots.contains(one.component()))
-                .thenComparing(Incident.Alert::severity, Comparator.reverseOrder()))
+    return texts.inOrder(incident, incident.alerts()).stream()
         .map(alert -> of(incident, alert))
         .toList();
   }
 
   private Alert of(Incident incident, Incident.Alert alert) {
     Alert.Name name = Alert.Name.of(round.status().cluster().id(), alert);
-    List<Failure> failures = failures(incident, alert);
+    List<Failure> failures = AlertTexts.failures(incident, alert);
     Optional<Alert> open = Optional.ofNullable(before.get(name));
     Optional<Alert> last =
         open.or(
@@ -81,16 +70,9 @@ final class IncidentAlerts {
     return new Alert(
         name,
         start,
-        texts.notes(incident, alert, failures, last.map(Alert::notes), start),
+        texts.of(incident, alert, last.map(Alert::notes), start),
         AlertEvidence.of(failures),
         isMeasured || isNew ? now : last.map(Alert::seenAt).orElse(Instant.EPOCH));
-  }
-
-  private static List<Failure> failures(Incident incident, Incident.Alert alert) {
-    return incident.failures().stream()
-        .filter(one -> one.lasts() && one.notice() == Failure.Notice.ANNOUNCED)
-        .filter(one -> one.place().component().equals(alert.component()))
-        .toList();
   }
 
   /**

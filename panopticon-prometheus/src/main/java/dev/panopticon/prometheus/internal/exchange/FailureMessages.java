@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.internal.exchange;
 
+import dev.panopticon.core.internal.text.OneLine;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.prometheus.access.Access;
 import dev.panopticon.prometheus.access.AccessException;

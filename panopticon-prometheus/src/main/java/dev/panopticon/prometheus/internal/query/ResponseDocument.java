@@ -1,6 +1,6 @@
 package dev.panopticon.prometheus.internal.query;
 
-import dev.panopticon.prometheus.internal.exchange.OneLine;
+import dev.panopticon.core.internal.text.OneLine;
 import dev.panopticon.prometheus.internal.query.QueryRequests.QueryType;
 import dev.panopticon.prometheus.internal.query.ResultParser.NamesOnce;
 import dev.panopticon.prometheus.internal.query.ResultParser.Result;

@@ -1,8 +1,8 @@
 package dev.panopticon.prometheus.internal.query;
 
+import dev.panopticon.core.internal.text.OneLine;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
-import dev.panopticon.prometheus.internal.exchange.OneLine;
 import dev.panopticon.prometheus.internal.query.QueryRequests.QueryType;
 import dev.panopticon.prometheus.internal.query.ResponseDocument.UnexpectedDocument;
 import java.util.ArrayList;

@@ -10,6 +10,7 @@ import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Reason;
+import dev.panopticon.core.incident.AlertMessage;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.RecordedSamples;
@@ -94,9 +95,10 @@ class ActiveAlertsTest {
         .usingRecursiveComparison()
         .ignoringFields("description")
         .isEqualTo(
-            new Alert.Notes(
+            new AlertMessage(
                 "disk is full.",
                 "disk is full: 0 of 1 healthy, 1 needed (cluster: 1, needs value == 0)\nslow is warning: 0 of 1 healthy, 1 needed (cluster: 1, needs value == 0)",
+                "",
                 "",
                 ""));
   }
@@ -131,7 +133,7 @@ class ActiveAlertsTest {
         List.of(),
         WatchedPair.NOON);
 
-    Alert.Notes notes = alerts.notice(WatchedPair.NOON, WatchedPair.NOON).firing().get(0).notes();
+    AlertMessage notes = alerts.notice(WatchedPair.NOON, WatchedPair.NOON).firing().get(0).notes();
     assertThat(notes.summary()).endsWith("; it is OOMKilled.");
     assertThat(notes.explanation()).startsWith("it is OOMKilled\n");
     assertThat(notes.runbook()).isEqualTo("First: `show cart-0`.");
@@ -149,9 +151,10 @@ class ActiveAlertsTest {
         .usingRecursiveComparison()
         .ignoringFields("description")
         .isEqualTo(
-            new Alert.Notes(
+            new AlertMessage(
                 "application is critical: consul is critical (hard)",
                 "consul is critical (hard)",
+                "",
                 "",
                 ""));
   }
@@ -207,9 +210,10 @@ class ActiveAlertsTest {
         .usingRecursiveComparison()
         .ignoringFields("description")
         .isEqualTo(
-            new Alert.Notes(
+            new AlertMessage(
                 "Metrics of lab cannot be read, so an outage could go unnoticed: mon:9090 is down.",
                 "2 checks are not answered: mon:9090 is down",
+                "",
                 "",
                 ""));
   }

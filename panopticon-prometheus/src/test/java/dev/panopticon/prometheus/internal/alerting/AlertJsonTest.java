@@ -3,6 +3,7 @@ package dev.panopticon.prometheus.internal.alerting;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.incident.AlertMessage;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.prometheus.WatchedPair;
 import java.net.URI;
@@ -21,13 +22,17 @@ class AlertJsonTest {
         new Alert(
             new Alert.Name("lab", "consul", Rating.CRITICAL),
             NOON.plusMillis(5),
-            new Alert.Notes(
-                "consul is \"down\"", "one\ntwo \u00e9", "Start it.", "wiki: https://wiki/consul"));
+            new AlertMessage(
+                "consul is \"down\"",
+                "one\ntwo \u00e9",
+                "Start it.",
+                "wiki: https://wiki/consul",
+                ""));
     Alert ended =
         new Alert(
             new Alert.Name("lab", "host", Rating.WARNING),
             NOON,
-            new Alert.Notes("host is warning", "", "", ""));
+            new AlertMessage("host is warning", "", "", "", ""));
     ActiveAlerts.Notice notice =
         new ActiveAlerts.Notice(
             1,

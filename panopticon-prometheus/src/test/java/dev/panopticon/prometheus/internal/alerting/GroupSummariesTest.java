@@ -2,6 +2,7 @@ package dev.panopticon.prometheus.internal.alerting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.incident.AlertMessage;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
@@ -24,7 +25,8 @@ class GroupSummariesTest {
             new Incident.Grouping("db", List.of(), id.equals("db") ? "" : "db"),
             Optional.empty(),
             Map.of("team", id));
-    return new Alert(name, Instant.EPOCH, new Alert.Notes(summary, "", "", ""), AlertEvidence.NONE);
+    return new Alert(
+        name, Instant.EPOCH, new AlertMessage(summary, "", "", "", ""), AlertEvidence.NONE);
   }
 
   /** The resolved alerts have ended one after the other. */
@@ -47,7 +49,7 @@ class GroupSummariesTest {
     GroupSummaries groups = new GroupSummaries();
     List<String> sent = new ArrayList<>();
     for (int second = 0; second <= 60; second += 30) {
-      Alert.Notes notes = new Alert.Notes("after " + second, "", "", "");
+      AlertMessage notes = new AlertMessage("after " + second, "", "", "", "");
       Alert warning = new Alert(new Alert.Name("shop", "db", Rating.WARNING), Instant.EPOCH, notes);
       Alert critical =
           new Alert(new Alert.Name("shop", "db", Rating.CRITICAL), Instant.EPOCH, notes);

@@ -1,6 +1,4 @@
-package dev.panopticon.prometheus.internal.exchange;
-
-import dev.panopticon.core.internal.text.Text;
+package dev.panopticon.core.internal.text;
 
 /** Turns an untrusted string into one line of limited length. */
 public final class OneLine {

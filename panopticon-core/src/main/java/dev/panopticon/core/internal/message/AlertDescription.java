@@ -1,10 +1,10 @@
-package dev.panopticon.prometheus.internal.alerting;
+package dev.panopticon.core.internal.message;
 
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.internal.text.OneLine;
 import dev.panopticon.core.internal.text.Text;
-import dev.panopticon.prometheus.internal.exchange.OneLine;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,4 +1,4 @@
-package dev.panopticon.prometheus.internal.exchange;
+package dev.panopticon.core.internal.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

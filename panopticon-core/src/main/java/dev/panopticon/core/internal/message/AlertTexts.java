@@ -1,4 +1,4 @@
-package dev.panopticon.prometheus.internal.alerting;
+package dev.panopticon.core.internal.message;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cause;
@@ -8,15 +8,15 @@ import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.cluster.StatusSummary;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.incident.AlertMessage;
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.insight.LostNode;
 import dev.panopticon.core.internal.incident.CauseRunbooks;
 import dev.panopticon.core.internal.incident.Summaries;
+import dev.panopticon.core.internal.text.OneLine;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.watch.Round;
-import dev.panopticon.prometheus.internal.exchange.OneLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,11 +27,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes the faults of one round in annotations. */
-final class AlertTexts {
+/** Describes the faults of one round in the messages of their alerts. */
+public final class AlertTexts {
   private static final int MAX_SUMMARY = 300;
   private static final int MAX_REASON = 500;
   private static final int MAX_NAMED = 3;
@@ -46,76 +47,97 @@ final class AlertTexts {
   /** How much of the time before a fault its links show. */
   private static final Duration LINK_LEAD = Duration.ofHours(1);
 
-  private final Round round;
+  private final ClusterStatus status;
+  private final Predicate<Cause> isMuted;
   private final StatusSummary summary;
   private final Map<String, RootCause> rootCauses = new HashMap<>();
   private final Map<String, Cause> causesByComponent = new HashMap<>();
 
-  AlertTexts(Round round) {
-    this.round = round;
-    this.summary = StatusSummary.of(round.status());
-    round.status().rootCauses().forEach(cause -> rootCauses.put(cause.id(), cause));
-    round
-        .status()
+  /** Reads a status, given which of its causes maintenance mutes. */
+  public AlertTexts(ClusterStatus status, Predicate<Cause> isMuted) {
+    this.status = status;
+    this.isMuted = isMuted;
+    this.summary = StatusSummary.of(status);
+    status.rootCauses().forEach(cause -> rootCauses.put(cause.id(), cause));
+    status
         .causes()
         .forEach(cause -> cause.explains().forEach(id -> causesByComponent.put(id, cause)));
   }
 
+  /** Returns alerts of an incident in the order in which to read them, the cause first. */
+  public List<Incident.Alert> inOrder(Incident incident, List<Incident.Alert> alerts) {
+    return alerts.stream()
+        .sorted(
+            Comparator.comparing((Incident.Alert one) -> failures(incident, one).isEmpty())
+                .thenComparing(
+                    one ->
+                        !one.component().equals(incident.cause()) && one.group().nodes().isEmpty())
+                .thenComparing(one -> !rootCauses.containsKey(one.component()))
+                .thenComparing(Incident.Alert::severity, Comparator.reverseOrder()))
+        .toList();
+  }
+
+  /** Returns the lasting failures that an alert reports. */
+  public static List<Failure> failures(Incident incident, Incident.Alert alert) {
+    return incident.failures().stream()
+        .filter(one -> one.lasts() && one.notice() == Failure.Notice.ANNOUNCED)
+        .filter(one -> one.place().component().equals(alert.component()))
+        .toList();
+  }
+
   /**
-   * Returns the annotations of an alert. They stay as they were while its failures cannot be seen.
+   * Returns the message of an alert. It stays as it was while its failures cannot be seen.
    *
-   * @param failures its failures that last
+   * @param start the time from which its links show the fault
    */
-  Alert.Notes notes(
-      Incident incident,
-      Incident.Alert alert,
-      List<Failure> failures,
-      Optional<Alert.Notes> last,
-      Instant start) {
+  public AlertMessage of(
+      Incident incident, Incident.Alert alert, Optional<AlertMessage> last, Instant start) {
     String id = alert.component();
+    List<Failure> failures = failures(incident, alert);
     Set<Failure.State> states =
         failures.stream()
             .filter(one -> one.severity() == alert.severity())
             .map(Failure::state)
             .collect(Collectors.toSet());
-    Alert.Notes kept = last.orElseGet(() -> notes(incident.summary(), List.of(), "", ""));
+    AlertMessage kept = last.orElseGet(() -> message(incident.summary(), List.of(), "", ""));
     if (id.equals(RootCause.SOURCE)) {
       return states.contains(Failure.State.FAILING)
           ? source(Objects.requireNonNull(rootCauses.get(id)))
           : kept;
     }
-    ComponentStatus component = round.status().component(id).orElse(null);
+    ComponentStatus component = status.component(id).orElse(null);
     if (component == null) {
-      return kept.startingWith(
-          id + (round.status().cluster().discovery().isPresent() ? IS_NOT_FOUND : WAS_REMOVED));
+      return startingWith(
+          kept, id + (status.cluster().discovery().isPresent() ? IS_NOT_FOUND : WAS_REMOVED));
     }
     if (Set.of(Failure.State.UNSEEN, Failure.State.REMOVED).containsAll(states)) {
       return states.contains(Failure.State.REMOVED)
-          ? kept.startingWith("A failing check of " + id + WAS_REMOVED)
+          ? startingWith(kept, "A failing check of " + id + WAS_REMOVED)
           : kept;
     }
     List<String> nodes = alert.group().nodes();
     List<String> gone =
-        LostNode.in(round.status()).stream()
+        LostNode.in(status).stream()
             .filter(
                 one -> nodes.isEmpty() ? one.explains().contains(id) : nodes.contains(one.node()))
             .map(LostNode::node)
             .sorted()
             .limit(MAX_NODES)
             .toList();
-    Alert.Notes notes = notes(component, alert.severity(), failures, gone, start);
+    AlertMessage message = ofComponent(component, alert.severity(), failures, gone, start);
     List<Failure> ofIncident =
         incident.failures().stream().filter(one -> one.state() != Failure.State.OVER).toList();
-    return notes.startingWith(Summaries.ofTargets(ofIncident, component));
+    return startingWith(message, Summaries.ofTargets(ofIncident, component));
   }
 
-  /** Returns the annotations of the alert about the source of samples. */
-  private Alert.Notes source(RootCause cause) {
-    ClusterStatus status = round.status();
+  /** Returns the message of the alert about the source of samples. */
+  private AlertMessage source(RootCause cause) {
     List<ComponentStatus> unseen =
-        status.components().stream().filter(one -> failures(one).findAny().isPresent()).toList();
+        status.components().stream()
+            .filter(one -> failedQueries(one).findAny().isPresent())
+            .toList();
     if (unseen.isEmpty()) {
-      return notes(summary.fault(cause), cause.reasons(), "", "");
+      return message(summary.fault(cause), cause.reasons(), "", "");
     }
     boolean isAll =
         unseen.size()
@@ -124,24 +146,24 @@ final class AlertTexts {
         isAll
             ? status.cluster().id()
             : Text.list(unseen.stream().map(one -> one.component().id()).toList(), MAX_NAMED);
-    String why = failures(unseen.get(0)).findFirst().orElseThrow();
+    String why = failedQueries(unseen.get(0)).findFirst().orElseThrow();
     String fault =
         "Metrics of %s cannot be read, so an outage could go unnoticed: %s.".formatted(what, why);
-    return notes(fault, cause.reasons(), "", "")
-        .with(
-            new AlertDescription(
-                fault, "", "", "First: check that Prometheus runs, then read its log."));
+    return described(
+        message(fault, cause.reasons(), "", ""),
+        new AlertDescription(
+            fault, "", "", "First: check that Prometheus runs, then read its log."));
   }
 
-  private static Stream<String> failures(ComponentStatus component) {
+  private static Stream<String> failedQueries(ComponentStatus component) {
     return component.checks().stream()
         .map(CheckStatus::measured)
         .filter(check -> !check.isRejected())
         .flatMap(check -> check.failures().stream());
   }
 
-  /** Returns the annotations of an alert about a component that misses the given lost nodes. */
-  private Alert.Notes notes(
+  /** Returns the message of an alert about a component that misses the given lost nodes. */
+  private AlertMessage ofComponent(
       ComponentStatus component,
       Rating severity,
       List<Failure> failures,
@@ -166,7 +188,7 @@ final class AlertTexts {
     own.map(Cause::reason).filter(text -> !text.isEmpty()).ifPresent(text -> reasons.add(0, text));
     String runbook = runbook(component, Rating.best(rating, component.own()));
     String state =
-        gone.stream().allMatch(round.status().nodes()::isCutOff)
+        gone.stream().allMatch(status.nodes()::isCutOff)
             ? "Ready but cut off from the pod network. "
             : "gone. ";
     String lost =
@@ -182,9 +204,7 @@ final class AlertTexts {
             .orElseGet(() -> summary.firstStep(fault));
     AlertDescription description =
         own.filter(any -> rootCause(component).filter(root -> root.rating() == rating).isPresent())
-            .map(
-                cause ->
-                    AlertDescription.of(lost + summary.fault(fault), cause, round.status(), step))
+            .map(cause -> AlertDescription.of(lost + summary.fault(fault), cause, status, step))
             .orElseGet(
                 () ->
                     new AlertDescription(
@@ -192,14 +212,15 @@ final class AlertTexts {
                         "",
                         "",
                         step));
-    return notes(
+    return described(
+        message(
             lost + summary(component, rating, MAX_SUMMARY - lost.length()),
             reasons,
             ofTarget
                 .or(() -> own.flatMap(cause -> CauseRunbooks.insteadOf(runbook, cause)))
                 .orElse(runbook),
-            links(component.component(), start))
-        .with(description);
+            links(component.component(), start)),
+        description);
   }
 
   /**
@@ -281,8 +302,7 @@ final class AlertTexts {
         .filter(
             id ->
                 rootCause(symptom).isEmpty()
-                    && round
-                        .status()
+                    && status
                         .component(id)
                         .filter(
                             one ->
@@ -298,20 +318,43 @@ final class AlertTexts {
 
   /** Returns the ids of the root causes that maintenance mutes. */
   private List<String> planned() {
-    return round.status().causes().stream()
-        .filter(round::isMuted)
+    return status.causes().stream()
+        .filter(isMuted)
         .flatMap(cause -> cause.explains().stream())
         .toList();
   }
 
-  static Alert.Notes notes(String summary, List<String> reasons, String runbook, String links) {
+  static AlertMessage message(String summary, List<String> reasons, String runbook, String links) {
     List<String> lines = reasons.stream().map(line -> OneLine.of(line, MAX_REASON)).toList();
-    return new Alert.Notes(
+    return new AlertMessage(
         OneLine.of(summary, MAX_SUMMARY),
         String.join("\n", lines),
         Stream.of(runbook.split("\r?\n", -1)).map(Text::visible).collect(Collectors.joining("\n")),
         links,
         OneLine.of(summary, MAX_REASON));
+  }
+
+  private static AlertMessage described(AlertMessage message, AlertDescription description) {
+    return new AlertMessage(
+        message.summary(),
+        message.explanation(),
+        message.runbook(),
+        message.links(),
+        description.text());
+  }
+
+  /** Returns a copy whose summary and description begin with a sentence. */
+  private static AlertMessage startingWith(AlertMessage message, String sentence) {
+    String description =
+        message.description().isEmpty() ? message.summary() : message.description();
+    return message.summary().contains(sentence)
+        ? message
+        : new AlertMessage(
+            (sentence + " " + message.summary()).strip(),
+            message.explanation(),
+            message.runbook(),
+            message.links(),
+            (sentence + " " + description).strip());
   }
 
   /** Returns the runbook of a check with this rating, or else that of the component. */
@@ -326,7 +369,7 @@ final class AlertTexts {
   }
 
   private String links(Component component, Instant start) {
-    Instant to = round.status().at();
+    Instant to = status.at();
     Instant from = (start.isBefore(to) ? start : to).minus(LINK_LEAD);
     return component.about().links().entrySet().stream()
         .map(

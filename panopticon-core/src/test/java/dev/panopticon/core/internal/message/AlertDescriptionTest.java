@@ -1,7 +1,8 @@
-package dev.panopticon.prometheus.internal.alerting;
+package dev.panopticon.core.internal.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.incident.AlertMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,6 @@ class AlertDescriptionTest {
     "'', runbook: https://wiki.test/db, https://wiki.test/db"
   })
   void runbookUrl_isALinkOutsideOfCommands(String runbook, String links, String url) {
-    assertThat(new Alert.Notes("", "", runbook, links).runbookUrl()).isEqualTo(url);
+    assertThat(new AlertMessage("", "", runbook, links, "").runbookUrl()).isEqualTo(url);
   }
 }
