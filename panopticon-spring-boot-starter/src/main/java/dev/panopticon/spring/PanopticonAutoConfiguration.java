@@ -4,6 +4,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.watch.CauseEvent;
 import dev.panopticon.core.watch.FakeWatch;
+import dev.panopticon.core.watch.IncidentEvent;
 import dev.panopticon.core.watch.Panopticon;
 import dev.panopticon.core.watch.Transition;
 import dev.panopticon.core.watch.Watch;
@@ -28,9 +29,9 @@ import org.springframework.context.annotation.Lazy;
 
 /**
  * Auto-configuration that rates a cluster periodically in the background. The results are published
- * through the Actuator health endpoint, Micrometer meters and the log, and each {@link Transition}
- * and {@link CauseEvent} is an application event. It is active if the property {@code
- * panopticon.rules} is set or the application has a {@link Cluster} bean.
+ * through the Actuator health endpoint, Micrometer meters and the log, and each {@link
+ * IncidentEvent}, {@link Transition} and {@link CauseEvent} is an application event. It is active
+ * if the property {@code panopticon.rules} is set or the application has a {@link Cluster} bean.
  *
  * <p>Define a bean of type {@link SampleSource} to replace the source that is created from the
  * {@link PanopticonProperties}. Inject the {@link Watch} to read the latest status, and define
@@ -113,7 +114,7 @@ public final class PanopticonAutoConfiguration {
         .onTransition(events::publish)
         .onCause(WatchLog::cause)
         .onCause(events::publish)
-        .onIncident(events::publish)
+        .onIncident(events.incidents()::addListeners)
         .onProblem(
             problem -> {
               WatchLog.problem(problem);
@@ -144,7 +145,7 @@ public final class PanopticonAutoConfiguration {
 
   @Bean
   WatchEvents panopticonEvents(ApplicationContext context) {
-    return new WatchEvents(context);
+    return new WatchEvents(context, () -> context.getBean(WATCH, Watch.class));
   }
 
   private static Panopticon interval(Panopticon panopticon, PanopticonProperties properties) {

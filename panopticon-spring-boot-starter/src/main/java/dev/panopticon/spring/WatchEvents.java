@@ -1,7 +1,16 @@
 package dev.panopticon.spring;
 
+import dev.panopticon.core.watch.CauseEvent;
+import dev.panopticon.core.watch.IncidentEvent;
+import dev.panopticon.core.watch.Transition;
+import dev.panopticon.core.watch.Watch;
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.function.Supplier;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ApplicationContextEvent;
@@ -15,20 +24,24 @@ import org.springframework.context.event.ContextRefreshedEvent;
  */
 final class WatchEvents implements ApplicationListener<ApplicationContextEvent> {
   private final ApplicationContext context;
-  private final Queue<Object> early = new ArrayDeque<>();
-  private boolean isReady;
+  private final IncidentEvents incidents;
+  private final Map<Class<?>, EventsOfType> byType = new LinkedHashMap<>();
   private volatile boolean isClosed;
 
-  WatchEvents(ApplicationContext context) {
+  WatchEvents(ApplicationContext context, Supplier<Watch> watch) {
     this.context = context;
+    this.incidents = new IncidentEvents(context, watch);
+    List.of(Transition.class, CauseEvent.class, IncidentEvent.class)
+        .forEach(type -> byType.put(type, new EventsOfType()));
   }
 
-  synchronized void publish(Object event) {
-    if (!isReady) {
-      early.add(event);
-    } else if (!isClosed) {
-      context.publishEvent(event);
-    }
+  /** Returns the way for the incidents of a real watch. A fake one uses {@link #publish}. */
+  IncidentEvents incidents() {
+    return incidents;
+  }
+
+  void publish(Object event) {
+    Objects.requireNonNull(byType.get(event.getClass())).publish(event);
   }
 
   @Override
@@ -37,20 +50,36 @@ final class WatchEvents implements ApplicationListener<ApplicationContextEvent> 
       return; // the event of a child context, such as that of the management server
     }
     if (event instanceof ContextRefreshedEvent) {
-      publishEarlyOnes();
+      incidents.open();
+      byType.values().forEach(EventsOfType::publishEarlyOnes);
     } else if (event instanceof ContextClosedEvent) {
       isClosed = true; // The listeners are about to be destroyed.
+      incidents.close();
     }
   }
 
-  private synchronized void publishEarlyOnes() {
-    while (!early.isEmpty()) {
-      try {
-        context.publishEvent(early.remove());
-      } catch (RuntimeException thrown) {
-        WatchLog.problem(thrown); // An outage must not keep the application from starting.
+  /** Each type has its own lock, so that a slow listener of one does not delay the others. */
+  private final class EventsOfType {
+    private final Queue<Object> early = new ArrayDeque<>();
+    private boolean isReady;
+
+    synchronized void publish(Object event) {
+      if (!isReady) {
+        early.add(event);
+      } else if (!isClosed) {
+        context.publishEvent(event);
       }
     }
-    isReady = true;
+
+    synchronized void publishEarlyOnes() {
+      while (!early.isEmpty()) {
+        try {
+          context.publishEvent(early.remove());
+        } catch (RuntimeException thrown) {
+          WatchLog.problem(thrown); // An outage must not keep the application from starting.
+        }
+      }
+      isReady = true;
+    }
   }
 }
