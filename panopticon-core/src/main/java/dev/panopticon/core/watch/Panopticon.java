@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  *
  * <pre>{@code
  * Panopticon panopticon =
- *     Panopticon.of(cluster, source).every(Duration.ofSeconds(15)).onTransition(this::alert);
+ *     Panopticon.of(cluster, source).every(Duration.ofSeconds(15)).onIncident(this::alert);
  * try (Watch watch = panopticon.start()) {
  *   serve(watch::status);
  * }

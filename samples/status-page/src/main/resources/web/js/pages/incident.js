@@ -5,9 +5,10 @@ import { addressOfIncident } from "../address.js";
 import { get } from "../api.js";
 import { h, named, outward, prose, said } from "../dom.js";
 import { lines } from "../lines.js";
+import * as live from "../live.js";
 import { answered, columns, events, folded, further, note, quiet, section, sectionWith } from "../parts.js";
 import { coloured, word } from "../rating.js";
-import { copyButton, copyable, firstStep, say } from "../say.js";
+import { copyButton, copyable, firstStep, say, stateOf } from "../say.js";
 import { axis, plainStrip, strip, whole } from "../strip.js";
 import { clock, date, inLocalTime, length, momentAfter } from "../time.js";
 import { count, listed } from "../words.js";
@@ -19,8 +20,16 @@ const MAX_PHASES = 3;
 
 export default {
   title: ({ place }) => `Incident ${place.ids[0]}`,
-  load: ({ ids }) => get(`incidents/${encodeURIComponent(ids[0])}`),
-  view: ({ data: incident, status }) => {
+  load: async ({ ids, search }) => {
+    const id = search.get("alert");
+    const isRated = live.status()?.components.some((one) => one.id === id) ?? Boolean(id);
+    const [incident, alerted] = await Promise.all([
+      get(`incidents/${encodeURIComponent(ids[0])}`),
+      isRated && get(`components/${encodeURIComponent(id)}`).catch(() => null),
+    ]);
+    return { ...incident, alertedStep: alerted?.step };
+  },
+  view: ({ data: incident, status, place }) => {
     const write = (instant) => momentAfter(incident.from, instant);
     const { removed } = incident;
     const own = status.causes.filter((one) => incident.causes.includes(one.id));
@@ -28,15 +37,24 @@ export default {
     const current = own.length === 0 || own[0] === status.causes[0] ? status.rating : own[0].rating;
     const link = location.origin + addressOfIncident(incident.id, status.cluster);
     const permanent = copyable("Permanent link", link);
-    const step = cause && firstStep(cause.step);
+    const alerted = !incident.to && alertedApartFrom(cause, status, place.search.get("alert"));
+    const step = (alerted && firstStep(incident.alertedStep)) || (cause && firstStep(cause.step));
+    const top = alerted
+      ? {
+          rating: alerted.rating,
+          headline: alerted.headline,
+          state: stateOf(alerted),
+          detail: `Its alert is grouped with this incident: ${headlineOf(incident)}.`,
+          more: controls("component", alerted),
+        }
+      : {
+          rating: incident.to ? (removed.length > 0 ? "unknown" : "healthy") : current,
+          headline: headlineOf(incident),
+          detail: [phases(incident, write), `, on ${date(incident.from)}.`],
+          more: cause && controls("cause", cause),
+        };
     return [
-      say({
-        rating: incident.to ? (removed.length > 0 ? "unknown" : "healthy") : current,
-        headline: headlineOf(incident),
-        detail: [phases(incident, write), `, on ${date(incident.from)}.`],
-        more: cause && controls("cause", cause),
-        aside: step ?? permanent,
-      }),
+      say({ ...top, aside: step ?? permanent }),
       removed.length > 0 &&
         note(
           "removed",
@@ -54,6 +72,16 @@ export default {
     ];
   },
 };
+
+/**
+ * Returns the component whose alert has led here, unless the button of the cause is the right one for its team.
+ * That button must cover the component, and none with other labels.
+ */
+function alertedApartFrom(cause, { components }, id) {
+  const labelsOf = (wanted) => JSON.stringify(components.find((one) => one.id === wanted)?.labels);
+  const isOwn = cause?.components.includes(id) && cause.components.every((other) => labelsOf(other) === labelsOf(id));
+  return !isOwn && components.find((one) => one.id === id);
+}
 
 /** Says what an incident was and how long. The rules have only the present tense; a simple clause is put in the past. */
 export function headlineOf(incident) {

@@ -103,7 +103,7 @@ async function load({ search }) {
 async function followAlert(search) {
   const start = new Date(Number(search.get("start"))).toJSON();
   const { incident } = await get("alert", { component: search.get("alert"), start }).catch(() => ({}));
-  if (incident) location.replace(addressOfIncident(incident));
+  if (incident) location.replace(address(`/incidents/${encodeURIComponent(incident)}`, { alert: search.get("alert") }));
   else history.replaceState(null, "", address("/"));
 }
 

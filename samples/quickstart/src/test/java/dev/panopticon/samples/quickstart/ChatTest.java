@@ -25,7 +25,7 @@ class ChatTest {
     Chat chat = messages::add;
     try (FakeWatch watch =
         FakeWatch.of(RuleFiles.load(Path.of("../../rules/swarm-cluster.yaml")))) {
-      watch.onIncident(event -> chat.send(event.incident().summary()));
+      watch.onIncident(event -> chat.send(event.message()));
       watch.rate("consul", Rating.CRITICAL);
       Incident incident = watch.tracker().state().incidents().get(0);
       Instant until = incident.since().plusSeconds(3600);
@@ -36,6 +36,6 @@ class ChatTest {
     assertThat(messages)
         .hasSize(2)
         .allSatisfy(text -> assertThat(text).containsIgnoringCase("consul"));
-    assertThat(messages.get(1)).startsWith("Resolved: ");
+    assertThat(messages.get(1)).endsWith(": It is over: consul is healthy again.");
   }
 }

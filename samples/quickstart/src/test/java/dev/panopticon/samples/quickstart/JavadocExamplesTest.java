@@ -61,13 +61,13 @@ class JavadocExamplesTest {
 
   /** The examples, in a host application of their own. */
   interface Host {
-    void alert(Transition transition);
+    void alert(IncidentEvent event);
 
     void serve(Supplier<ClusterStatus> status);
 
     default void watching(Cluster cluster, SampleSource source) {
       Panopticon panopticon =
-          Panopticon.of(cluster, source).every(Duration.ofSeconds(15)).onTransition(this::alert);
+          Panopticon.of(cluster, source).every(Duration.ofSeconds(15)).onIncident(this::alert);
       try (Watch watch = panopticon.start()) {
         serve(watch::status);
       }

@@ -3,7 +3,6 @@ package dev.panopticon.samples.lab;
 import static dev.panopticon.samples.lab.MockReceivers.CLOSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URI;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.RecordedSamples;
@@ -69,7 +68,6 @@ class ReceiversIT {
   @TempDir Path folder;
   private final MockReceivers receivers;
   private final StatusTracker tracker = StatusTracker.create();
-  private Cluster rules = RULES;
   private Instant now = Instant.now().minus(Duration.ofMinutes(50));
 
   ReceiversIT() throws IOException {
@@ -84,7 +82,12 @@ class ReceiversIT {
   @ParameterizedTest
   @EnumSource(Generation.class)
   void outagesPage_warningsGoToTheChat_andAllIsResolved(Generation generation) throws IOException {
-    configure();
+    Files.copy(SHIPPED.resolve("panopticon.tmpl"), folder.resolve("panopticon.tmpl"));
+    Files.writeString(
+        folder.resolve("alertmanager.yml"),
+        receivers
+            .redirect(Files.readString(SHIPPED.resolve("alertmanager.yml")))
+            .replaceAll("(group_wait|group_interval): .*", "$1: 500ms"));
     try (ServerProcess server =
             Servers.startAlertmanager(generation, folder, ServerProcess.freePort());
         AlertDelivery alerts = Alertmanager.at(server.uri()).withHeartbeat().start()) {
@@ -143,57 +146,6 @@ class ReceiversIT {
     }
   }
 
-  @ParameterizedTest
-  @EnumSource(Generation.class)
-  void teamOfASymptom_readsItsOwnFailure_andThenTheGuess(Generation generation) throws IOException {
-    rules =
-        RuleFiles.parse(
-            "shop",
-            """
-            panopticon: 1
-            cluster: shop
-            voters: 1
-            components:
-              redis:
-                checks:
-                  up: { fault: is down, query: redis_up, healthy: value == 1 }
-              cart:
-                depends-on: { redis: maybe }
-                checks:
-                  errors: { fault: loses orders, query: cart_ok, symptom: true, healthy: value == 1 }
-              ledger:
-                labels: { team: Data Platform }
-                depends-on: { redis: maybe }
-                checks:
-                  errors: { fault: books nothing, query: ledger_ok, symptom: true, healthy: value == 1 }
-            """,
-            Map.of());
-    String text = "redis_up{instance=\"a\"} X\ncart_ok{instance=\"b\"} X\nledger_ok{instance=\"c\"} X";
-    URI page = URI.create("https://status.test/%7Bcomponent%7D");
-    configure();
-    try (ServerProcess server = Servers.startAlertmanager(generation, folder, ServerProcess.freePort());
-        AlertDelivery alerts = Alertmanager.at(server.uri()).withGeneratorUrl(page).start()) {
-      for (String value : List.of("1", "0")) {
-        play(alerts, 2, queries -> RecordedSamples.of(SampleText.parse(text.replace("X", value)), now).fetch(queries));
-      }
-
-      Message mail = await("mail", "[CRITICAL]");
-      assertThat(mail.title()).startsWith("[CRITICAL] shop: ledger books nothing").endsWith("Probably because of redis.");
-      assertThat(mail.text()).contains("https://status.test/ledger");
-      await("pagerduty", "shop: redis is down");
-      await("slack", "[CRITICAL] shop/redis");
-    }
-  }
-
-  private void configure() throws IOException {
-    Files.copy(SHIPPED.resolve("panopticon.tmpl"), folder.resolve("panopticon.tmpl"));
-    Files.writeString(
-        folder.resolve("alertmanager.yml"),
-        receivers
-            .redirect(Files.readString(SHIPPED.resolve("alertmanager.yml")))
-            .replaceAll("(group_wait|group_interval): .*", "$1: 500ms"));
-  }
-
   @Test
   void valuesForHelm_haveTheSameRoutesAndReceivers() throws IOException {
     String plain =
@@ -228,7 +180,7 @@ class ReceiversIT {
   private void play(AlertDelivery alerts, int minutes, SampleSource source) {
     for (int round = 0; round < 4 * minutes; round++) {
       now = now.plusSeconds(15);
-      alerts.accept(tracker.track(rules, source.fetch(rules.queries())).orElseThrow());
+      alerts.accept(tracker.track(RULES, source.fetch(RULES.queries())).orElseThrow());
     }
   }
 

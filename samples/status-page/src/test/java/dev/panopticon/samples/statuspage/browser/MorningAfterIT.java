@@ -79,14 +79,31 @@ class MorningAfterIT {
           .hasText(Pattern.compile("errors_allowed: 0.01 in .*shop.yaml:6"));
       visit.inspect("shop-check");
 
+      acknowledgeTheSymptom(visit);
+
       visit.open("/?alert=&start=0").page().waitForURL(served.origin() + "/");
       visit.assertQuiet();
     }
   }
 
+  private void acknowledgeTheSymptom(Visit visit) {
+    visit.open("/?alert=web&start=" + start.toEpochMilli());
+    assertThat(visit.at("#report")).containsText("At worst, 47 % of the requests to web fail.");
+    assertThat(visit.at("h1")).hasText("Web shop fails requests");
+    assertThat(visit.at(".say .why")).containsText("Orders DB has no primary");
+    visit.at("[data-action=acknowledge][data-kind=component][data-id=web]").click();
+    visit.at("dialog[open] input").fill("Ann");
+    visit.page().keyboard().press("Enter");
+    assertThat(visit.at(".say .care")).containsText("Acknowledged by Ann");
+
+    visit.open("/?alert=db&start=" + start.toEpochMilli());
+    assertThat(visit.at("#report")).isVisible();
+    assertThat(visit.at(".say [data-action=acknowledge]")).hasAttribute("data-kind", "cause");
+  }
+
   private void copyTheReport(Visit visit) throws IOException {
     visit.page().context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
-    visit.open("/?alert=web&start=" + start.toEpochMilli());
+    visit.open("/?alert=db&start=" + start.toEpochMilli());
     assertThat(visit.at("#report")).containsText("At worst, 47 % of the requests to web fail.");
     assertThat(visit.at("#report dl")).containsText("db was updated from 16.1 to 16.2");
     assertThat(visit.at(".say .first pre")).hasText("patronictl list");
@@ -95,6 +112,8 @@ class MorningAfterIT {
     assertThat(visit.at("#report button")).hasText("Copied");
     assertThat((String) visit.page().evaluate("navigator.clipboard.readText()"))
         .startsWith("## Incident ")
-        .contains("\n- **Cause:** Orders DB has no primary\n", "<" + visit.page().url());
+        .contains(
+            "\n- **Cause:** Orders DB has no primary\n",
+            "<" + visit.page().url().replace("?alert=db", ""));
   }
 }
