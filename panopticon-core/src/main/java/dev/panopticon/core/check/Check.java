@@ -1,6 +1,7 @@
 package dev.panopticon.core.check;
 
 import dev.panopticon.core.internal.lazy.Memoized;
+import dev.panopticon.core.internal.machine.HostNames;
 import dev.panopticon.core.internal.machine.NodeSamples;
 import dev.panopticon.core.internal.machine.UnreadyPods;
 import dev.panopticon.core.internal.promql.UpQueries;
@@ -368,7 +369,11 @@ public final class Check {
    */
   public static List<CheckStatus> rateAll(
       Collection<Check> checks, Snapshot snapshot, String hostLabel) {
-    HostLabel hosts = new HostLabel(hostLabel, checks, snapshot);
+    return vote(checks, snapshot, new HostLabel(hostLabel, checks, snapshot, Map.of()));
+  }
+
+  private static List<CheckStatus> vote(
+      Collection<Check> checks, Snapshot snapshot, HostLabel hosts) {
     FastVoteCounter fastCounter = new FastVoteCounter(snapshot, hosts);
     return checks.stream()
         .map(
@@ -411,7 +416,7 @@ public final class Check {
     }
     List<Query> queries = checks.stream().flatMap(check -> check.queries().stream()).toList();
     UnaryOperator<String> nodeName =
-        new NodeSamples(snapshot, queries, hostLabel, Set.of(), UnreadyPods.NONE, Map.of())
+        new NodeSamples(snapshot, queries, hostLabel, Set.of(), UnreadyPods.NONE, HostNames.NONE)
             .naming(maintenance.stream().map(NodeMaintenance::node).toList());
     return rateAll(checks, snapshot, hostLabel, maintenance, nodeName);
   }
@@ -428,8 +433,23 @@ public final class Check {
       String hostLabel,
       Collection<NodeMaintenance> maintenance,
       UnaryOperator<String> nodeName) {
+    return rateAll(checks, snapshot, hostLabel, maintenance, nodeName, Map.of());
+  }
+
+  /**
+   * Rates checks, and shows some hosts by the names of their machines.
+   *
+   * @hidden
+   */
+  public static List<CheckStatus> rateAll(
+      Collection<Check> checks,
+      Snapshot snapshot,
+      String hostLabel,
+      Collection<NodeMaintenance> maintenance,
+      UnaryOperator<String> nodeName,
+      Map<String, String> machines) {
     return new MaintenanceEvaluator(maintenance, snapshot, hostLabel, nodeName)
-        .excuse(rateAll(checks, snapshot, hostLabel));
+        .excuse(vote(checks, snapshot, new HostLabel(hostLabel, checks, snapshot, machines)));
   }
 
   /** Returns why this check is always unknown, or an empty string if samples decide. */

@@ -398,6 +398,24 @@ public final class CheckStatus {
         .with(new Revision.LeftToServices());
   }
 
+  /**
+   * Returns a status in which the silent voters on lost nodes vote critical.
+   *
+   * @hidden
+   */
+  public CheckStatus withLost(Predicate<VoterStatus> isLost) {
+    List<VoterStatus> all =
+        voters().stream().map(one -> isLost.test(one) ? one.lost() : one).toList();
+    if (all.equals(voters()) || votes.isEmpty()) {
+      return this;
+    }
+    Votes counted = CheckEvaluator.count(all, votes.get().expected());
+    Rating combined = combination().rate(counted, check.silence());
+    Rating capped = Rating.best(combined, check.atMost().orElse(Rating.CRITICAL));
+    return new CheckStatus(check, capped, Optional.of(counted), () -> all, notes, revisions)
+        .with(new Revision.Lost());
+  }
+
   CheckStatus with(Revision revision) {
     return revised(rating, revision);
   }

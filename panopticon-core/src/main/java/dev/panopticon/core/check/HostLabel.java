@@ -21,6 +21,7 @@ final class HostLabel {
 
   private final String hostLabel;
   private final Supplier<Map<String, String>> pods;
+  private final Map<String, String> machines;
 
   /** The host of each address: many checks keep the same names. */
   private final Map<String, String> hosts = new ConcurrentHashMap<>();
@@ -33,10 +34,13 @@ final class HostLabel {
   HostLabel(String hostLabel) {
     this.hostLabel = hostLabel;
     this.pods = Map::of;
+    this.machines = Map.of();
   }
 
   /** Also knows the pods among the targets of these checks, which are read on first use. */
-  HostLabel(String hostLabel, Collection<Check> checks, Snapshot snapshot) {
+  HostLabel(
+      String hostLabel, Collection<Check> checks, Snapshot snapshot, Map<String, String> machines) {
+    this.machines = machines;
     List<Check> all = List.copyOf(checks);
     this.hostLabel = hostLabel;
     this.pods =
@@ -48,15 +52,14 @@ final class HostLabel {
                     hostLabel));
   }
 
-  /** Returns the value of a label, with the name of a pod in place of its address. */
+  /** Returns the value of a label, with the name of a pod or a machine in place of its address. */
   String displayed(String name, String value) {
     if (!source(name).equals(hostLabel)) {
       return value;
     }
     String host = Addresses.withoutPort(value);
-    return Addresses.isIp(host)
-        ? pods.get().getOrDefault(host, host) + value.substring(host.length())
-        : value;
+    String shown = machines.getOrDefault(host, Addresses.isIp(host) ? pods.get().get(host) : null);
+    return shown == null ? value : shown + value.substring(host.length());
   }
 
   String label(Labels labels, String name) {

@@ -32,6 +32,14 @@ sealed interface Revision {
     }
   }
 
+  /** Silent voters count as critical, because their machines are gone. */
+  record Lost() implements Revision {
+    @Override
+    public String reason() {
+      return "a lost node runs no container";
+    }
+  }
+
   /** The rating is unknown instead of critical, because only an exporter has failed. */
   record Blind(String reason) implements Revision {}
 

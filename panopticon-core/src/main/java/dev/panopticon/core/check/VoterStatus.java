@@ -171,6 +171,21 @@ public final class VoterStatus {
     return vote == Vote.SILENT ? this : silent(check, hosts, key, "its samples are too old");
   }
 
+  /** Returns a critical vote in place of a silent one. */
+  VoterStatus lost() {
+    return vote == Vote.SILENT
+        ? new VoterStatus(
+            check,
+            hosts,
+            key,
+            Vote.CRITICAL,
+            null,
+            "its machine is gone",
+            VoterSamples.OfVoter.NONE,
+            Doubt.NONE)
+        : this;
+  }
+
   private static VoterStatus silent(Check check, HostLabel hosts, Object key, String problem) {
     return new VoterStatus(
         check, hosts, key, Vote.SILENT, null, problem, VoterSamples.OfVoter.NONE, Doubt.UNSEEN);

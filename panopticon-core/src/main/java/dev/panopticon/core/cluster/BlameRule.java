@@ -75,17 +75,20 @@ enum BlameRule {
 
   /**
    * Each failing backend of a proxy, or address of a probe, leads to a service that reports the
-   * same failures. The faults of those services explain them, if they are at least as bad.
+   * same failures. The faults of those services explain them, if they are at least as bad. If no
+   * service behind a proxy has an instance left, that also explains its lost routes.
    */
   FAILING_BACKEND(Certainty.KNOWN, "the requests that fail at FAULT go to it") {
     @Override
     boolean isFor(Trouble fault) {
-      return fault.isSymptom();
+      return fault.isSymptom() || fault.isOfRouting();
     }
 
     @Override
     Stream<Trouble> candidates(Trouble fault, Troubles all) {
-      return all.backends().ofOwners(fault);
+      return fault.isSymptom()
+          ? all.backends().ofOwners(fault)
+          : all.backends().ofDroppedBackends(fault);
     }
   },
 

@@ -27,6 +27,7 @@ import java.util.function.UnaryOperator;
 final class CheckStages {
   private final Change.Scenario scenario;
   private final Cluster cluster;
+  private final HostNames hostNames;
   private final Supplier<NodeSamples> machines = new Memoized<>(this::readMachines);
   private final UnaryOperator<String> nodeName;
 
@@ -39,6 +40,7 @@ final class CheckStages {
             scenario.remarks(),
             scenario.maintenance());
     this.cluster = scenario.cluster();
+    this.hostNames = HostNames.in(scenario.snapshot(), cluster.coverage().machines());
     List<String> inMaintenance =
         scenario.maintenance().stream()
             .filter(window -> window.isActive(scenario.snapshot().at()))
@@ -63,7 +65,8 @@ final class CheckStages {
     Supplier<Nodes> nodes =
         new Memoized<>(() -> new Nodes(machines.get(), cluster.hostLabel(), measured));
     if (!isHypothetical) {
-      // 3. An instance that is down votes once.
+      // 3. An instance that is down votes once, and a lost node runs no container.
+      checks.replaceAll((id, own) -> DownInstances.withLostContainers(own, nodes));
       checks.replaceAll((id, own) -> DownInstances.countedOnce(own, nodes));
       // 4. A failed exporter is no outage if there is a witness.
       checks.putAll(Blindness.find(cluster, scenario.snapshot(), checks, nodes));
@@ -98,7 +101,7 @@ final class CheckStages {
         cluster.hostLabel(),
         declared,
         UnreadyPods.in(scenario.snapshot(), cluster.coverage().pods()),
-        HostNames.in(scenario.snapshot(), cluster.coverage().machines()));
+        hostNames);
   }
 
   private List<CheckStatus> rate(Component component) {
@@ -112,7 +115,12 @@ final class CheckStages {
 
   private List<CheckStatus> rate(List<Check> checks) {
     return Check.rateAll(
-        checks, scenario.snapshot(), cluster.hostLabel(), scenario.maintenance(), nodeName);
+        checks,
+        scenario.snapshot(),
+        cluster.hostLabel(),
+        scenario.maintenance(),
+        nodeName,
+        hostNames.shown());
   }
 
   /**

@@ -86,9 +86,18 @@ final class LostNodeFinder {
             Signs.isOwn(check)
                 && component.component().position().isOfProxy(check.check())
                 && !check.rating().isWorseThan(ofScrapes);
+    // A platform counts its nodes and leaders once, so no vote names the node that it misses.
+    // Once it has lost its quorum, the remaining instances fail too.
+    Predicate<CheckStatus> isCountOfPlatform =
+        check ->
+            Signs.isOwn(check)
+                && !check.rating().isWorseThan(ofScrapes)
+                && NodeOutages.isOfPlatform(check.check(), component.component())
+                && (ofScrapes == Rating.CRITICAL || NodeOutages.hasOneAnswer(check.check()));
     return component.troubled().stream()
         .filter(
             isSeenByProxy
+                .or(isCountOfPlatform)
                 .or(check -> !nodesBehind(check, component).isEmpty())
                 .or(
                     c ->
@@ -96,7 +105,7 @@ final class LostNodeFinder {
         .toList();
   }
 
-  /** Returns the Kubernetes nodes that explain a check in which they have no vote. */
+  /** Returns the nodes that explain a check in which they have no vote. */
   private Set<String> nodesBehind(CheckStatus check, ComponentStatus component) {
     Set<String> withPods = workloads.nodesBehind(check, component);
     return withPods.isEmpty() ? outages.nodesBehind(check, component) : withPods;

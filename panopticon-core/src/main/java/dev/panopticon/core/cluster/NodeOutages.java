@@ -3,8 +3,10 @@ package dev.panopticon.core.cluster;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.rating.Combination;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,12 +17,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the faults that name no pod, but began with the loss of a Kubernetes node.
+ * Finds the faults that name no pod, but began with the loss of a node of Kubernetes or Docker.
  *
  * <p>Services go on sending requests to the pods of a dead node until Kubernetes marks it, so
  * requests fail although enough pods are left. The node explains such a symptom, or a low count of
  * all pods, if nothing else does, and the component or something that it may need ran on the node.
  * It explains nothing in a component that has just been changed, or has failing pods elsewhere.
+ *
+ * <p>No metric tells the node of an overlay address in Docker. So a node also explains the failed
+ * scrapes of a service that had a container there.
  */
 final class NodeOutages {
   private final Cluster cluster;
@@ -35,13 +40,17 @@ final class NodeOutages {
   NodeOutages(ClusterStatus status, StrandedWorkloads workloads) {
     this.cluster = status.cluster();
     this.workloads = workloads;
-    if (workloads.isEmpty()) {
+    if (workloads.isEmpty()
+        && (cluster.coverage().machines().isEmpty() || status.nodes().lost().isEmpty())) {
       return;
     }
     status.faults().forEach(one -> history.put(Fault.key(one.component(), one.check()), one));
     for (ComponentStatus component : status.components()) {
       workloads.lostNodesOf(component).forEach(node -> add(node, component));
       for (CheckStatus check : component.checks()) {
+        if (isOnDocker(component)) {
+          status.nodes().of(check).forEach(node -> add(node, component));
+        }
         Fault fault = history.get(key(component, check));
         if (fault != null) {
           for (String node : status.nodes().missedBy(check.measured())) {
@@ -63,7 +72,10 @@ final class NodeOutages {
     Fault fault = history.get(key(component, check));
     if (fault == null
         || !Signs.isOwn(check)
-        || !(check.check().isSymptom() || countsAllPods(check.check()))
+        || !(check.check().isSymptom()
+            || countsAllPods(check.check())
+            || missesContainers(check, component)
+            || countsSwarmNodes(check, component))
         || component.role() != Role.ROOT_CAUSE
         || component
             .change()
@@ -112,6 +124,34 @@ final class NodeOutages {
     Fault loss = losses.get(node);
     return loss != null
         && cause.since().filter(since -> Timing.followsAtOnce(loss.since(), since)).isPresent();
+  }
+
+  private static boolean isOnDocker(ComponentStatus component) {
+    return component.component().checks().stream().anyMatch(Signs::isOfContainers);
+  }
+
+  private static boolean missesContainers(CheckStatus check, ComponentStatus component) {
+    return isOnDocker(component) && (Signs.isLiveness(check.check()) || !Signs.provesFault(check));
+  }
+
+  /** A large swarm loses its majority of managers with a small share of its nodes. */
+  private boolean countsSwarmNodes(CheckStatus check, ComponentStatus component) {
+    return cluster.coverage().machines().isPresent()
+        && isOfPlatform(check.check(), component.component())
+        && hasOneAnswer(check.check());
+  }
+
+  /** Returns whether a check rates the state of a system that runs on machines for all services. */
+  static boolean isOfPlatform(Check check, Component component) {
+    return component.position().kind() == Kind.PLATFORM
+        && !component.position().stacks().isEmpty()
+        && !component.representsMachines()
+        && !check.isSymptom();
+  }
+
+  /** Returns whether a check has one vote for all instances, or lets one speak for the others. */
+  static boolean hasOneAnswer(Check check) {
+    return check.voters().by().isEmpty() || check.combination().equals(Combination.best());
   }
 
   private static boolean countsAllPods(Check check) {

@@ -2,6 +2,7 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
@@ -88,6 +89,25 @@ final class ProxyBackends {
             .filter(owner -> related.of(owner).anyMatch(one -> one.isCopyOf(fault)))
             .flatMap(related::of)
             .filter(one -> one.isOpen() && one.isAsBadAs(fault));
+  }
+
+  /**
+   * Returns the outages of the services behind a proxy, if none has an instance left. A proxy that
+   * discovers its backends then drops their routes, so its failures name no backend.
+   */
+  Stream<Trouble> ofDroppedBackends(Trouble fault) {
+    List<List<Trouble>> outages =
+        cluster.components().stream()
+            .filter(one -> one.position().isBehind(fault.component().id()))
+            .map(one -> related.of(one).filter(ProxyBackends::leavesNoInstance).toList())
+            .toList();
+    return outages.contains(List.<Trouble>of())
+        ? Stream.empty()
+        : outages.stream().flatMap(List::stream);
+  }
+
+  private static boolean leavesNoInstance(Trouble trouble) {
+    return trouble.isCritical() && (trouble.isOfScrapes() || trouble.means(Meaning.PODS));
   }
 
   /** Returns the probe that a fault is a copy from, if there is one. */

@@ -95,6 +95,11 @@ record Trouble(
     return isCritical() && means(Meaning.TRAFFIC);
   }
 
+  /** Returns whether it is a fault of a proxy that shows in its traffic, but is no symptom. */
+  boolean isOfRouting() {
+    return isOf(Kind.PROXY) && !isSymptom() && check != null && check.check().idle().isPresent();
+  }
+
   boolean isCritical() {
     return rating == Rating.CRITICAL;
   }

@@ -146,7 +146,7 @@ public final class CheckClauses {
     }
     return "no answer from "
         + who
-        + on(check, names)
+        + (names.equals(List.of(name)) ? "" : on(check, names))
         + (votes.expected() > 1
             ? " (%d of %d instances)".formatted(gone(check), votes.expected())
             : "");

@@ -100,7 +100,7 @@ public record RecentChange(
           case ROLLOUT -> "was redeployed";
           case RELOAD -> "reloaded its configuration";
           case RESTART ->
-              hosts.isEmpty()
+              hosts.isEmpty() || hosts.equals(List.of(component))
                   ? "was restarted"
                   : "was restarted on "
                       + Text.and(hosts.stream().map(RecentChange::brief).toList());

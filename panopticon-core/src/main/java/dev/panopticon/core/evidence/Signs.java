@@ -75,7 +75,8 @@ public final class Signs {
         check, one -> reads(one, Conventions.STATE_METRICS) || isOfContainers(one));
   }
 
-  private static boolean isOfContainers(Check check) {
+  /** Returns whether a check counts the containers of a Docker service. */
+  public static boolean isOfContainers(Check check) {
     return check.meaning() == Meaning.PODS && reads(check, "container_last_seen");
   }
 

@@ -57,7 +57,8 @@ public record LostNode(
    *
    * <ul>
    *   <li>Other nodes report on the node, and all of them call it healthy. Kubernetes is not
-   *       believed in the first three minutes, because it needs time to notice.
+   *       believed in the first three minutes, because it needs time to notice. Nor is a cluster
+   *       that has lost its quorum.
    *   <li>No other node responds either.
    *   <li>The source of samples failed to answer a query for {@code up}.
    * </ul>

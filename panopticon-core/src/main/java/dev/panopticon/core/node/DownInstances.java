@@ -37,6 +37,18 @@ public final class DownInstances {
   }
 
   /** The targets of a probe are services, of which one does not stand in for another. */
+  /** Returns the checks of a component, in which the containers of lost nodes count as stopped. */
+  public static List<CheckStatus> withLostContainers(
+      List<CheckStatus> checks, Supplier<Nodes> nodes) {
+    return checks.stream()
+        .map(
+            check ->
+                Signs.votes(check).silent() > 0 && Signs.isOfContainers(check.check())
+                    ? check.withLost(voter -> nodes.get().lost().contains(nodes.get().of(voter)))
+                    : check)
+        .toList();
+  }
+
   private static boolean isUnknownForSilence(CheckStatus check) {
     return !Signs.isProbe(check.check())
         && check.rating() == Rating.UNKNOWN

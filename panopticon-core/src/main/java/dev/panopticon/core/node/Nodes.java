@@ -3,8 +3,10 @@ package dev.panopticon.core.node;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.machine.Addresses;
 import dev.panopticon.core.internal.machine.NodeSamples;
+import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;
 import dev.panopticon.core.sample.Query;
@@ -27,7 +29,7 @@ import java.util.stream.Collectors;
  * <p>A node is <i>lost</i> if nothing on it answers, other nodes do, and there are two signs of the
  * loss. A sign is a target that is down or missing, or a bad report by other nodes. If none of its
  * targets is down, each component that misses it is a sign. A node that all reports call healthy is
- * not lost, unless Kubernetes has had no time to notice.
+ * not lost, unless Kubernetes has had no time to notice, or the others have lost their quorum.
  */
 public final class Nodes {
   private static final int SIGNS_NEEDED = 2;
@@ -64,10 +66,11 @@ public final class Nodes {
             >= SIGNS_NEEDED;
 
     checks.stream().filter(Nodes::lacksVotes).forEach(check -> peerGroups.add(of(check)));
+    peerGroups.add(samples.machines());
     peerGroups.forEach(peers -> peers.stream().filter(this::isSilent).forEach(lost::add));
     peerGroups.removeIf(peers -> Collections.disjoint(lost, peers));
     if (!lost.isEmpty()) {
-      lost.retainAll(proved(components, reports(checks)));
+      lost.retainAll(proved(components, reports(components)));
     }
   }
 
@@ -81,19 +84,29 @@ public final class Nodes {
   }
 
   /** Returns for each node that others report on whether any report is bad. */
-  private Map<String, Boolean> reports(List<CheckStatus> checks) {
+  private Map<String, Boolean> reports(Collection<List<CheckStatus>> components) {
     Map<String, Boolean> isBad = new HashMap<>();
-    for (CheckStatus check : checks) {
-      if (check.check().voters().by().equals(List.of(NodeSamples.NODE))
-          && !hostLabel.equals(NodeSamples.NODE)) {
-        check.voters().stream()
-            .filter(voter -> voter.vote() != Vote.SILENT)
-            .forEach(
-                voter -> isBad.merge(of(voter), voter.vote() != Vote.HEALTHY, Boolean::logicalOr));
-      }
+    for (List<CheckStatus> checks : components) {
+      boolean isOutdated = hasLostQuorum(checks);
+      checks.stream()
+          .filter(check -> check.check().voters().by().equals(List.of(NodeSamples.NODE)))
+          .filter(check -> !hostLabel.equals(NodeSamples.NODE))
+          .flatMap(check -> check.voters().stream())
+          .filter(voter -> voter.vote() != Vote.SILENT)
+          .filter(voter -> voter.vote() != Vote.HEALTHY || !isOutdated)
+          .forEach(
+              voter -> isBad.merge(of(voter), voter.vote() != Vote.HEALTHY, Boolean::logicalOr));
     }
     isBad.entrySet().removeIf(one -> !one.getValue() && samples.hasStrandedPods(one.getKey()));
     return isBad;
+  }
+
+  /** A cluster without a quorum cannot record that a node has failed. */
+  private static boolean hasLostQuorum(List<CheckStatus> checks) {
+    return checks.stream().anyMatch(one -> one.check().isUp() && one.rating() == Rating.CRITICAL)
+        && checks.stream()
+            .filter(one -> !one.check().isUp() && one.rating() == Rating.CRITICAL)
+            .anyMatch(Signs::provesFault);
   }
 
   /** Returns the silent nodes that have enough signs of a loss. */
@@ -128,7 +141,9 @@ public final class Nodes {
       int down = samples.downTargets(node);
       int others =
           missingTargets.getOrDefault(node, Set.of()).size() + (isBad.containsKey(node) ? 1 : 0);
-      int signs = down > 0 ? down + others : missedBy.getOrDefault(node, 0);
+      int signs =
+          (down > 0 ? down + others : missedBy.getOrDefault(node, 0))
+              + (samples.hasLostAgent(node) ? 1 : 0);
       if (signs >= SIGNS_NEEDED && isBad.getOrDefault(node, true)) {
         proved.add(node);
       }

@@ -29,6 +29,8 @@ public final class NodeSamples {
   private final Set<String> cutOff = new HashSet<>();
   private final Set<String> scraped = new HashSet<>();
   private final Set<String> answering = new HashSet<>();
+  private final Set<String> machines = new HashSet<>();
+  private final Set<String> withoutAgent = new HashSet<>();
   private final Map<String, Integer> downTargets = new HashMap<>();
 
   /** The job and instance of each failed probe. Its samples show only that the prober runs. */
@@ -46,7 +48,7 @@ public final class NodeSamples {
    * Reads the samples.
    *
    * @param declared the names of machines that the rules expect, which need not have samples
-   * @param reportedNames the name that the machine at each address reports
+   * @param hostNames what machines report about themselves
    */
   public NodeSamples(
       Snapshot snapshot,
@@ -54,8 +56,8 @@ public final class NodeSamples {
       String hostLabel,
       Set<String> declared,
       UnreadyPods pods,
-      Map<String, String> reportedNames) {
-    nodeByHost.putAll(reportedNames);
+      HostNames hostNames) {
+    nodeByHost.putAll(hostNames.machineByHost());
     podByHost = PodHosts.in(snapshot, queries, hostLabel);
     for (Labels pod : pods.stranded()) {
       String address = pod.value(Conventions.POD_ADDRESS_LABEL);
@@ -103,6 +105,30 @@ public final class NodeSamples {
         });
     pods.cutOff().forEach(node -> cutOff.add(name(node)));
     answering.removeAll(cutOff);
+    readPastMachines(hostNames);
+  }
+
+  /**
+   * Swarm drops the targets of a lost node. Nothing may tie a cAdvisor to the name of its machine,
+   * so the silent machines have lost theirs if just as many cAdvisors are gone.
+   */
+  private void readPastMachines(HostNames hostNames) {
+    hostNames.exporters().forEach(host -> machines.add(name(host)));
+    answering.removeIf(node -> machines.contains(node) && !scraped.contains(node));
+    List<String> silent = machines.stream().filter(node -> !answering.contains(node)).toList();
+    List<Set<String>> goneAgents =
+        hostNames.swarmAgents().stream()
+            .filter(agent -> agent.stream().noneMatch(one -> address(one).hasScrapedSample))
+            .toList();
+    if (goneAgents.size() == silent.size()) {
+      withoutAgent.addAll(silent);
+    }
+    if (withoutAgent.size() == 1) {
+      goneAgents.get(0).stream()
+          .map(Addresses::withoutPort)
+          .filter(host -> !scraped.contains(host) || !answering.contains(host))
+          .forEach(host -> nodeByHost.putIfAbsent(host, silent.get(0)));
+    }
   }
 
   private void readFailedProbes(SampleList samples) {
@@ -178,6 +204,16 @@ public final class NodeSamples {
   /** Returns the name of each pod by its host. */
   public Map<String, String> pods() {
     return podByHost;
+  }
+
+  /** Returns the machines that have reported their names in the last day. */
+  public Set<String> machines() {
+    return machines;
+  }
+
+  /** Returns whether a node of a swarm has lost its cAdvisor as well as its node exporter. */
+  public boolean hasLostAgent(String node) {
+    return withoutAgent.contains(node);
   }
 
   /** Returns whether a node has a target or a scraped sample. */
