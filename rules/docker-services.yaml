@@ -7,6 +7,7 @@
 #   container-crashes   every container ends soon after its start            critical                     3m to 7m
 #   container-health    a container fails its health check                   warning, critical if all do  5m
 #   container-restarts  some containers keep being started again             warning                      15m to 1h
+#   task-restarts       Swarm keeps replacing the task of one replica        warning                      3 replacements
 #   container-memory    a container is near its memory limit                 warning                      5m
 #
 # Starts are counted as in service.yaml, with `resets`, which all servers compute alike.
@@ -17,9 +18,9 @@ title: Docker services
 description: A service of Compose or Swarm, or a container. It is found while Panopticon runs.
 runbook: >-
   First: `${docker_command}`, then look at its last change. If you have removed it, give `${name}` the line
-  `enabled: false` under `components`. Otherwise it is forgotten after a day.
+  `enabled: false` under `components`.
 parameters:
-  container_job: { type: text, default: cadvisor, description: the job label of cAdvisor }
+  container_job: { type: list, default: [cadvisor], description: the job labels of cAdvisor }
   container_memory:
     type: number
     default: 0.9          # ours: the kernel kills at the limit; the working set leaves out what it can free
@@ -43,38 +44,39 @@ needs:
   versions: 0.30 to 0.60; health checks from 0.55 on
 each: workload
 voters: any
-jobs: ${container_job}
 changes:
   version: >-
-    label_replace(group by (instance, image) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}),
+    label_replace(group by (instance, image) (container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}),
     "version", "$1", "image", "(?:.*/)?([^@]+).*")
 reasons:
   container-memory:
     query: >-
-      max_over_time(container_oom_events_total{job="${container_job}",name=~"(${docker_containers})([.].+)?"}[5m])
-      > min_over_time(container_oom_events_total{job="${container_job}",name=~"(${docker_containers})([.].+)?"}[5m])
-      or max_over_time(container_memory_working_set_bytes{job="${container_job}",name=~"(${docker_containers})([.].+)?"}[5m])
-      > 0.95 * (max_over_time(container_spec_memory_limit_bytes{job="${container_job}",name=~"(${docker_containers})([.].+)?"}[5m]) > 0)
+      max_over_time(container_oom_events_total{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}[5m])
+      > min_over_time(container_oom_events_total{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}[5m])
+      or max_over_time(container_memory_working_set_bytes{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}[5m])
+      > 0.95 * (max_over_time(container_spec_memory_limit_bytes{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}[5m]) > 0)
     fault: its container {{ $labels.name }} has reached its memory limit
     runbook: "First: `docker inspect -f '{{json .State}}' {{ $labels.name }}`, then undo the last change or give it more memory."
   container-health:
     query: >-
-      container_health_state{job="${container_job}",name=~"(${docker_containers})([.].+)?"} == 0
-      and on (instance, id) container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"} < time() - 60
-      unless on (instance) cadvisor_version_info{job="${container_job}",cadvisorVersion=~"v?0[.]54[.].*"}
+      container_health_state{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"} == 0
+      and on (instance, id) container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"} < time() - 60
+      unless on (instance) cadvisor_version_info{job=~"${container_job}",cadvisorVersion=~"v?0[.]54[.].*"}
     fault: its container {{ $labels.name }} does not pass its health check
     runbook: "First: `docker inspect -f '{{json .State.Health}}' {{ $labels.name }}` shows what the last checks printed."
   container-crashes:
     query: >-
-      max(resets((time() / 3 - max by (instance) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}))[4m:15s])) >= 3
-      unless max(max_over_time((time() - container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"})[1m:15s])) > 90
+      max(resets((time() / 3 - max by (instance) (container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}))[4m:15s])) >= 3
+      unless max(max_over_time((time() - container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"})[1m:15s])) > 90
     fault: its containers keep ending soon after their start
 checks:
   up:                     # the only check of the template's own component
     title: Scrapes
     fault: does not answer
     runbook: "First: `docker ps -a --filter name=cadvisor` on the machine. The containers may be well."
+    query: up{job=~"${container_job}"}
     silent: unknown
+    healthy: value == 1
     else: unknown
     for: 1m               # it restarts within seconds
   containers:
@@ -83,19 +85,24 @@ checks:
     means: pods
     unit: containers
     queries:
-      # Whether cAdvisor answers on each machine on which it last ran. If none of those is a target any more, those that answer count.
+      # Whether cAdvisor answers on each machine on which it last ran. If none of those is a target any more, it is enough
+      # that another answers.
       seen: >-
-        max by (instance) (up{job="${container_job}"}) and on (instance) (container_last_seen{job="${container_job}",name=~"(${docker_containers})([.].+)?"}
-        or topk(${docker_machines}, max by (instance) (last_over_time(container_last_seen{job="${container_job}",name=~"(${docker_containers})([.].+)?"}[27h:5m]))))
-        or on () max by (instance) (up{job="${container_job}"} == 1)
+        max by (instance) (up{job=~"${container_job}"}) and on (instance) (container_last_seen{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}
+        or topk(${docker_machines}, max by (instance) (last_over_time(container_last_seen{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}[27h:5m]))))
+        or on () group by (instance) (topk(1, max by (instance) (last_over_time(container_last_seen{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}[27h:5m]))))
+        and on () up{job=~"${container_job}"} == 1
+        or on () max by (instance) (up{job=~"${container_job}"} == 1)
       # A cAdvisor that has lost Docker sees no container, not even its own.
       blind: >-
-        group by (instance) (last_over_time(container_last_seen{job="${container_job}",name=~".*cadvisor.*"}[27h:5m]))
-        unless on (instance) container_last_seen{job="${container_job}",name!=""}
-        >= on (instance) group_left () max by (instance) (container_last_seen{job="${container_job}"}) - 4
+        group by (instance) (last_over_time(container_last_seen{job=~"${container_job}",name=~".*cadvisor.*"}[27h:5m]))
+        and on (instance) up{job=~"${container_job}"}
+        unless on (instance) container_last_seen{job=~"${container_job}",name!=""}
+        >= on (instance) group_left () max by (instance) (container_last_seen{job=~"${container_job}"}) - 4
       running: >-         # in the last scrape
-        count by (instance) (container_last_seen{job="${container_job}",name=~"(${docker_containers})([.].+)?"}
-        >= on (instance) group_left () max by (instance) (container_last_seen{job="${container_job}"}) - 4)
+        count by (instance) (container_last_seen{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}
+        >= on (instance) group_left () max by (instance) (container_last_seen{job=~"${container_job}"}) - 4)
+        and on (instance) up{job=~"${container_job}"}
     join-on: [instance]
     silent: unknown
     absent: 0
@@ -112,13 +119,13 @@ checks:
     unit: starts
     # Ours: no container has lived for a minute in the last two minutes, or for three in the last six.
     query: >-
-      resets((time() / 3 - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}))[2m:15s]) >= 2
-      unless on () max_over_time((time() - container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"})[2m:15s]) > 60
-      or resets((time() / 3 - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}))[6m:15s]) >= 3
-      unless on () max_over_time((time() - container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"})[6m:15s]) > 180
-      or 0 * max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"})
-    by: job
-    voters: 0
+      resets((time() / 3 - max(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}))[2m:15s]) >= 2
+      unless on () max_over_time((time() - container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"})[2m:15s]) > 60
+      or resets((time() / 3 - max(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}))[6m:15s]) >= 3
+      unless on () max_over_time((time() - container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"})[6m:15s]) > 180
+      or 0 * count(up{job=~"${container_job}"})
+    by: whole-cluster
+    silent: unknown
     healthy: value == 0
     for: 30s
   container-health:
@@ -126,9 +133,9 @@ checks:
     fault: does not pass its health checks
     # 1 is healthy, -1 has no health check, and 0 is starting or unhealthy. cAdvisor 0.54 reports 0 instead of -1.
     query: >-
-      container_health_state{job="${container_job}",name=~"(${docker_containers})([.].+)?"}
-      and on (instance, id) container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}
-      unless on (instance) cadvisor_version_info{job="${container_job}",cadvisorVersion=~"v?0[.]54[.].*"}
+      container_health_state{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}
+      and on (instance, id) container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}
+      unless on (instance) cadvisor_version_info{job=~"${container_job}",cadvisorVersion=~"v?0[.]54[.].*"}
     by: [host, name]
     fold: max
     voters: 0
@@ -143,15 +150,32 @@ checks:
     # Ours: a container has been started every three minutes for 15 minutes, or every ten for an hour. An older cAdvisor
     # reports when a container was created, so there a restart by Compose shows only in its counters.
     query: >-
-      resets((time() / 3 - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}))[15m:30s])
-      unless max_over_time((time() - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}))[15m:30s]) > 180
-      or resets((time() / 3 - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}))[1h:1m])
-      unless max_over_time((time() - max by (job) (container_start_time_seconds{job="${container_job}",name=~"(${docker_containers})([.].+)?"}))[1h:1m]) > 600
-      or max by (job) (resets(container_cpu_usage_seconds_total{job="${container_job}",name=~"(${docker_containers})([.].+)?"}[15m])
-      and resets(container_cpu_usage_seconds_total{job="${container_job}",name=~"(${docker_containers})([.].+)?"}[3m]) > 0)
-    by: job
-    voters: 0
+      resets((time() / 3 - max(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}))[15m:30s])
+      unless max_over_time((time() - max(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}))[15m:30s]) > 180
+      or resets((time() / 3 - max(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}))[1h:1m])
+      and on () container_last_seen{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"} offset 1h
+      unless max_over_time((time() - max(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}))[1h:1m]) > 600
+      or max(resets(container_cpu_usage_seconds_total{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}[15m])
+      and resets(container_cpu_usage_seconds_total{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}[3m]) > 0)
+      or 0 * count(up{job=~"${container_job}"})
+    by: whole-cluster
+    silent: unknown
     healthy: value < 5
+    else: warning
+  task-restarts:
+    title: New tasks of one replica in five minutes
+    fault: keeps getting new tasks
+    means: pods
+    unit: tasks
+    # Ours: an update and its rollback start two tasks. The loop is over two minutes after the last start.
+    query: >-
+      count by (slot) (label_replace(last_over_time(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})[.].+"}[5m])
+      > time() - 300, "slot", "$1", "name", "(.+)[.].+"))
+      and on (slot) label_replace(last_over_time(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})[.].+"}[2m])
+      > time() - 120, "slot", "$1", "name", "(.+)[.].+")
+    by: slot
+    voters: 0
+    healthy: value <= 2
     else: warning
     combine: worst
   container-memory:
@@ -159,8 +183,8 @@ checks:
     fault: reaches its memory limit
     unit: bytes
     queries:
-      limit: container_spec_memory_limit_bytes{job="${container_job}",name=~"(${docker_containers})([.].+)?"}    # 0: none
-      used: container_memory_working_set_bytes{job="${container_job}",name=~"(${docker_containers})([.].+)?"}
+      limit: container_spec_memory_limit_bytes{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}    # 0: none
+      used: container_memory_working_set_bytes{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}
     by: [host, name]
     join-on: [instance, name, id]    # a container that is created again keeps its name
     voters: 0

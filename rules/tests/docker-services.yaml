@@ -21,7 +21,7 @@ answer:
   web/containers/running: *both
   web/containers/blind: &none "# no sample"
   mail/containers/blind: *none
-  web/container-crashes: &no-starts n{job="cadvisor"} 0
+  web/container-crashes: &no-starts n 0
   web/container-health: n{instance="a:8080",name="shop-web-1"} 1
   web/container-restarts: *no-starts
   mail/containers/seen: *both
@@ -29,6 +29,8 @@ answer:
   mail/container-crashes: *no-starts
   mail/container-health: n{instance="b:8080",name="mail.1.x1"} -1
   mail/container-restarts: *no-starts
+  web/task-restarts: *none
+  mail/task-restarts: *none
 tests:
   all services run:
     expect: { cluster: healthy, web/containers: healthy, mail/containers: healthy }
@@ -67,7 +69,7 @@ tests:
     steps:
       - { at: 0s, expect: { cluster: healthy } }
       - at: 1s
-        answer: { web/container-crashes: &crashes 'n{job="cadvisor"} 2', mail/container-crashes: *crashes }
+        answer: { web/container-crashes: &crashes 'n 2', mail/container-crashes: *crashes }
         expect: { cluster: healthy }
       - { at: 30s, expect: { cluster: healthy } }
       - { at: 31s, expect: { web/container-crashes: critical, mail/container-crashes: critical } }
@@ -93,11 +95,23 @@ tests:
         n{instance="b:8080",name="mail.3.x3"} 1
     expect: { web/container-health: warning, mail/container-health: warning }
   everyday event, four starts in a quarter of an hour:
-    answer: { web/container-restarts: &four 'n{job="cadvisor"} 4', mail/container-restarts: *four }
+    answer: { web/container-restarts: &four 'n 4', mail/container-restarts: *four }
     expect: { web/container-restarts: healthy, mail/container-restarts: healthy }
   outage, some containers keep being started:
-    answer: { web/container-restarts: &five 'n{job="cadvisor"} 5', mail/container-restarts: *five }
+    answer: { web/container-restarts: &five 'n 5', mail/container-restarts: *five }
     expect: { web/container-restarts: warning, mail/container-restarts: warning }
+  everyday event, an update is rolled back:
+    answer: { web/task-restarts: 'n{slot="s.1"} 2', mail/task-restarts: 'n{slot="s.1"} 2' }
+    expect: { web/task-restarts: healthy, mail/task-restarts: healthy }
+  outage, an update pauses at a task that keeps failing:
+    answer: { web/task-restarts: 'n{slot="s.1"} 3', mail/task-restarts: 'n{slot="s.1"} 3' }
+    expect: { web/task-restarts: warning, mail/task-restarts: warning }
+  cAdvisor is no target any more:
+    answer: { web/container-crashes: *none, mail/container-crashes: *none }
+    expect: { web/container-crashes: unknown, mail/container-crashes: unknown }
+  the tasks are no number:
+    answer: { web/task-restarts: 'n{slot="s.1"} NaN', mail/task-restarts: 'n{slot="s.1"} NaN' }
+    expect: { web/task-restarts: unknown, mail/task-restarts: unknown }
   everyday event, a container uses 90 % of its memory limit:
     set: { container_spec_memory_limit_bytes: 1000, container_memory_working_set_bytes: 900 }
     expect: { web/container-memory: healthy, mail/container-memory: healthy }
@@ -109,7 +123,7 @@ tests:
       - { at: 301s, expect: { web/container-memory: warning, mail/container-memory: warning } }
   the starts and the memory are no numbers:
     set: { container_memory_working_set_bytes: NaN }
-    answer: { web/container-restarts: &unusable 'n{job="cadvisor"} NaN', mail/container-restarts: *unusable }
+    answer: { web/container-restarts: &unusable 'n NaN', mail/container-restarts: *unusable }
     expect: { web/container-restarts: unknown, mail/container-restarts: unknown, web/container-memory: unknown, mail/container-memory: unknown }
   everyday event, a container without a limit uses much memory:
     set: { container_spec_memory_limit_bytes: 0 }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides which services of Docker should run. Nothing exports that, so a service is expected once
- * it has run for a while. It stays for a day, unless the engines show that it was removed.
+ * it has run for a while or has passed a health check. It stays unless the engines show that it was
+ * removed.
  */
 final class DockerList {
   /** Docker waits at most a minute before it starts a crashed container again. */
@@ -38,6 +40,7 @@ final class DockerList {
     private final Set<String> images = new TreeSet<>();
     private double since = Double.POSITIVE_INFINITY;
     private double lastSeen = Double.NEGATIVE_INFINITY;
+    private List<DockerService> awaited = List.of();
     private boolean isExpected;
   }
 
@@ -48,6 +51,12 @@ final class DockerList {
     if (!hasReadPast && replies.failure().isEmpty()) {
       hasReadPast = readPast(questions, replies);
     }
+    replies.samples(questions.health()).stream()
+        .filter(health -> health.value() == 1)
+        .flatMap(health -> DockerService.of(health.labels()).stream())
+        .filter(DockerService::isDeclared)
+        .flatMap(service -> Stream.ofNullable(known.get(service)))
+        .forEach(one -> one.isExpected = true);
     known.forEach(
         (service, one) ->
             one.isExpected |= one.lastSeen - one.since >= service.form().minAge().toSeconds());
@@ -87,6 +96,9 @@ final class DockerList {
               if (lastSeen.value() > one.lastSeen + MAX_PAUSE_SECONDS) {
                 one.since = lastSeen.value();
               }
+              if (lastSeen.value() >= one.lastSeen) {
+                one.awaited = service.awaited(lastSeen.labels());
+              }
               one.lastSeen = Math.max(one.lastSeen, lastSeen.value());
               one.containers.merge(
                   service.stem(lastSeen.labels().value("name")), lastSeen.value(), Math::max);
@@ -115,7 +127,7 @@ final class DockerList {
             .count();
     List<Sample> states = replies.samples(questions.engines());
     List<Target> agents =
-        targets.stream().filter(one -> one.job().label().equals(questions.job())).toList();
+        targets.stream().filter(one -> questions.jobs().contains(one.job().label())).toList();
     return !agents.isEmpty()
         && agents.stream().allMatch(Target::isUp)
         && states.stream().map(one -> Target.key(one.labels())).distinct().count() == agents.size()
@@ -129,10 +141,7 @@ final class DockerList {
             one -> {
               double absence = now - one.getValue().lastSeen;
               return one.getValue().isExpected
-                  ? absence > WorkloadMemory.REMEMBERED.toSeconds()
-                      || (areAllSeen
-                          && one.getKey().form() == Form.COMPOSE
-                          && absence > REMOVAL_SECONDS)
+                  ? areAllSeen && one.getKey().form() == Form.COMPOSE && absence > REMOVAL_SECONDS
                   : absence > 2 * MAX_PAUSE_SECONDS;
             });
   }
@@ -140,8 +149,10 @@ final class DockerList {
   /** Returns the services that should run, sorted by project and name. */
   List<FoundWorkload> workloads() {
     Map<WorkloadName, FoundWorkload> all = new TreeMap<>();
+    Set<DockerService> meantToEnd = new HashSet<>();
+    known.values().forEach(one -> meantToEnd.addAll(one.awaited));
     known.entrySet().stream()
-        .filter(one -> one.getValue().isExpected)
+        .filter(one -> one.getValue().isExpected && !meantToEnd.contains(one.getKey()))
         .sorted(Comparator.comparing(one -> one.getValue().lastSeen))
         .map(one -> found(one.getKey(), one.getValue()))
         .forEach(one -> all.put(one.name(), one));

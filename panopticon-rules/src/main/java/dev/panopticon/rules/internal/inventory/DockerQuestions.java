@@ -12,18 +12,23 @@ import java.util.TreeMap;
 /**
  * The queries about the containers of a site.
  *
- * @param job the job of cAdvisor
+ * @param jobs the jobs of cAdvisor
  */
-public record DockerQuestions(String job, List<LabelMatcher> where) {
+public record DockerQuestions(List<String> jobs, List<LabelMatcher> where) {
   private static final String LAST_SEEN = "container_last_seen";
 
   /** Returns the queries of every round. */
   List<Query> frequent() {
-    return List.of(lastSeen(), engines());
+    return List.of(lastSeen(), health(), engines());
   }
 
   Query lastSeen() {
     return byContainer("max", containers(LAST_SEEN));
+  }
+
+  /** Returns the query for the health of containers, which is 1 if they pass a health check. */
+  Query health() {
+    return byContainer("max", containers("container_health_state"));
   }
 
   Query started() {
@@ -57,7 +62,7 @@ public record DockerQuestions(String job, List<LabelMatcher> where) {
 
   private String containers(String metric) {
     return MatcherInserter.insert(
-        where, "%s{job=%s,name!=\"\"}".formatted(metric, Names.quoted(job)));
+        where, "%s{%s,name!=\"\"}".formatted(metric, new LabelMatcher("job", jobs)));
   }
 
   private static Query byContainer(String function, String series) {

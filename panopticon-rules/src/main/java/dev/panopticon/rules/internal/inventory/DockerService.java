@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A service of Compose or Swarm, or a container that belongs to neither.
@@ -18,12 +19,21 @@ public record DockerService(Form form, String project, String name) {
   private static final String COMPOSE_PROJECT = LABEL + "compose_project";
   private static final String COMPOSE_SERVICE = LABEL + "compose_service";
   private static final String ONE_OFF = LABEL + "compose_oneoff";
+  private static final String DEPENDS_ON = LABEL + "compose_depends_on";
   private static final String STACK = LABEL + "stack_namespace";
   private static final String SWARM_SERVICE = LABEL + "swarm_service_name";
 
   /** The labels of cAdvisor that lead from a container to its service. */
   static final List<String> LABELS =
-      List.of("name", "image", COMPOSE_PROJECT, COMPOSE_SERVICE, ONE_OFF, STACK, SWARM_SERVICE);
+      List.of(
+          "name",
+          "image",
+          COMPOSE_PROJECT,
+          COMPOSE_SERVICE,
+          ONE_OFF,
+          DEPENDS_ON,
+          STACK,
+          SWARM_SERVICE);
 
   /** Docker allows no other names, and these are safe in queries and commands. */
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][\\w.-]{0,252}");
@@ -90,6 +100,19 @@ public record DockerService(Form form, String project, String name) {
   Workload workload() {
     return new Workload(
         project.isEmpty() ? StackChoice.DEFAULT : project, Workload.CONTAINER, name);
+  }
+
+  /** Returns the services that must end before one of its containers starts, such as migrations. */
+  List<DockerService> awaited(Labels container) {
+    return Stream.of(container.value(DEPENDS_ON).split(",", -1))
+        .filter(entry -> entry.contains(":service_completed_successfully"))
+        .map(entry -> new DockerService(form, project, entry.substring(0, entry.indexOf(':'))))
+        .toList();
+  }
+
+  /** Returns whether it is a service of Compose or Swarm. */
+  boolean isDeclared() {
+    return form == Form.COMPOSE || form == Form.SWARM;
   }
 
   /** Returns whether its containers may run on any node. */

@@ -149,10 +149,14 @@ public record WorkloadRules(
           template.get().source().place(),
           "the template for Docker must be the only one for workloads; rate the others in a second cluster file");
     }
-    return template.map(
-        one ->
-            new DockerQuestions(
-                String.valueOf(one.parameters().values().get("container_job")), where));
+    return template.map(one -> new DockerQuestions(containerJobs(one), where));
+  }
+
+  private static List<String> containerJobs(LoadedComponent template) {
+    return template.parameters().values().get("container_job") instanceof List<?> jobs
+            && !jobs.isEmpty()
+        ? jobs.stream().map(String::valueOf).toList()
+        : List.of("");
   }
 
   private static Set<String> ratedKinds(Collection<LoadedComponent> written) {

@@ -38,7 +38,9 @@ final class DockerSite {
     boolean runs = true;
     boolean isCrashing;
     boolean isHealthy = true;
+    boolean hasHealthCheck = true;
     boolean isOneOff;
+    String dependsOn = "";
     private int id = ++created;
     private long startedAt = now() - (scrapes.count() == 0 ? 86_400 : 10);
 
@@ -103,7 +105,10 @@ final class DockerSite {
     scrapes.gauge("container_spec_memory_limit_bytes", labels, 0);
     scrapes.gauge("container_memory_working_set_bytes", labels, 1e8);
     if (engine != Engine.OLD_COMPOSE) {
-      scrapes.gauge("container_health_state", labels, service.isHealthy ? 1 : 0);
+      scrapes.gauge(
+          "container_health_state",
+          labels,
+          !service.hasHealthCheck ? -1 : service.isHealthy ? 1 : 0);
     }
   }
 
@@ -119,6 +124,7 @@ final class DockerSite {
             .formatted(service.project, service.name, service.isOneOff ? "run-0a1b2c3d4e5f" : "1")
         + (LABEL + "compose_project=" + service.project)
         + (LABEL + "compose_service=" + service.name)
+        + (service.dependsOn.isEmpty() ? "" : LABEL + "compose_depends_on=" + service.dependsOn)
         + (LABEL + "compose_oneoff=" + (service.isOneOff ? "True" : "False"));
   }
 }

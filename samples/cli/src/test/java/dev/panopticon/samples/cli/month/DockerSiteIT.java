@@ -194,6 +194,29 @@ class DockerSiteIT {
     }
   }
 
+  @Test
+  void watch_expectsWhatPassedAHealthCheckForDays_butNoAwaitedMigration() throws Exception {
+    DockerSite site = new DockerSite(Engine.COMPOSE);
+    site.add("shop", "web", "web:1").dependsOn = "migrate:service_completed_successfully:false";
+    Service migration = site.add("shop", "migrate", "web:1");
+    site.run(15);
+    Instant calm = last(site);
+    Service young = site.add("shop", "search", "search:1");
+    site.run(1);
+    Instant started = last(site);
+    migration.runs = false;
+    young.runs = false;
+    site.scrapes.skip(Duration.ofHours(30));
+    site.run(5);
+
+    try (SiteServer server = new SiteServer(site.scrapes, folder)) {
+      assertThat(
+              server.watchedStatus(server.init(calm), List.of(calm, started, last(site))).causes())
+          .map(cause -> cause.id() + " " + cause.rating().word())
+          .containsExactly("search critical");
+    }
+  }
+
   private static Instant last(DockerSite site) {
     return site.scrapes.now().minus(Scrapes.INTERVAL);
   }
@@ -217,6 +240,7 @@ class DockerSiteIT {
   private static void deploy(DockerSite site, Service service) {
     Service migration = site.add("news", "migrate", "www:2");
     Service job = site.add("news", "report", "www:2");
+    migration.hasHealthCheck = false;
     job.isOneOff = true;
     job.runs = !site.isSwarm();
     site.run(2);

@@ -97,6 +97,16 @@ final class SiteServer implements AutoCloseable {
     return found.evaluate(sourceAt(at).fetch(found.plan()));
   }
 
+  /** Returns the status at the last of some moments, after a discovery at each of them. */
+  ClusterStatus watchedStatus(String rules, List<Instant> moments) throws IOException {
+    Cluster loaded = load(rules);
+    Cluster found = loaded;
+    for (Instant at : moments) {
+      found = loaded.discover(sourceAt(at), found);
+    }
+    return found.evaluate(sourceAt(moments.get(moments.size() - 1)).fetch(found.plan()));
+  }
+
   /** Returns a single status with the history that the command {@code status} looks up. */
   ClusterStatus lookBack(String rules, Instant at) throws IOException {
     return source.lookBack(status(rules, at));
