@@ -1,5 +1,7 @@
 package dev.panopticon.samples.statuspage.days;
 
+import dev.panopticon.core.cluster.Cause;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.samples.statuspage.pager.RecordedPager;
 import java.time.Instant;
@@ -18,6 +20,27 @@ final class ExpectedPages {
         .containsExactly("node/node-3 critical", "node/node-3 warning", "node/node-3 resolved");
     softly.assertThat(pager.summaries().get(0)).startsWith("node-3 is gone.");
     softly.assertThat(pager.summaries()).endsWith("It is over: node-3 is back.");
+  }
+
+  static void lostSwarmNodesAreOneIncidentEach(
+      RecordedLane lane, List<Round> rounds, SoftAssertions softly) {
+    softly
+        .assertThat(lane.events())
+        .filteredOn(event -> event.name().endsWith("power"))
+        .hasSize(3)
+        .map(
+            event ->
+                rounds.stream()
+                    .flatMap(round -> round.state().incidents().stream())
+                    .filter(one -> !one.alerts().isEmpty())
+                    .filter(
+                        one ->
+                            one.since().getEpochSecond() >= event.start()
+                                && one.since().getEpochSecond() < event.until())
+                    .map(Incident::id)
+                    .distinct()
+                    .toList())
+        .allMatch(ids -> ids.size() == 1 && ids.get(0).endsWith(Cause.NODES));
   }
 
   /** The second notification adds a service, whose alert may be routed by its name. */

@@ -57,6 +57,8 @@ class RecordedDaysIT {
           Verdict.SECOND_ALARM,
           "long/3.2", // healthy in the pauses, in which requests succeed
           Verdict.TOO_GOOD,
+          "docker/compose5", // no metric of this cAdvisor shows a failed health check
+          Verdict.TOO_GOOD,
           "cluster/4.2", // requests did fail during the drain
           Verdict.FALSE_ALARM);
 
@@ -78,11 +80,23 @@ class RecordedDaysIT {
           "cluster/3.1",
           "ImagePull",
           "cluster/3.3",
-          "Unschedulable");
+          "Unschedulable",
+          "docker/swarm8",
+          "node4 is gone",
+          "docker/compose6",
+          "proxy has no running container (0 containers on node6)");
 
   /** The events that hit many components, with the words of their one cause in every round. */
   private static final Map<String, String> SINGLE_CAUSES =
-      Map.of("cluster/4.1", "node-3 is gone", "cluster/4.2", "drain of node-2");
+      Map.of(
+          "cluster/4.1",
+          "node-3 is gone",
+          "cluster/4.2",
+          "drain of node-2",
+          "docker/swarm12",
+          "node2, node3 are gone",
+          "docker/thesis12",
+          "node2, node3 are gone");
 
   private static final Duration INTERVAL = Duration.ofSeconds(EventScore.INTERVAL_SECONDS);
   private static final Map<String, List<Verdict>> VERDICTS = new TreeMap<>();
@@ -91,7 +105,8 @@ class RecordedDaysIT {
 
   static Stream<RecordedLane> lanes() throws IOException {
     List<RecordedLane> lanes = new ArrayList<>();
-    for (String day : System.getProperty("days", "hotel,forge,long,cluster").split(",", -1)) {
+    for (String day :
+        System.getProperty("days", "hotel,forge,long,cluster,docker").split(",", -1)) {
       lanes.addAll(RecordedLane.of(day));
     }
     return lanes.stream();
@@ -133,6 +148,8 @@ class RecordedDaysIT {
         case "long/billing" -> ExpectedPages.longFaultIsNotRepeatedForASecondOne(rounds, softly);
         case "long/search" ->
             ExpectedPages.flappingStoreAndOutageInAGapAreOneIncidentEach(rounds, softly);
+        case "docker/swarm" -> ExpectedPages.lostSwarmNodesAreOneIncidentEach(lane, rounds, softly);
+        case "docker/thesis" -> SwarmGuide.ratesTheRecording(lane, source, folder, softly);
         default -> {}
       }
     }
@@ -161,8 +178,12 @@ class RecordedDaysIT {
                 Instant.ofEpochSecond(lane.calm()), Instant.ofEpochSecond(lane.end()), INTERVAL),
             rounds,
             lane::isAway);
-    // A recording of Kubernetes with a single team has the name of its namespace.
-    String team = lane.day().equals("cluster") && !lane.name().equals("cluster") ? lane.name() : "";
+    // A recording of Kubernetes with a single team has the name of its namespace. On Docker, the
+    // team is the project.
+    String team =
+        lane.day().equals("cluster") && !lane.name().equals("cluster")
+            ? lane.name()
+            : lane.toString().matches("docker/(swarm|compose)") ? "shop" : "";
     for (RecordedLane.Event event : lane.events()) {
       if (event.isOutage()) {
         softly
