@@ -5,6 +5,7 @@ import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A check that fails at one place with one severity, as part of an {@link Incident}. If a warning
@@ -16,9 +17,22 @@ import java.util.List;
  * @param notice whether its team has been notified
  * @param state what the latest round shows of it
  * @param course what is remembered to tell whether it has got much worse, or is likely to return
+ * @param history the outages that this place has had in the last hours
  */
 public record Failure(
-    Place place, Rating severity, Instant since, Notice notice, State state, Course course) {
+    Place place,
+    Rating severity,
+    Instant since,
+    Notice notice,
+    State state,
+    Course course,
+    History history) {
+
+  /** Creates a failure without earlier outages. */
+  public Failure(
+      Place place, Rating severity, Instant since, Notice notice, State state, Course course) {
+    this(place, severity, since, notice, state, course, History.NONE);
+  }
 
   /**
    * The place of a failure.
@@ -50,7 +64,7 @@ public record Failure(
     WAITING,
     /** No, because a person has planned maintenance for it. */
     MUTED,
-    /** No, because the alert of its cause reports it. */
+    /** No, because the alert of its cause, or of a total outage of its component, reports it. */
     COVERED,
     /** Yes, by the alert of its component. This is final. */
     ANNOUNCED
@@ -91,6 +105,32 @@ public record Failure(
       int percent,
       Instant improvedAt,
       boolean wasMuted) {}
+
+  /**
+   * The outages of one place that have ended. Each critical failure inherits them from the last.
+   *
+   * @param pages when they paged, the oldest first
+   * @param briefOutages how many brief ones have followed each other
+   * @param recurringSince when the second of the brief ones ended
+   * @param longest the duration of the longest of the brief ones
+   * @param percent the largest share that failed in the first of the brief ones, from 0 to 100
+   */
+  public record History(
+      List<Instant> pages,
+      int briefOutages,
+      Optional<Instant> recurringSince,
+      Duration longest,
+      int percent) {
+
+    /** The history of a place without outages. */
+    public static final History NONE =
+        new History(List.of(), 0, Optional.empty(), Duration.ZERO, 0);
+
+    /** Creates a history with an unmodifiable copy of the times. */
+    public History {
+      pages = List.copyOf(pages);
+    }
+  }
 
   /** Returns whether nothing has shown yet that it is over. */
   public boolean lasts() {

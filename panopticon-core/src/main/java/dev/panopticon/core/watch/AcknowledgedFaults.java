@@ -6,7 +6,9 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.internal.incident.Incidents;
+import dev.panopticon.core.internal.incident.KnownFailures;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import java.net.URLDecoder;
@@ -15,7 +17,6 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -169,30 +170,22 @@ public final class AcknowledgedFaults {
    * instances are down.
    */
   public List<String> exceeded(ClusterStatus status) {
-    if (isEmpty(status)) {
-      return List.of();
-    }
-    return byId.entrySet().stream()
-        .filter(one -> isExceeded(one.getKey(), one.getValue(), status))
-        .map(Map.Entry::getKey)
+    return byId.keySet().stream()
+        .filter(id -> isExceeded(id, status, List.of(), List.of()))
         .collect(Collectors.toCollection(ArrayList::new));
   }
 
   /**
    * Returns the ids of the acknowledged components that have a {@linkplain #exceeded new or worse
    * fault}, or whose incident has paged since. Unlike a status, a round also shows that a partial
-   * failure has become total, or that one which came and went now lasts.
+   * failure has become total, or that one which came and went now lasts. Two things are not new:
+   * the restart of a component that fails entirely, and the return of a failure that had already
+   * come and gone twice.
    */
   public List<String> exceededIn(Round round) {
-    Set<String> ids = new HashSet<>(exceeded(round.status()));
-    round.state().incidents().stream()
-        .flatMap(incident -> incident.alerts().stream())
-        .filter(
-            alert ->
-                alert.severity() == Rating.CRITICAL
-                    && alert.since().toEpochMilli() > at.toEpochMilli())
-        .forEach(alert -> ids.add(alert.component()));
-    return byId.keySet().stream().filter(ids::contains).toList();
+    return byId.keySet().stream()
+        .filter(id -> isExceeded(id, round.status(), round.state().incidents(), List.of()))
+        .toList();
   }
 
   /**
@@ -201,6 +194,9 @@ public final class AcknowledgedFaults {
    */
   public boolean isOverIn(Round round) {
     return isOver(round.status())
+        && byId.keySet().stream()
+            .noneMatch(
+                id -> KnownFailures.of(id, round.state().incidents(), round.status()).mayRecur(at))
         && round.state().incidents().stream()
             .filter(incident -> incident.severity() == Rating.CRITICAL)
             .flatMap(incident -> incident.failures().stream())
@@ -208,11 +204,36 @@ public final class AcknowledgedFaults {
                 one -> byId.containsKey(one.place().component()) && Incidents.isFlapping(one));
   }
 
-  private static boolean isExceeded(String id, SeenComponent seen, ClusterStatus status) {
+  /** The one rule by which news ends an acknowledgement, also that of an incident. */
+  boolean isExceeded(
+      String id, ClusterStatus status, List<Incident> incidents, List<String> ignoredChecks) {
+    SeenComponent seen = byId.get(id);
+    if (seen == null) {
+      return false;
+    }
+    if (incidents.stream().anyMatch(incident -> hasPagedSince(id, incident, status))) {
+      return true;
+    }
+    KnownFailures known = KnownFailures.of(id, incidents, status);
     ComponentStatus now = status.component(id).orElse(null);
     return now != null
-        && (seen.hasNewFault(now, status)
+        && !isEmpty(status)
+        && (seen.hasNewFault(
+                now,
+                status,
+                check -> ignoredChecks.contains(check.id()) || known.isCovered(check, at))
             || (seen.hasOutlastedItsCause(now) && !isSourceFailing(status)));
+  }
+
+  /** A tracker that does not know this acknowledgement begins an alert for each expected return. */
+  private boolean hasPagedSince(String id, Incident incident, ClusterStatus status) {
+    return incident.alerts().stream()
+        .filter(alert -> alert.component().equals(id) && alert.severity() == Rating.CRITICAL)
+        .filter(alert -> alert.since().toEpochMilli() > at.toEpochMilli())
+        .anyMatch(
+            alert ->
+                alert.reason() != Incident.Reason.NEW_FAILURE
+                    || !KnownFailures.of(id, List.of(incident), status).onlyRecur(at));
   }
 
   /**

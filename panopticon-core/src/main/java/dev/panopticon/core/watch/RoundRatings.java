@@ -1,6 +1,9 @@
 package dev.panopticon.core.watch;
 
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.incident.Failure;
+import dev.panopticon.core.incident.Incident;
+import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
 import dev.panopticon.core.internal.incident.TrackedRatings;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
@@ -12,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /** Tells the code for incidents what the state of a tracker holds after a round. */
 final class RoundRatings implements TrackedRatings {
@@ -19,6 +23,7 @@ final class RoundRatings implements TrackedRatings {
   private final Round round;
   private final Set<String> components = new HashSet<>();
   private final Map<String, Instant> nodes = new HashMap<>();
+  private final Map<String, AcknowledgedFaults> parsed = new HashMap<>();
 
   RoundRatings(Round round) {
     this.round = round;
@@ -57,10 +62,70 @@ final class RoundRatings implements TrackedRatings {
   }
 
   @Override
-  public Optional<Instant> acknowledgedAt(String component) {
+  public Incident.Coverage coverage(Incident incident, Incident.Assignee person) {
+    List<String> ids =
+        Stream.concat(
+                incident.alerts().stream().map(Incident.Alert::component),
+                incident.failures().stream()
+                    .filter(Failure::lasts)
+                    .map(one -> one.place().component()))
+            .distinct()
+            .toList();
+    return new Incident.Coverage(
+        person, AcknowledgedFaults.of(round, ids, person.since()).toString());
+  }
+
+  @Override
+  public Optional<Acknowledged> acknowledged(
+      String component, Incident.Coverage coverage, Incident incident, List<Incident> all) {
+    AcknowledgedFaults faults =
+        parsed.computeIfAbsent(coverage.faults(), AcknowledgedFaults::parse);
+    if (!faults.components().contains(component)) {
+      return Optional.empty();
+    }
+    boolean hasEnded =
+        !round.status().at().isBefore(coverage.person().until())
+            || Stream.concat(
+                    Stream.of(component),
+                    round.status().component(component).stream()
+                        .flatMap(one -> one.explainedBy().stream()))
+                .anyMatch(
+                    id ->
+                        faults.isExceeded(
+                            id,
+                            round.status(),
+                            List.of(incident),
+                            checksElsewhere(id, incident, all)));
+    return Optional.of(
+        new Acknowledged(
+            faults.at(), hasEnded ? Rating.HEALTHY : faults.severity(), /* hasSilence= */ false));
+  }
+
+  /** Without a silence, the other incidents of a component page by themselves. */
+  private static List<String> checksElsewhere(
+      String component, Incident incident, List<Incident> all) {
+    return all.stream()
+        .filter(one -> !one.id().equals(incident.id()))
+        .flatMap(one -> one.failures().stream())
+        .filter(
+            one ->
+                one.lasts()
+                    && one.notice() == Failure.Notice.ANNOUNCED
+                    && one.place().component().equals(component))
+        .map(one -> one.place().check())
+        .toList();
+  }
+
+  @Override
+  public Optional<Acknowledged> noted(String component) {
     return tracked(component, "")
-        .flatMap(TrackerState.Tracked::acknowledgement)
-        .map(Acknowledgement::at);
+        .flatMap(
+            one ->
+                one.acknowledgement()
+                    .map(
+                        note ->
+                            new Acknowledged(
+                                note.at(), one.standing().rating(), /* hasSilence= */ false)));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.panopticon.core.watch;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
@@ -7,6 +8,7 @@ import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -21,10 +23,10 @@ record SeenComponent(Rating rating, Set<String> causes, Map<String, SeenCheck> c
   }
 
   /** Returns whether another check or instance fails now, or a check has a worse rating. */
-  boolean hasNewFault(ComponentStatus now, ClusterStatus status) {
+  boolean hasNewFault(ComponentStatus now, ClusterStatus status, Predicate<Check> isCovered) {
     return now.troubled().stream()
         .filter(check -> Signs.isOwn(check) && isFresh(check) && !isBreakdown(check, now))
-        .filter(check -> !isFurtherSymptom(check, now))
+        .filter(check -> !isFurtherSymptom(check, now) && !isCovered.test(check.check()))
         .anyMatch(
             check -> check.rating().isWorseThan(seen(check).rating()) || hasSpread(check, status));
   }

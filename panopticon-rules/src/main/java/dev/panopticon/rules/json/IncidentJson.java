@@ -2,6 +2,7 @@ package dev.panopticon.rules.json;
 
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
+import dev.panopticon.core.watch.AcknowledgedFaults;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -25,16 +26,36 @@ final class IncidentJson {
     JsonText.list(json, "failures", incident.failures(), failure -> write(json, failure));
     JsonText.list(json, "alerts", incident.alerts(), alert -> write(json, alert));
     JsonText.list(json, "ended", incident.ended(), alert -> write(json, alert));
+    incident.assignee().ifPresent(person -> write(json, person));
     incident
-        .assignee()
+        .coverage()
         .ifPresent(
-            person -> {
-              json.writeObjectPropertyStart("assignee");
-              json.writeStringProperty("name", person.name());
-              json.writeStringProperty("since", person.since().toString());
-              json.writeStringProperty("until", person.until().toString());
+            coverage -> {
+              json.writeObjectPropertyStart("coverage");
+              write(json, coverage.person());
+              json.writeStringProperty("faults", coverage.faults());
               json.writeEndObject();
             });
+    json.writeEndObject();
+  }
+
+  private static void write(JsonGenerator json, Incident.Assignee person) {
+    json.writeObjectPropertyStart("assignee");
+    json.writeStringProperty("name", person.name());
+    json.writeStringProperty("since", person.since().toString());
+    json.writeStringProperty("until", person.until().toString());
+    json.writeEndObject();
+  }
+
+  private static void write(JsonGenerator json, Failure.History history) {
+    json.writeObjectPropertyStart("history");
+    JsonText.list(json, "pages", history.pages(), at -> json.writeString(at.toString()));
+    json.writeNumberProperty("briefOutages", history.briefOutages());
+    history
+        .recurringSince()
+        .ifPresent(at -> json.writeStringProperty("recurringSince", at.toString()));
+    json.writeStringProperty("longest", history.longest().toString());
+    json.writeNumberProperty("percent", history.percent());
     json.writeEndObject();
   }
 
@@ -63,6 +84,9 @@ final class IncidentJson {
     json.writeStringProperty("improvedAt", course.improvedAt().toString());
     json.writeBooleanProperty("muted", course.wasMuted());
     json.writeEndObject();
+    if (!failure.history().equals(Failure.History.NONE)) {
+      write(json, failure.history());
+    }
     json.writeEndObject();
   }
 
@@ -78,12 +102,32 @@ final class IncidentJson {
     json.writeStringProperty("cause", alert.group().cause());
     json.writeStringProperty("since", alert.since().toString());
     alert.reopened().ifPresent(at -> json.writeStringProperty("reopened", at.toString()));
+    alert
+        .group()
+        .stormSince()
+        .ifPresent(
+            at -> {
+              json.writeStringProperty("service", alert.group().service());
+              json.writeStringProperty("stormSince", at.toString());
+            });
+    if (alert.reason() != Incident.Reason.NEW_FAILURE) {
+      json.writeStringProperty("reason", alert.reason().name().toLowerCase(Locale.ROOT));
+    }
     json.writeEndObject();
   }
 
   static Incident read(JsonValue json) {
     json.withKeys(
-        "id", "cause", "since", "pagedAt", "summary", "failures", "alerts", "ended", "assignee");
+        "id",
+        "cause",
+        "since",
+        "pagedAt",
+        "summary",
+        "failures",
+        "alerts",
+        "ended",
+        "assignee",
+        "coverage");
     return new Incident(
         json.get("id").text(),
         json.get("cause").text(),
@@ -93,18 +137,20 @@ final class IncidentJson {
         json.get("failures").items().stream().map(IncidentJson::failure).toList(),
         json.get("alerts").items().stream().map(IncidentJson::alert).toList(),
         json.get("ended").items().stream().map(IncidentJson::alert).toList(),
-        json.find("assignee").map(IncidentJson::assignee));
+        json.find("assignee").map(IncidentJson::assignee),
+        json.find("coverage").map(IncidentJson::coverage));
   }
 
   private static Failure failure(JsonValue json) {
-    json.withKeys("place", "severity", "since", "notice", "state", "course");
+    json.withKeys("place", "severity", "since", "notice", "state", "course", "history");
     return new Failure(
         place(json.get("place")),
         json.get("severity").rating(),
         json.get("since").instant(),
         json.get("notice").word(Failure.Notice.class),
         json.get("state").word(Failure.State.class),
-        course(json.get("course")));
+        course(json.get("course")),
+        json.find("history").map(IncidentJson::history).orElse(Failure.History.NONE));
   }
 
   private static Failure.Place place(JsonValue json) {
@@ -143,7 +189,17 @@ final class IncidentJson {
 
   static Incident.Alert alert(JsonValue json) {
     json.withKeys(
-        "component", "severity", "labels", "group", "nodes", "cause", "since", "reopened");
+        "component",
+        "severity",
+        "labels",
+        "group",
+        "nodes",
+        "cause",
+        "since",
+        "reopened",
+        "service",
+        "stormSince",
+        "reason");
     Map<String, String> labels = new TreeMap<>();
     json.get("labels").fields().forEach((name, value) -> labels.put(name, value.text()));
     return new Incident.Alert(
@@ -151,9 +207,16 @@ final class IncidentJson {
         json.get("severity").rating(),
         labels,
         new Incident.Grouping(
-            json.get("group").text(), json.get("nodes").texts(), json.get("cause").text()),
+            json.get("group").text(),
+            json.get("nodes").texts(),
+            json.get("cause").text(),
+            json.find("service").orElse(json.get("group")).text(),
+            json.find("stormSince").map(JsonValue::instant)),
         json.get("since").instant(),
-        json.find("reopened").map(JsonValue::instant));
+        json.find("reopened").map(JsonValue::instant),
+        json.find("reason")
+            .map(one -> one.word(Incident.Reason.class))
+            .orElse(Incident.Reason.NEW_FAILURE));
   }
 
   private static Incident.Assignee assignee(JsonValue json) {
@@ -162,5 +225,24 @@ final class IncidentJson {
     Instant since = json.get("since").instant();
     Instant until = json.get("until").instant();
     return json.make(() -> new Incident.Assignee(name, since, until));
+  }
+
+  private static Incident.Coverage coverage(JsonValue json) {
+    json.withKeys("assignee", "faults");
+    String faults = json.get("faults").text();
+    return new Incident.Coverage(
+        assignee(json.get("assignee")),
+        json.get("faults").make(() -> AcknowledgedFaults.parse(faults).toString()));
+  }
+
+  private static Failure.History history(JsonValue json) {
+    json.withKeys("pages", "briefOutages", "recurringSince", "longest", "percent");
+    String longest = json.get("longest").text();
+    return new Failure.History(
+        json.get("pages").items().stream().map(JsonValue::instant).toList(),
+        json.get("briefOutages").count(),
+        json.find("recurringSince").map(JsonValue::instant),
+        json.get("longest").make(() -> duration(longest)),
+        json.get("percent").count());
   }
 }

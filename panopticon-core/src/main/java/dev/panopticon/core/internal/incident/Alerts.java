@@ -4,15 +4,18 @@ import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.incident.Incident.Alert;
 import dev.panopticon.core.incident.Incident.Grouping;
+import dev.panopticon.core.incident.Incident.Reason;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -24,6 +27,7 @@ final class Alerts {
   private final Observation round;
   private final Blame blame;
 
+  private final List<Storms.Page> raised = new ArrayList<>();
   private final Set<String> takenGroups = new HashSet<>();
 
   /**
@@ -36,11 +40,11 @@ final class Alerts {
     this.round = round;
     this.blame = blame;
     incidents.forEach(
-        one -> one.alerts.values().forEach(alert -> takenGroups.add(alert.group().name())));
+        one -> one.alerts.values().forEach(alert -> takenGroups.add(alert.group().service())));
     for (TrackedIncident incident : incidents) {
       incident.ended.stream()
           .filter(alert -> alert.severity() == Rating.CRITICAL)
-          .forEach(alert -> closingGroups.put(alert.group().name(), incident.pagedAt));
+          .forEach(alert -> closingGroups.put(alert.group().service(), incident.pagedAt));
     }
   }
 
@@ -50,19 +54,28 @@ final class Alerts {
     Optional<Alert> old = Optional.ofNullable(incident.alerts.get(id));
     Grouping group =
         old.map(Alert::group)
-            .filter(one -> !one.name().isEmpty())
+            .filter(one -> !one.service().isEmpty())
+            .map(one -> new Grouping(one.service(), one.nodes(), one.cause()))
             .orElseGet(() -> group(incident, failure));
     if (failure.severity.isWorseThan(incident.severity())) {
       incident.pagedAt = since;
     }
     incident.put(
         new Alert(id, failure.severity, labels(id), group, since, old.flatMap(Alert::reopened)));
+    if (failure.isCritical()) {
+      raised.add(new Storms.Page(incident, Objects.requireNonNull(incident.alerts.get(id))));
+    }
+  }
+
+  /** Returns the alerts that have become critical in this round. */
+  List<Storms.Page> raised() {
+    return raised;
   }
 
   /**
    * Notifies the same receiver again. With changed labels, it would hear that the outage is over.
    */
-  void reopen(TrackedIncident incident, Alert alert, Instant label) {
+  void reopen(TrackedIncident incident, Alert alert, Reason reason, Instant label) {
     incident.put(
         new Alert(
             alert.component(),
@@ -70,7 +83,8 @@ final class Alerts {
             alert.labels(),
             alert.group(),
             round.at,
-            Optional.of(label.truncatedTo(ChronoUnit.MILLIS))));
+            Optional.of(label.truncatedTo(ChronoUnit.MILLIS)),
+            reason));
   }
 
   /** An alert must not name only nodes that are back, while it reports the loss of others. */
@@ -85,7 +99,7 @@ final class Alerts {
           && !lost.isEmpty()
           && Collections.disjoint(old.nodes(), lost)
           && own.stream().anyMatch(one -> one.isFailing() && one.severity == alert.severity())) {
-        Grouping group = new Grouping(old.name(), lost, old.cause());
+        Grouping group = old.withOrigin(lost, old.cause());
         incident.put(
             new Alert(
                 alert.component(),
@@ -93,7 +107,8 @@ final class Alerts {
                 alert.labels(),
                 group,
                 round.at,
-                alert.reopened()));
+                alert.reopened(),
+                Reason.FURTHER_FAILURE));
       }
     }
   }
@@ -124,11 +139,11 @@ final class Alerts {
 
     String name =
         incident.alerts.values().stream()
-            .filter(one -> !one.group().name().isEmpty())
+            .filter(one -> !one.group().service().isEmpty())
             .filter(one -> !isOfEarlierCause(one, incident))
             .filter(one -> mayShareGroup(failure, one, incident))
             .max(Comparator.comparing(Alert::severity))
-            .map(one -> one.group().name())
+            .map(one -> one.group().service())
             .orElseGet(
                 () ->
                     newGroup(takenGroups.contains(cause) && nodes.isEmpty() ? id : cause, failure));
@@ -143,7 +158,7 @@ final class Alerts {
     Grouping group = alert.group();
     String cause = group.cause().isEmpty() ? alert.component() : group.cause();
     return incident.cause.equals(Cause.NODES)
-        ? !group.name().startsWith(NODE_PREFIX)
+        ? !group.service().startsWith(NODE_PREFIX)
         : !cause.equals(incident.cause);
   }
 

@@ -5,6 +5,7 @@ import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.incident.Failure.History;
 import dev.panopticon.core.incident.Failure.Notice;
 import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.incident.Failure.State;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Opens a failure when new samples show it, and ends it only on evidence. */
 final class Failures {
@@ -29,15 +31,20 @@ final class Failures {
 
   private final Observation round;
   private final Blame blame;
+  private final Acknowledgements acknowledgements;
+  private final List<TrackedFailure> past = new ArrayList<>();
   private final Map<List<String>, List<TrackedFailure>> byCheck = new LinkedHashMap<>();
 
-  Failures(Observation round, Blame blame) {
+  Failures(Observation round, Blame blame, Acknowledgements acknowledgements) {
+    this.acknowledgements = acknowledgements;
     this.round = round;
     this.blame = blame;
   }
 
   /** Updates the known failures, and returns them followed by the new ones. */
-  List<TrackedFailure> update(List<TrackedFailure> known) {
+  List<TrackedFailure> update(List<TrackedIncident> incidents) {
+    incidents.forEach(one -> past.addAll(one.past));
+    List<TrackedFailure> known = incidents.stream().flatMap(one -> one.failures.stream()).toList();
     known.forEach(failure -> ofCheck(failure.place).add(failure));
     List<TrackedFailure> lasted = known.stream().filter(TrackedFailure::lasts).toList();
     Set<TrackedFailure> passedAlone =
@@ -155,6 +162,11 @@ final class Failures {
     } else if (last == State.PASSING && !round.isWithin(Times.MAX_PAUSE, failure.changedAt)) {
       failure.returns = 0; // it has stopped coming back, even if its rating is still held
     }
+    if (next == State.OVER
+        && failure.isCritical()
+        && (failure.isAnnounced() || failure.notice == Notice.COVERED)) {
+      failure.history = Recurrence.ended(failure, round.at);
+    }
     failure.state = next;
     failure.changedAt = next == last ? failure.changedAt : round.at;
   }
@@ -239,7 +251,10 @@ final class Failures {
                         && one.isAnnounced()
                         && one.severity == severity
                         && one.isAt(place))
-            .filter(one -> round.isWithin(Times.MAX_PAUSE, one.changedAt) || blame.isSymptom(place))
+            .filter(
+                one ->
+                    round.isWithin(
+                        blame.isSymptom(place) ? Times.LINGER : Times.MAX_PAUSE, one.changedAt))
             .filter(one -> !blame.areNodesBack(one.place))
             .filter(one -> comesAndGoes(one) || hasSameCause(place, one))
             .reduce((first, later) -> later);
@@ -253,7 +268,33 @@ final class Failures {
         round.fault(place).filter(any -> !isFurtherTarget).map(Fault::since).orElse(round.at);
     TrackedFailure failure = TrackedFailure.open(place, severity, since, round.at);
     earlier.ifPresent(one -> noteReturn(failure, one));
+    Stream.concat(past.stream(), ofCheck(place).stream())
+        .filter(
+            one ->
+                failure.isCritical()
+                    && !one.lasts()
+                    && !one.history.equals(History.NONE)
+                    && one.isAt(place)
+                    && one.place.nodes().equals(place.nodes()))
+        .findFirst()
+        .ifPresent(last -> inherit(failure, last));
     ofCheck(place).add(failure);
+  }
+
+  /** Promise 8: a return that a person expects continues the acknowledged alert. */
+  private void inherit(TrackedFailure failure, TrackedFailure last) {
+    boolean hasSameCause = hasSameCause(failure.place, last);
+    failure.history =
+        hasSameCause
+            ? Recurrence.inherited(last, round.at)
+            : Recurrence.anew(last.history.pages(), 0);
+    if (hasSameCause
+        && last.isAnnounced()
+        && acknowledgements.expects(last, Objects.requireNonNull(last.incident))) {
+      failure.notice = Notice.ANNOUNCED;
+      failure.moveTo(last.incident);
+    }
+    last.history = History.NONE;
   }
 
   /** A hold time can run out in a gap. That counts as downtime, but pages only with new samples. */

@@ -29,7 +29,7 @@ public record FoundAlert(
   /** Returns whether an alert of an incident reports the same failure, or is in the same group. */
   public boolean matches(Incident incident, Alert own) {
     return own.component().equals(alert.component())
-        && (own.group().name().equals(alert.group().name())
+        && (own.group().service().equals(alert.group().service())
             || incident.failures().stream().anyMatch(one -> one.lasts() && reports(one.place())));
   }
 
@@ -51,13 +51,13 @@ public record FoundAlert(
   public List<Incident> addTo(List<Incident> before, Predicate<Alert> isReplaceable, Instant at) {
     List<TrackedIncident> all = new ArrayList<>();
     before.forEach(one -> all.add(new TrackedIncident(one, at)));
-    String group = alert.group().name();
+    String group = alert.group().service();
     TrackedIncident home =
         all.stream()
             .filter(
                 one ->
                     one.alerts.values().stream()
-                        .anyMatch(own -> own.group().name().equals(group) && !group.isEmpty()))
+                        .anyMatch(own -> own.group().service().equals(group) && !group.isEmpty()))
             .findFirst()
             .or(
                 () ->
@@ -158,20 +158,15 @@ public record FoundAlert(
     boolean hasNews = own.reopened().filter(told::isBefore).isPresent();
     for (Alert other : List.copyOf(home.alerts.values())) {
       Grouping old = other.group();
-      if (isReplaceable.test(other) && old.name().equals(own.group().name())) {
-        home.put(inGroup(other, new Grouping(alert.group().name(), old.nodes(), old.cause())));
+      if (isReplaceable.test(other) && old.service().equals(own.group().service())) {
+        home.put(other, alert.group().withOrigin(old.nodes(), old.cause()));
       }
     }
-    home.put(hasNews ? inGroup(own, alert.group()) : alert);
+    home.put(hasNews ? own : alert, alert.group());
     home.cause = alert.group().nodes().isEmpty() ? home.cause : Cause.NODES;
     home.since = Times.min(home.since, alert.since());
     if (alert.severity() == home.severity()) {
       home.pagedAt = Times.min(home.pagedAt, alert.since());
     }
-  }
-
-  private static Alert inGroup(Alert one, Grouping group) {
-    return new Alert(
-        one.component(), one.severity(), one.labels(), group, one.since(), one.reopened());
   }
 }

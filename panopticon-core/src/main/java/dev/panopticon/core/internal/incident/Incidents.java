@@ -2,9 +2,11 @@ package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.incident.Failure;
+import dev.panopticon.core.incident.Failure.History;
 import dev.panopticon.core.incident.Failure.Notice;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.incident.Incident.Alert;
+import dev.panopticon.core.incident.Incident.Reason;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ public final class Incidents {
   private final Observation round;
   private final List<TrackedIncident> incidents = new ArrayList<>();
   private final Blame blame;
+  private final Acknowledgements acknowledgements;
   private final Notices notices;
   private final IncidentChoice choice;
   private final Worsening worsening;
@@ -33,13 +36,14 @@ public final class Incidents {
     before.forEach(one -> incidents.add(new TrackedIncident(one, round.at)));
     hadIncidents = !before.isEmpty();
     blame = new Blame(round);
-    notices = new Notices(round, blame, incidents);
+    acknowledgements = new Acknowledgements(round, incidents);
+    notices = new Notices(round, blame, acknowledgements, incidents);
     choice = new IncidentChoice(round, blame, incidents);
-    worsening = new Worsening(round);
+    worsening = new Worsening(round, acknowledgements);
     alerts = new Alerts(round, blame, incidents);
   }
 
-  /** Returns the incidents after a round, including those that ended in the last minutes. */
+  /** Returns the incidents after a round, including those that ended recently. */
   public static List<Incident> next(
       List<Incident> before, ClusterStatus status, TrackedRatings ratings, PagingOptions options) {
     if (before.isEmpty()
@@ -79,30 +83,44 @@ public final class Incidents {
   }
 
   private List<Incident> run() {
-    incidents.forEach(one -> one.failures.removeIf(this::isForgotten));
+    acknowledgements.convertAssignees();
+    incidents.forEach(this::setAsideEnded);
     List<TrackedFailure> failing =
-        new Failures(round, blame)
-            .update(incidents.stream().flatMap(one -> one.failures.stream()).toList()).stream()
+        new Failures(round, blame, acknowledgements)
+            .update(incidents).stream()
                 .filter(one -> round.mayPage(one) || one.incident == null)
                 .sorted(causesFirst())
                 .toList();
     failing.forEach(this::announceIfDue);
+    new Storms(round, incidents).group(alerts.raised());
     failing.forEach(this::pageIfMuchWorse);
     for (TrackedIncident incident : incidents) {
-      new Recovery(round, blame, incident).lowerAlerts();
+      new Recovery(round, blame, acknowledgements, incident).lowerAlerts();
       alerts.followNodes(incident);
-      new Muting(round, alerts, incident).pageIfEnded();
+      new Muting(round, alerts, acknowledgements, incident).pageIfEnded();
       incident.summary = new Summaries(round, blame).of(incident);
     }
     return incidents.stream()
-        .filter(one -> !one.failures.isEmpty() || !one.alerts.isEmpty() || !one.ended.isEmpty())
         .map(TrackedIncident::toIncident)
+        .filter(
+            one -> !one.failures().isEmpty() || !one.alerts().isEmpty() || !one.ended().isEmpty())
         .toList();
   }
 
-  private boolean isForgotten(TrackedFailure failure) {
-    return !failure.lasts()
-        && !(failure.isAnnounced() && round.isWithin(Times.LINGER, failure.changedAt));
+  /** Removes the failures that no alert waits for any more, but keeps those with a history. */
+  private void setAsideEnded(TrackedIncident incident) {
+    for (TrackedFailure failure : List.copyOf(incident.failures)) {
+      boolean lingers =
+          failure.isAnnounced()
+              && (round.isWithin(Times.LINGER, failure.changedAt)
+                  || acknowledgements.expects(failure, incident));
+      if (!failure.lasts() && !lingers) {
+        incident.failures.remove(failure);
+        if (!Recurrence.inherited(failure, round.at).equals(History.NONE)) {
+          incident.past.add(failure);
+        }
+      }
+    }
   }
 
   /** An alert must exist before the failures that it may report are looked at. */
@@ -136,23 +154,27 @@ public final class Incidents {
       alerts.raise(incident, failure, since);
     } else if (failure.severity == alert.severity()
         && hadIncidents
-        && alert.since().isBefore(round.at)
-        && isNews(failure, incident, alert)) {
-      alerts.reopen(incident, alert, round.at);
+        && alert.since().isBefore(round.at)) {
+      news(failure, incident, alert)
+          .ifPresent(reason -> alerts.reopen(incident, alert, reason, round.at));
     }
   }
 
   /** Several checks of one component that fail together are one piece of news. */
-  private boolean isNews(TrackedFailure failure, TrackedIncident incident, Alert alert) {
+  private Optional<Reason> news(TrackedFailure failure, TrackedIncident incident, Alert alert) {
     List<TrackedFailure> others = new ArrayList<>(incident.announced(failure.component()));
     others.remove(failure);
     boolean isFurtherTarget =
         !failure.place.target().isEmpty()
             && others.stream().anyMatch(one -> !one.place.target().isEmpty())
             && others.stream().noneMatch(one -> one.place.target().equals(failure.place.target()));
-    return isFurtherTarget
-        || (failure.severity != Rating.UNKNOWN && choice.isLate(failure, alert.since()))
-        || (failure.isCritical() && worsening.isFirstTotal(failure, others, alert.since()));
+    if (isFurtherTarget
+        || (failure.severity != Rating.UNKNOWN && choice.isLate(failure, alert.since()))) {
+      return Optional.of(Reason.FURTHER_FAILURE);
+    }
+    return failure.isCritical() && worsening.isFirstTotal(failure, others, alert.since())
+        ? Optional.of(Reason.TOTAL)
+        : Optional.empty();
   }
 
   private void pageIfMuchWorse(TrackedFailure failure) {
@@ -171,12 +193,9 @@ public final class Incidents {
             .findFirst()
             .orElse(null);
     if (alert != null) {
-      boolean isTotal = worsening.hasBecomeTotal(failure, alert.since());
-      if (worsening.hasBecomeLasting(failure, alert.since())
-          || isTotal
-          || worsening.hasRelapsed(failure, alert.since())) {
-        alerts.reopen(incident, alert, round.at);
-      }
+      Optional<Reason> reason = worsening.reason(failure, alert.since());
+      worsening.remember(failure, alert.since());
+      reason.ifPresent(one -> alerts.reopen(incident, alert, one, round.at));
     }
   }
 }

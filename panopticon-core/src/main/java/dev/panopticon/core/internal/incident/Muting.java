@@ -1,27 +1,30 @@
 package dev.panopticon.core.internal.incident;
 
-import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.incident.Incident.Alert;
+import dev.panopticon.core.incident.Incident.Reason;
 import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /** Promise 4: when a maintenance or an acknowledgement ends, what still fails pages again. */
-record Muting(Observation round, Alerts alerts, TrackedIncident incident) {
+record Muting(
+    Observation round, Alerts alerts, Acknowledgements acknowledgements, TrackedIncident incident) {
 
   void pageIfEnded() {
     incident.failures.stream().filter(round::mayPage).forEach(this::afterMaintenance);
-    List.copyOf(incident.alerts.values()).forEach(this::afterSilence);
-    // An acknowledgement that runs out during a gap stays until its incident can page.
-    if (incident.alerts.isEmpty()
-        || (incident.assignee.filter(this::hasEnded).isPresent()
-            && incident.failures.stream().anyMatch(this::mayPage))) {
-      incident.assignee = Optional.empty();
-      incident
-          .lasting()
-          .filter(one -> one.isAnnounced() && !round.isMuted(one))
-          .forEach(this::pageAgain);
-    }
+    List.copyOf(incident.alerts.values()).forEach(this::afterAcknowledgement);
+    incident.coverage =
+        incident.coverage.filter(
+            one ->
+                incident.alerts.values().stream()
+                    .anyMatch(alert -> isSeen(alert, one.person().since())));
+    incident.assignee =
+        incident.assignee.filter(
+            person ->
+                incident.coverage.isPresent()
+                    && incident.alerts.values().stream()
+                        .allMatch(alert -> isSeen(alert, person.since())));
   }
 
   private void afterMaintenance(TrackedFailure failure) {
@@ -35,26 +38,25 @@ record Muting(Observation round, Alerts alerts, TrackedIncident incident) {
     failure.wasMuted = isMuted;
   }
 
-  private void afterSilence(Alert alert) {
-    Acknowledged last = round.options.acknowledged().get(alert.component());
-    if (last != null
-        && last.hasEnded()
-        && alert.reopened().filter(last.at()::isBefore).isEmpty()
-        && incident.announced(alert.component()).stream().anyMatch(this::mayPage)) {
-      // After a restart, the same acknowledgement must give the same label.
-      alerts.reopen(incident, alert, last.at().plusMillis(1));
+  /** An acknowledgement that ends during a gap pages once its failure is seen again. */
+  private void afterAcknowledgement(Alert alert) {
+    if (incident.announced(alert.component()).stream().noneMatch(this::mayPage)) {
+      return;
     }
+    // A page under a silence has reached nobody, unless it has a new label.
+    acknowledgements
+        .all(incident, alert.component())
+        .filter(one -> one.hasEnded() && (one.hasSilence() || isSeen(alert, one.at())))
+        .map(Acknowledged::at)
+        .filter(at -> alert.reopened().filter(at::isBefore).isEmpty())
+        .max(Comparator.naturalOrder())
+        // After a restart, the same acknowledgement must give the same label.
+        .ifPresent(
+            at -> alerts.reopen(incident, alert, Reason.ACKNOWLEDGEMENT_ENDED, at.plusMillis(1)));
   }
 
-  /** A failure that keeps returning is no news, unlike one that returns for the first time. */
-  private boolean hasEnded(Incident.Assignee person) {
-    return !round.at.isBefore(person.until())
-        || incident.alerts.values().stream().anyMatch(one -> one.since().isAfter(person.since()))
-        || incident
-            .lasting()
-            .filter(TrackedFailure::isAnnounced)
-            .anyMatch(
-                one -> (one.returns == 1 ? one.returnedAt : one.since).isAfter(person.since()));
+  private boolean isSeen(Alert alert, Instant acknowledgedAt) {
+    return !alert.since().isAfter(acknowledgedAt) && alert.since().isBefore(round.at);
   }
 
   private boolean mayPage(TrackedFailure failure) {
@@ -64,7 +66,7 @@ record Muting(Observation round, Alerts alerts, TrackedIncident incident) {
   private void pageAgain(TrackedFailure failure) {
     Alert alert = incident.alerts.get(failure.component());
     if (alert != null && alert.since().isBefore(round.at)) {
-      alerts.reopen(incident, alert, round.at);
+      alerts.reopen(incident, alert, Reason.MAINTENANCE_ENDED, round.at);
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Failure.Notice;
 import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.incident.Incident;
@@ -17,7 +18,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Promise 1: the only reasons for which the team of a failure is not notified at once. */
-record Notices(Observation round, Blame blame, List<TrackedIncident> incidents) {
+record Notices(
+    Observation round,
+    Blame blame,
+    Acknowledgements acknowledgements,
+    List<TrackedIncident> incidents) {
 
   Notice of(TrackedFailure failure) {
     if (round.isMuted(failure)) {
@@ -26,7 +31,28 @@ record Notices(Observation round, Blame blame, List<TrackedIncident> incidents) 
     if (!round.mayPage(failure) || round.isWithin(delay(failure), failure.since)) {
       return Notice.WAITING;
     }
-    return !round.options.withAffected() && isCovered(failure) ? Notice.COVERED : Notice.ANNOUNCED;
+    return isRestart(failure) || (!round.options.withAffected() && isCovered(failure))
+        ? Notice.COVERED
+        : Notice.ANNOUNCED;
+  }
+
+  /** The checks that fail soon after a page are a part of its alert anyway. */
+  private boolean isRestart(TrackedFailure failure) {
+    Place place = failure.place;
+    if (!place.nodes().isEmpty()
+        || (!place.target().isEmpty() && blame.kind(place) != Kind.SERVICE)) {
+      return false;
+    }
+    List<Failure> paged =
+        incidents.stream()
+            .filter(one -> failure.since.isAfter(one.pagedAt.plus(round.sameFault())))
+            .flatMap(one -> one.announced(place.component()).stream())
+            .map(TrackedFailure::toFailure)
+            .toList();
+    return round
+        .check(place)
+        .filter(one -> new KnownFailures(round.status, paged).isRestart(one.check()))
+        .isPresent();
   }
 
   private Duration delay(TrackedFailure failure) {
@@ -97,8 +123,7 @@ record Notices(Observation round, Blame blame, List<TrackedIncident> incidents) 
 
   private boolean isNewSinceAcknowledged(
       TrackedFailure failure, String cause, TrackedIncident incident) {
-    Optional<Acknowledged> own =
-        Optional.ofNullable(round.options.acknowledged().get(failure.component()));
+    Optional<Acknowledged> own = acknowledgements.latest(incident, failure.component());
     if (own.filter(one -> !one.hasEnded()).isPresent()) {
       return false; // the person has seen this component too
     }
@@ -107,18 +132,12 @@ record Notices(Observation round, Blame blame, List<TrackedIncident> incidents) 
     // A fault with an unknown start may be old, unless it has ended its component's
     // acknowledgement.
     return (own.isPresent() || fault.filter(Fault::isFirstSeen).isEmpty())
-        && silencedAt(cause)
+        && acknowledgements
+            .since(incident, cause)
             .or(() -> own.map(Acknowledged::at))
-            .or(() -> incident.assignee.map(Incident.Assignee::since))
-            .or(() -> round.ratings.acknowledgedAt(cause))
             .filter(at -> shownAt.toEpochMilli() > at.toEpochMilli())
+            .filter(at -> !Recurrence.isExpected(failure.toFailure(), at, round.at))
             .isPresent();
-  }
-
-  private Optional<Instant> silencedAt(String component) {
-    return Optional.ofNullable(round.options.acknowledged().get(component))
-        .filter(one -> !one.hasEnded())
-        .map(Acknowledged::at);
   }
 
   /** A team that watches an address wants to hear of its outage, whoever has caused it. */

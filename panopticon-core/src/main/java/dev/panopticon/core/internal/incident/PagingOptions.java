@@ -32,21 +32,22 @@ public record PagingOptions(
   }
 
   /**
-   * An acknowledgement.
+   * The acknowledgement of a component, to which all public forms are converted.
    *
    * @param at the time of the status that the person saw
-   * @param silences the worst severity that it silences; healthy once it has ended
+   * @param covers the worst severity that it covers; healthy once it has ended
+   * @param hasSilence whether Alertmanager mutes the alert, and so would not report its changes
    */
-  public record Acknowledged(Instant at, Rating silences) {
+  public record Acknowledged(Instant at, Rating covers, boolean hasSilence) {
 
-    /** Returns one that has ended. */
+    /** Returns one whose silence has ended. */
     public static Acknowledged ended(Instant at) {
-      return new Acknowledged(at, Rating.HEALTHY);
+      return new Acknowledged(at, Rating.HEALTHY, /* hasSilence= */ true);
     }
 
-    /** Returns whether it no longer silences anything. */
+    /** Returns whether it no longer covers anything. */
     public boolean hasEnded() {
-      return silences.isHealthy();
+      return covers.isHealthy();
     }
   }
 }

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Promise 5: lowers or ends an alert only when its failures are over, and not expected back. */
-record Recovery(Observation round, Blame blame, TrackedIncident incident) {
+record Recovery(
+    Observation round, Blame blame, Acknowledgements acknowledgements, TrackedIncident incident) {
 
   void lowerAlerts() {
     Map<Alert, Rating> needed = new LinkedHashMap<>();
@@ -21,7 +22,7 @@ record Recovery(Observation round, Blame blame, TrackedIncident incident) {
     for (Alert alert : incident.alerts.values()) {
       needed.put(alert, neededSeverity(alert));
       if (needed.get(alert) == Rating.CRITICAL) {
-        criticalGroups.add(alert.group().name());
+        criticalGroups.add(alert.group().service());
       }
     }
     needed.forEach(
@@ -30,11 +31,17 @@ record Recovery(Observation round, Blame blame, TrackedIncident incident) {
           if (severity.isHealthy()) {
             incident.end(alert, round.at);
           } else if (severity != alert.severity()
-              && !criticalGroups.contains(alert.group().name())) {
+              && !criticalGroups.contains(alert.group().service())) {
             // In a critical group, the milder alert could be inhibited, and would seem resolved.
             incident.put(
                 new Alert(
-                    id, severity, alert.labels(), alert.group(), alert.since(), alert.reopened()));
+                    id,
+                    severity,
+                    alert.labels(),
+                    alert.group(),
+                    alert.since(),
+                    alert.reopened(),
+                    alert.reason()));
           }
         });
   }
@@ -49,7 +56,13 @@ record Recovery(Observation round, Blame blame, TrackedIncident incident) {
         own.stream().anyMatch(TrackedFailure::lasts)
             && own.stream().noneMatch(TrackedFailure::isFailing);
     return own.stream()
-        .filter(one -> one.lasts() || isFading || mayReturn(one) || waitsForTheRest(one))
+        .filter(
+            one ->
+                one.lasts()
+                    || isFading
+                    || mayReturn(one)
+                    || waitsForTheRest(one)
+                    || acknowledgements.expects(one, incident))
         .map(one -> Rating.best(one.severity, alert.severity()))
         .reduce(Rating.HEALTHY, Rating::worst);
   }
@@ -105,7 +118,7 @@ record Recovery(Observation round, Blame blame, TrackedIncident incident) {
 
   private boolean isSilenced(String component, Rating severity) {
     Acknowledged acknowledged = round.options.acknowledged().get(component);
-    return acknowledged != null && !severity.isWorseThan(acknowledged.silences());
+    return acknowledged != null && !severity.isWorseThan(acknowledged.covers());
   }
 
   private boolean isOfCause(TrackedFailure failure) {

@@ -68,7 +68,14 @@ public final class Summaries {
             Comparator.comparing((TrackedFailure one) -> !blame.isSymptom(one.place))
                 .thenComparing(one -> one.severity))
         .filter(one -> incident.summary.isEmpty() || !isAftermath(one, incident))
-        .map(leader -> (targets(leader, incident) + " " + describe(leader)).strip())
+        .map(
+            leader ->
+                (targets(leader, incident)
+                        + " "
+                        + describe(leader)
+                        + " "
+                        + Recurrence.sentence(List.of(leader.toFailure())))
+                    .strip())
         .orElse(incident.summary);
   }
 

@@ -14,6 +14,24 @@ final class Times {
   /** A failure that came and went has become a lasting outage after this time without a pause. */
   static final Duration LASTING = Duration.ofMinutes(4);
 
+  /** A longer outage is not one of a failure that comes and goes. */
+  static final Duration BRIEF = Duration.ofMinutes(10);
+
+  /** A failure that came and went counts as repaired after a pause of this length. */
+  static final Duration RECURS_WITHIN = Duration.ofMinutes(30);
+
+  /** How long a message mentions an earlier page for the same failure. */
+  static final Duration REMEMBERED = Duration.ofHours(6);
+
+  /** A service that is down for longer is not just being restarted. */
+  static final Duration RESTART = Duration.ofMinutes(5);
+
+  /** For this long after its page, an open incident counts towards a storm. */
+  static final Duration NEW_INCIDENT = Duration.ofMinutes(15);
+
+  /** How long the shared group of a storm takes further outages. */
+  static final Duration STORM = Duration.ofMinutes(5);
+
   /** Limits how long the possible return of a brief failure delays the news of its end. */
   static final Duration MAX_FIRST_PAUSE = Duration.ofSeconds(90);
 

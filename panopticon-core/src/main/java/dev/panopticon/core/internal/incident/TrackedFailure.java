@@ -2,6 +2,7 @@ package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Failure.Course;
+import dev.panopticon.core.incident.Failure.History;
 import dev.panopticon.core.incident.Failure.Notice;
 import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.incident.Failure.State;
@@ -26,6 +27,7 @@ final class TrackedFailure {
   int percent;
   Instant improvedAt;
   boolean wasMuted;
+  History history;
 
   /** Null until a new failure is grouped. */
   @Nullable TrackedIncident incident;
@@ -45,6 +47,7 @@ final class TrackedFailure {
     longestPause = course.longestPause();
     percent = course.percent();
     wasMuted = course.wasMuted();
+    history = Recurrence.recent(failure.history(), at);
     improvedAt = Times.min(course.improvedAt(), at);
   }
 
@@ -61,7 +64,8 @@ final class TrackedFailure {
         since,
         notice,
         state,
-        new Course(changedAt, returnedAt, returns, longestPause, percent, improvedAt, wasMuted));
+        new Course(changedAt, returnedAt, returns, longestPause, percent, improvedAt, wasMuted),
+        history);
   }
 
   void moveTo(@Nullable TrackedIncident other) {

@@ -2,6 +2,7 @@ package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.incident.Incident.Alert;
+import dev.panopticon.core.incident.Incident.Grouping;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,9 @@ final class TrackedIncident {
   final String id;
   final Set<TrackedFailure> failures = new LinkedHashSet<>();
 
+  /** The failures that are only kept for their history. */
+  final List<TrackedFailure> past = new ArrayList<>();
+
   /** By component. */
   final Map<String, Alert> alerts = new LinkedHashMap<>();
 
@@ -32,6 +36,7 @@ final class TrackedIncident {
   Instant pagedAt;
   String summary;
   Optional<Incident.Assignee> assignee;
+  Optional<Incident.Coverage> coverage;
 
   /** Copies an incident. No start is later than the round, even if the clock was set back. */
   TrackedIncident(Incident incident, Instant at) {
@@ -41,6 +46,7 @@ final class TrackedIncident {
     pagedAt = Times.min(incident.pagedAt(), at);
     summary = incident.summary();
     assignee = incident.assignee();
+    coverage = incident.coverage();
     wasAnnounced = !incident.alerts().isEmpty();
     incident.ended().stream()
         .filter(one -> Duration.between(one.since(), at).abs().compareTo(Times.UNREPORTED) < 0)
@@ -84,14 +90,27 @@ final class TrackedIncident {
         since,
         pagedAt,
         summary,
-        failures.stream().map(TrackedFailure::toFailure).toList(),
+        Stream.concat(past.stream(), failures.stream()).map(TrackedFailure::toFailure).toList(),
         List.copyOf(alerts.values()),
         ended,
-        assignee);
+        assignee,
+        coverage);
   }
 
   void put(Alert alert) {
     alerts.put(alert.component(), alert);
+  }
+
+  void put(Alert one, Grouping group) {
+    put(
+        new Alert(
+            one.component(),
+            one.severity(),
+            one.labels(),
+            group,
+            one.since(),
+            one.reopened(),
+            one.reason()));
   }
 
   void end(Alert alert, Instant at) {
@@ -101,7 +120,13 @@ final class TrackedIncident {
 
   private static Alert dated(Alert one, Instant since) {
     return new Alert(
-        one.component(), one.severity(), one.labels(), one.group(), since, one.reopened());
+        one.component(),
+        one.severity(),
+        one.labels(),
+        one.group(),
+        since,
+        one.reopened(),
+        one.reason());
   }
 
   Rating severity() {

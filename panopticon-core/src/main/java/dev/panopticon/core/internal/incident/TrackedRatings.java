@@ -1,7 +1,10 @@
 package dev.panopticon.core.internal.incident;
 
+import dev.panopticon.core.incident.Incident;
+import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,8 +20,15 @@ public interface TrackedRatings {
   /** Returns when the current rating took effect. */
   Instant since(String component, String check);
 
-  /** Returns when a person acknowledged the rating of a component in the tracker. */
-  Optional<Instant> acknowledgedAt(String component);
+  /** Returns what the assignee of an incident has acknowledged. */
+  Incident.Coverage coverage(Incident incident, Incident.Assignee person);
+
+  /** Returns the tracker's acknowledgement of a component in one of the incidents. */
+  Optional<Acknowledged> acknowledged(
+      String component, Incident.Coverage coverage, Incident incident, List<Incident> all);
+
+  /** Returns the acknowledgement of a component's rating, which is a note and mutes nothing. */
+  Optional<Acknowledged> noted(String component);
 
   /** Returns whether a whole component is in maintenance. */
   boolean isInMaintenance(String component);

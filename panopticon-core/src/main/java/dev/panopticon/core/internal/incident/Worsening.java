@@ -4,8 +4,9 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.incident.Failure.History;
 import dev.panopticon.core.incident.Failure.Place;
-import dev.panopticon.core.incident.Incident;
+import dev.panopticon.core.incident.Incident.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -14,10 +15,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Promise 3: finds the critical failures that have got much worse since their page. */
-record Worsening(Observation round) {
+record Worsening(Observation round, Acknowledgements acknowledgements) {
 
   /** From this share on, a failure counts as total. */
-  private static final int TOTAL_PERCENT = 80;
+  static final int TOTAL_PERCENT = 80;
 
   /** A failure is much worse if only this part of what still worked is left. */
   private static final double MUCH_LESS = 0.25;
@@ -25,22 +26,61 @@ record Worsening(Observation round) {
   /** A failure that has returned this often comes and goes. */
   static final int FLAPPING_RETURNS = 2;
 
-  /** Returns whether a failure that came and went no longer pauses. It then counts anew. */
-  boolean hasBecomeLasting(TrackedFailure failure, Instant pagedAt) {
-    if (round.isWithin(Times.LASTING, failure.returnedAt)) {
-      return false;
+  /** Returns why a failure must page again, if it must. */
+  Optional<Reason> reason(TrackedFailure failure, Instant pagedAt) {
+    if (hasBecomeTotal(failure, pagedAt)
+        || (isWorseThanBefore(failure) && pagedAt.isBefore(failure.returnedAt))) {
+      return Optional.of(Reason.TOTAL);
     }
-    boolean wasFlapping = failure.returns >= FLAPPING_RETURNS;
-    failure.returns = 0;
-    failure.longestPause = Duration.ZERO;
-    return wasFlapping && !round.isWithin(Times.UNREPORTED, pagedAt);
+    if (hasBecomeLasting(failure) && !round.isWithin(Times.UNREPORTED, pagedAt)) {
+      return Optional.of(Reason.LASTING);
+    }
+    return hasRelapsed(failure, pagedAt) ? Optional.of(Reason.RELAPSE) : Optional.empty();
+  }
+
+  /** Notes what this round shows of a failure, so that the same change does not page twice. */
+  void remember(TrackedFailure failure, Instant pagedAt) {
+    int known = failure.percent;
+    int now = percent(failure.place);
+    History history = failure.history;
+    if (history.briefOutages() == 0 || hasBecomeLasting(failure) || isWorseThanBefore(failure)) {
+      failure.history = Recurrence.anew(history.pages(), Math.max(history.percent(), now));
+    }
+    if (!round.isWithin(Times.LASTING, failure.returnedAt)) {
+      failure.returns = 0;
+      failure.longestPause = Duration.ZERO;
+    }
+    if (known == 0 || isFilling(failure, pagedAt)) {
+      failure.percent = Math.max(known, now);
+    } else if (isMuchWorse(now, known)) {
+      failure.percent = 100;
+    } else if (isMuchWorse(known, now)) {
+      failure.percent = now;
+      failure.improvedAt = round.at;
+    } else if (wasJustTotal(failure) && known < TOTAL_PERCENT) {
+      failure.percent = Math.min(known, now); // the share falls until its range is past the outage
+    }
+  }
+
+  /** Returns whether a failure that came and went no longer pauses. */
+  private boolean hasBecomeLasting(TrackedFailure failure) {
+    History history = failure.history;
+    return !round.isWithin(Times.LASTING, failure.returnedAt)
+        && (failure.returns >= FLAPPING_RETURNS
+            || (history.recurringSince().isPresent()
+                && !round.isWithin(Times.oneAndAHalf(history.longest()), failure.returnedAt)));
+  }
+
+  private boolean isWorseThanBefore(TrackedFailure failure) {
+    return failure.history.briefOutages() > 0
+        && isMuchWorse(percent(failure.place), failure.history.percent());
   }
 
   /**
    * Returns whether an outage is back after a repair that its team must have seen succeed, because
    * the outage was long or a person was working on it.
    */
-  boolean hasRelapsed(TrackedFailure failure, Instant pagedAt) {
+  private boolean hasRelapsed(TrackedFailure failure, Instant pagedAt) {
     boolean wasLong =
         failure.returnedAt.equals(round.at)
             && failure.longestPause.compareTo(Times.MAX_FIRST_PAUSE) > 0
@@ -49,37 +89,29 @@ record Worsening(Observation round) {
         round.ratings.since(failure.component(), failure.place.check()).equals(round.at)
             && isAcknowledgedSince(pagedAt, failure)
             && !isAcknowledgedSince(failure.returnedAt, failure);
-    return failure.returns == 1 && (wasLong || wasAcknowledged);
+    return !acknowledgements.expects(failure, Objects.requireNonNull(failure.incident))
+        && ((failure.returns == 1 && wasLong)
+            || (failure.returns > 0 && failure.returns <= FLAPPING_RETURNS && wasAcknowledged));
   }
 
   /**
-   * Returns whether a partial failure has become total, and notes the share that is now known. The
-   * end of a brief improvement is news only to a person who has acknowledged the milder failure.
+   * Returns whether a partial failure has become total. The end of a brief improvement is news only
+   * to a person who has acknowledged the milder failure.
    */
-  boolean hasBecomeTotal(TrackedFailure failure, Instant pagedAt) {
-    int known = failure.percent;
-    int now = percent(failure.place);
-    boolean wasJustTotal = round.isWithin(Times.MAX_PAUSE, failure.improvedAt);
-    if (known == 0 || isFilling(failure, pagedAt)) {
-      failure.percent = Math.max(known, now);
-    } else if (isMuchWorse(now, known)) {
-      failure.percent = 100;
-      return !wasJustTotal || isAcknowledgedSince(failure.improvedAt, failure);
-    } else if (isMuchWorse(known, now)) {
-      failure.percent = now;
-      failure.improvedAt = round.at;
-    } else if (wasJustTotal && known < TOTAL_PERCENT) {
-      failure.percent = Math.min(known, now); // the share falls until its range is past the outage
-    }
-    return false;
+  private boolean hasBecomeTotal(TrackedFailure failure, Instant pagedAt) {
+    return failure.percent > 0
+        && !isFilling(failure, pagedAt)
+        && isMuchWorse(percent(failure.place), failure.percent)
+        && (!wasJustTotal(failure) || isAcknowledgedSince(failure.improvedAt, failure));
+  }
+
+  private boolean wasJustTotal(TrackedFailure failure) {
+    return round.isWithin(Times.MAX_PAUSE, failure.improvedAt);
   }
 
   private boolean isAcknowledgedSince(Instant time, TrackedFailure failure) {
-    return Optional.ofNullable(round.options.acknowledged().get(failure.component()))
-        .filter(one -> !one.hasEnded())
-        .map(PagingOptions.Acknowledged::at)
-        .or(() -> Objects.requireNonNull(failure.incident).assignee.map(Incident.Assignee::since))
-        .or(() -> round.ratings.acknowledgedAt(failure.component()))
+    return acknowledgements
+        .since(Objects.requireNonNull(failure.incident), failure.component())
         .filter(at -> at.toEpochMilli() >= time.toEpochMilli())
         .isPresent();
   }

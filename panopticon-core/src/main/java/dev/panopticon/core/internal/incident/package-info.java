@@ -1,6 +1,6 @@
 /**
  * Decides what pages. Alerts, listeners, timelines and the status page read the result, which is a
- * list of {@link dev.panopticon.core.incident.Incident}s. The code keeps six promises:
+ * list of {@link dev.panopticon.core.incident.Incident}s. The code keeps eight promises:
  *
  * <ol>
  *   <li>Each critical failure reaches its team. A guess never withholds an alert ({@code Notices}).
@@ -9,6 +9,8 @@
  *   <li>Only a person mutes, and what still fails pages when that ends ({@code Muting}).
  *   <li>Resolved means over ({@code Failures}, {@code Recovery}).
  *   <li>A restart changes nothing, and a second replica adds no incident ({@code FoundAlert}).
+ *   <li>A storm wakes a team a few times ({@code Storms}).
+ *   <li>Working on a fault does not page ({@code KnownFailures}, {@code Recurrence}).
  * </ol>
  *
  * <p>Start with {@link dev.panopticon.core.internal.incident.Incidents}.

@@ -59,9 +59,15 @@ record Alert(
       Optional<Instant> reopened,
       Map<String, String> custom) {
 
+    /** The label that the alerts of a storm share, such as {@code db@2026-01-01T12:00:00Z}. */
+    static final String STORM = "alert_storm";
+
     Name {
       if (custom.containsKey("cause")) { // the rules are free to use this name
-        group = new Incident.Grouping(group.name(), group.nodes(), "");
+        group = group.withOrigin(group.nodes(), "");
+      }
+      if (custom.containsKey(STORM)) {
+        group = new Incident.Grouping(group.service(), group.nodes(), group.cause());
       }
     }
 
@@ -97,6 +103,8 @@ record Alert(
       String cluster = labels.getOrDefault("cluster", "");
       String group = labels.getOrDefault("service", "").replaceFirst("^[^/]*/", "");
       String component = labels.getOrDefault("component", "");
+      String storm = labels.getOrDefault(STORM, "");
+      Optional<Instant> stormSince = time(storm.substring(storm.indexOf('@') + 1));
       return Stream.of(Rating.WARNING, Rating.UNKNOWN, Rating.CRITICAL)
           .map(
               severity ->
@@ -105,9 +113,11 @@ record Alert(
                       component,
                       severity,
                       new Incident.Grouping(
-                          group,
+                          stormSince.isPresent() ? storm : group,
                           node.isEmpty() ? List.of() : List.of(node.split(",", -1)),
-                          labels.getOrDefault("cause", "")),
+                          labels.getOrDefault("cause", ""),
+                          group,
+                          stormSince),
                       time(labels.getOrDefault("reopened", "")),
                       custom))
           .filter(name -> name.labels().equals(labels) && !name.nodes().contains(""))
@@ -128,7 +138,7 @@ record Alert(
 
     /** Returns the name by which the alert is grouped. */
     String fault() {
-      return group.name().isEmpty() ? component : group.name();
+      return group.service().isEmpty() ? component : group.service();
     }
 
     Map<String, String> labels() {
@@ -138,13 +148,14 @@ record Alert(
       labels.put("cluster", cluster);
       labels.put("component", component);
       labels.put("severity", severity.word());
-      if (!group.name().isEmpty()) {
+      if (!group.service().isEmpty()) {
         labels.putAll(groupLabels(cluster, fault()));
       }
       labels.put("node", node);
       labels.put("reopened", reopened.map(Instant::toString).orElse(""));
       custom.forEach(labels::putIfAbsent);
       labels.putIfAbsent("cause", group.cause());
+      group.stormSince().ifPresent(any -> labels.put(STORM, group.name()));
       labels.values().removeIf(String::isEmpty);
       return labels;
     }

@@ -63,14 +63,16 @@ final class DeliveredIncidents {
     ended.retainAll(new HashSet<>(given));
     acknowledged.replaceAll((id, one) -> Acknowledged.ended(one.at()));
     Comparator<Acknowledged> strongest =
-        Comparator.comparing(Acknowledged::silences).thenComparing(Acknowledged::at);
+        Comparator.comparing(Acknowledged::covers).thenComparing(Acknowledged::at);
     for (AcknowledgedFaults one : given) {
       if (ended.contains(one)) {
         continue;
       }
       boolean isExceeded = !one.exceededIn(round).isEmpty();
       Acknowledged now =
-          isExceeded ? Acknowledged.ended(one.at()) : new Acknowledged(one.at(), one.severity());
+          isExceeded
+              ? Acknowledged.ended(one.at())
+              : new Acknowledged(one.at(), one.severity(), /* hasSilence= */ true);
       one.components().forEach(id -> acknowledged.merge(id, now, BinaryOperator.maxBy(strongest)));
       if (isExceeded || one.isOverIn(round)) {
         ended.add(one);
@@ -105,7 +107,7 @@ final class DeliveredIncidents {
     unclosed =
         alerts.stream()
             .filter(one -> one.severity() == Rating.CRITICAL)
-            .map(one -> one.group().name())
+            .map(one -> one.group().service())
             .collect(Collectors.toSet());
   }
 

@@ -5,8 +5,10 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
@@ -39,6 +41,7 @@ public final class NotificationCount implements Consumer<Round> {
         round.earlierIncidents().stream()
             .flatMap(incident -> incident.alerts().stream())
             .collect(Collectors.groupingBy(alert -> alert.group().name()));
+    Set<String> counted = new HashSet<>();
     for (Incident incident : round.state().incidents()) {
       Map<String, Incident.Alert> byGroup = new HashMap<>();
       for (Incident.Alert alert : incident.alerts()) {
@@ -49,6 +52,9 @@ public final class NotificationCount implements Consumer<Round> {
         }
       }
       for (Incident.Alert alert : byGroup.values()) {
+        if (!counted.add(alert.group().name())) {
+          continue; // the incidents of a storm share a group
+        }
         int pages = alert.severity() == Rating.CRITICAL ? 1 : 0;
         String subject = subject(alert, incident);
         rows.merge(subject, new Row(subject, pages, 1 - pages), Row::plus);

@@ -37,7 +37,7 @@ public record SilenceMatcher(String label, String value, boolean isRegex, boolea
       case "cluster" -> matches(cluster);
       case "severity" -> matches("warning") || matches("unknown") || matches("critical");
       case "namespace", "service" -> value.contains(cluster + "/") || matches(cluster + "/source");
-      case "component", "node", "reopened" -> true;
+      case "component", "node", "reopened", Alert.Name.STORM -> true;
       default -> custom.stream().anyMatch(labels -> matches(labels.getOrDefault(label, "")));
     };
   }

@@ -244,12 +244,9 @@ public final class AcknowledgementRepository {
     return inEffect().stream().map(Entry::given).toList();
   }
 
-  /** Returns those that still apply to a status, which may not have been reviewed yet. */
-  public List<Acknowledgement> covering(ClusterStatus status, Instant now) {
-    return inEffect().stream()
-        .filter(entry -> entry.covers(status, now))
-        .map(Entry::given)
-        .toList();
+  /** Returns those that still apply to a round, which may not have been reviewed yet. */
+  public List<Acknowledgement> covering(Round round, Instant now) {
+    return inEffect().stream().filter(entry -> entry.covers(round, now)).map(Entry::given).toList();
   }
 
   /** Returns the faults that each acknowledgement covers, the oldest first. */

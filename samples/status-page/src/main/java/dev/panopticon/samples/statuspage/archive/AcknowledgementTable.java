@@ -1,7 +1,7 @@
 package dev.panopticon.samples.statuspage.archive;
 
-import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.watch.AcknowledgedFaults;
+import dev.panopticon.core.watch.Round;
 import dev.panopticon.samples.statuspage.archive.AcknowledgementRepository.Acknowledgement;
 import dev.panopticon.samples.statuspage.archive.ActionRepository.Action;
 import dev.panopticon.samples.statuspage.archive.ActionRepository.Kind;
@@ -55,9 +55,11 @@ final class AcknowledgementTable {
       return endedAt.isPresent();
     }
 
-    boolean covers(ClusterStatus status, Instant now) {
+    boolean covers(Round round, Instant now) {
       return !given.isExpired(now)
-          && faults.filter(seen -> seen.isOver(status) || seen.isExceededBy(status)).isEmpty();
+          && faults
+              .filter(seen -> seen.isOverIn(round) || !seen.exceededIn(round).isEmpty())
+              .isEmpty();
     }
 
     Entry with(AcknowledgedFaults covered) {

@@ -60,8 +60,8 @@ final class TrackerStateRepository {
 
   /** Returns whether nothing is wrong, and nothing but the time has changed. */
   private static boolean isCalmRepeat(TrackerState state, TrackerState before) {
-    return Stream.of(state, before)
-            .allMatch(one -> one.faults().isEmpty() && one.incidents().isEmpty())
+    return Stream.of(state, before).allMatch(one -> one.faults().isEmpty())
+        && state.incidents().equals(before.incidents())
         && state.maintenance().equals(before.maintenance())
         && state.subjects().equals(before.subjects())
         && state.checks().entrySet().stream()

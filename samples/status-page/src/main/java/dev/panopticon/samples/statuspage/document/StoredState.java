@@ -77,7 +77,7 @@ public record StoredState(
     }
     remarks.addAll(0, notices);
     return new StoredState(
-        archive.acknowledgements().covering(live.status(), now),
+        archive.acknowledgements().covering(live.summary().round(), now),
         archive.maintenance().all(),
         incidents,
         lostSince,

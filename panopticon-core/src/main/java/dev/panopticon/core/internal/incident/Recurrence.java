@@ -1,0 +1,90 @@
+package dev.panopticon.core.internal.incident;
+
+import dev.panopticon.core.incident.Failure;
+import dev.panopticon.core.incident.Failure.History;
+import dev.panopticon.core.incident.Incident.Alert;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Keeps the {@link History} of a failure that comes and goes. */
+public final class Recurrence {
+
+  private Recurrence() {}
+
+  /**
+   * Returns whether a failure had come and gone twice before an acknowledgement, and goes on doing
+   * so.
+   */
+  public static boolean isExpected(Failure failure, Instant acknowledgedAt, Instant now) {
+    return failure
+            .history()
+            .recurringSince()
+            .filter(since -> since.toEpochMilli() <= acknowledgedAt.toEpochMilli())
+            .isPresent()
+        && (failure.lasts()
+            || now.isBefore(failure.course().changedAt().plus(Times.RECURS_WITHIN)));
+  }
+
+  /** Returns a sentence about the earlier pages for some failures, or an empty string. */
+  public static String sentence(List<Failure> failures) {
+    return failures.stream()
+        .filter(Failure::lasts)
+        .map(one -> one.history().pages().size())
+        .filter(pages -> pages > 0)
+        .max(Comparator.naturalOrder())
+        .map(
+            pages ->
+                "The same failure has paged %s before in the last %d hours."
+                    .formatted(pages == 1 ? "once" : pages + " times", Times.REMEMBERED.toHours()))
+        .orElse("");
+  }
+
+  /** Returns the history of a critical failure that ends now. */
+  static History ended(TrackedFailure failure, Instant now) {
+    History old = failure.history;
+    Stream<Instant> page =
+        Stream.ofNullable(failure.incident)
+            .flatMap(incident -> Stream.ofNullable(incident.alerts.get(failure.component())))
+            .map(Alert::since)
+            .filter(at -> failure.isAnnounced() && now.isBefore(at.plus(Times.REMEMBERED)));
+    List<Instant> pages = Stream.concat(old.pages().stream(), page).distinct().toList();
+    Duration length = Duration.between(failure.returnedAt, now);
+    if (length.compareTo(Times.BRIEF) > 0) {
+      return anew(pages, 0);
+    }
+    int outages = old.briefOutages() + 1;
+    return new History(
+        pages,
+        outages,
+        outages == Worsening.FLAPPING_RETURNS ? Optional.of(now) : old.recurringSince(),
+        Times.max(old.longest(), length),
+        old.percent());
+  }
+
+  /** Returns the history that the next failure at the place of an ended one begins with. */
+  static History inherited(TrackedFailure ended, Instant now) {
+    return ended.history.briefOutages() > 0
+            && now.isBefore(ended.changedAt.plus(Times.RECURS_WITHIN))
+        ? ended.history
+        : anew(ended.history.pages(), 0);
+  }
+
+  /** Returns a history in which the brief outages are counted from the start. */
+  static History anew(List<Instant> pages, int percent) {
+    return new History(pages, 0, Optional.empty(), Duration.ZERO, percent);
+  }
+
+  /** Returns a history without the pages that are too old to mention. */
+  static History recent(History old, Instant now) {
+    return new History(
+        old.pages().stream().filter(now.minus(Times.REMEMBERED)::isBefore).toList(),
+        old.briefOutages(),
+        old.recurringSince(),
+        old.longest(),
+        old.percent());
+  }
+}
