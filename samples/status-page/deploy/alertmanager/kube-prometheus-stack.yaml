@@ -14,11 +14,21 @@ alertmanager:
             # The chat has all severities in one group, so a warning that turns critical is not reported as resolved.
             - { receiver: chat, continue: true }
             - { matchers: ['component="source"', 'severity!="warning"'], receiver: pagerduty }
-            - matchers: ['severity="critical"']
+            # In a storm, the further outages of a team share one incident for each five minutes.
+            - matchers: ['severity="critical"', 'alert_storm!=""']
+              group_by: [cluster, alert_storm]
               receiver: pagerduty
-              routes:
+              routes: &teams
                 - { matchers: ['team="payments"'], receiver: opsgenie }
                 - { matchers: ['team="Data Platform"'], receiver: mail }
+            - { matchers: ['severity="critical"'], receiver: pagerduty, routes: *teams }
+        # While the status page is stopped or cannot alert, no outage would page.
+        - matchers: ['alertname=~"StatusPageStopped|StatusPageCannotAlert"']
+          group_by: [alertname]
+          group_wait: 30s
+          routes:
+            - { receiver: chat, continue: true }
+            - { receiver: pagerduty }
         - matchers: ['alertname="ClusterHeartbeat"']
           receiver: dead-mans-switch
           group_by: [cluster]

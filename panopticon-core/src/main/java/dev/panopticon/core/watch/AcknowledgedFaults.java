@@ -196,7 +196,7 @@ public final class AcknowledgedFaults {
     return isOver(round.status())
         && byId.keySet().stream()
             .noneMatch(
-                id -> KnownFailures.of(id, round.state().incidents(), round.status()).mayRecur(at))
+                id -> new KnownFailures(id, round.state().incidents(), round.status()).mayRecur(at))
         && round.state().incidents().stream()
             .filter(incident -> incident.severity() == Rating.CRITICAL)
             .flatMap(incident -> incident.failures().stream())
@@ -214,7 +214,7 @@ public final class AcknowledgedFaults {
     if (incidents.stream().anyMatch(incident -> hasPagedSince(id, incident, status))) {
       return true;
     }
-    KnownFailures known = KnownFailures.of(id, incidents, status);
+    KnownFailures known = new KnownFailures(id, incidents, status);
     ComponentStatus now = status.component(id).orElse(null);
     return now != null
         && !isEmpty(status)
@@ -233,7 +233,7 @@ public final class AcknowledgedFaults {
         .anyMatch(
             alert ->
                 alert.reason() != Incident.Reason.NEW_FAILURE
-                    || !KnownFailures.of(id, List.of(incident), status).onlyRecur(at));
+                    || !new KnownFailures(id, List.of(incident), status).onlyRecur(at));
   }
 
   /**

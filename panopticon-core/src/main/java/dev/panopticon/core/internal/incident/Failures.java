@@ -290,6 +290,7 @@ final class Failures {
             : Recurrence.anew(last.history.pages(), 0);
     if (hasSameCause
         && last.isAnnounced()
+        && !new Worsening(round, acknowledgements).isWorseThanBefore(failure)
         && acknowledgements.expects(last, Objects.requireNonNull(last.incident))) {
       failure.notice = Notice.ANNOUNCED;
       failure.moveTo(last.incident);

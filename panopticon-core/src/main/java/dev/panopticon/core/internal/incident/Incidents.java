@@ -46,6 +46,9 @@ public final class Incidents {
   /** Returns the incidents after a round, including those that ended recently. */
   public static List<Incident> next(
       List<Incident> before, ClusterStatus status, TrackedRatings ratings, PagingOptions options) {
+    if (status.cluster().isRetired()) {
+      return List.of();
+    }
     if (before.isEmpty()
         && status.isHealthy()
         && status.components().stream().allMatch(one -> one.rating().isHealthy())) {

@@ -14,27 +14,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Promise 8: finds the failing checks that tell a person nothing new about a component.
- *
- * @param failures those of the component
- */
-public record KnownFailures(ClusterStatus status, List<Failure> failures) {
-
-  /** Collects the failures of a component. */
-  public static KnownFailures of(String component, List<Incident> incidents, ClusterStatus status) {
-    return new KnownFailures(
-        status,
-        incidents.stream()
-            .flatMap(one -> one.failures().stream())
-            .filter(one -> one.place().component().equals(component))
-            .toList());
-  }
+/** Promise 8: finds the failing checks that tell a person nothing new about a component. */
+public record KnownFailures(String component, List<Incident> incidents, ClusterStatus status) {
 
   /** Returns whether a check must not end an acknowledgement, although it has changed since. */
   public boolean isCovered(Check check, Instant acknowledgedAt) {
-    List<Failure> own =
-        failures.stream().filter(one -> one.place().check().equals(check.id())).toList();
+    List<Failure> own = failures().filter(one -> one.place().check().equals(check.id())).toList();
     boolean waitsForHoldTime =
         own.stream()
             .anyMatch(
@@ -42,62 +27,71 @@ public record KnownFailures(ClusterStatus status, List<Failure> failures) {
                     !one.place().target().isEmpty()
                         && one.lasts()
                         && one.notice() == Failure.Notice.WAITING);
-    return waitsForHoldTime
-        || isRestart(check)
-        || new KnownFailures(status, own).onlyRecur(acknowledgedAt);
+    return waitsForHoldTime || isRestart(check) || onlyRecur(own, acknowledgedAt);
   }
 
   /** Returns whether there are outages, and all of them come and go as they were acknowledged. */
   public boolean onlyRecur(Instant acknowledgedAt) {
-    return mayRecur(acknowledgedAt)
-        && failures.stream()
+    return onlyRecur(failures().toList(), acknowledgedAt);
+  }
+
+  private boolean onlyRecur(List<Failure> some, Instant acknowledgedAt) {
+    return some.stream().anyMatch(one -> Recurrence.isExpected(one, acknowledgedAt, status.at()))
+        && some.stream()
             .filter(one -> one.lasts() && one.severity() == Rating.CRITICAL)
             .allMatch(one -> Recurrence.isExpected(one, acknowledgedAt, status.at()));
   }
 
   /** Returns whether an outage was acknowledged as one that comes and goes, and may still do so. */
   public boolean mayRecur(Instant acknowledgedAt) {
-    return failures.stream()
-        .anyMatch(one -> Recurrence.isExpected(one, acknowledgedAt, status.at()));
+    return failures().anyMatch(one -> Recurrence.isExpected(one, acknowledgedAt, status.at()));
   }
 
-  /** Returns whether a check fails as in a restart, after the team was paged for a total outage. */
+  /**
+   * Returns whether a check fails as in a restart, after the team was paged for a total outage of
+   * the component. That must be its own: if a service stops behind a failed store, repairing the
+   * store is no longer enough.
+   */
   boolean isRestart(Check check) {
-    return failures.stream()
-        .filter(KnownFailures::isTotal)
-        .anyMatch(outage -> isRestart(check, outage));
+    List<CheckStatus> checks =
+        status.component(component).map(ComponentStatus::checks).orElse(List.of());
+    return incidents.stream()
+        .filter(one -> one.cause().equals(component))
+        .flatMap(this::failures)
+        .filter(one -> isTotal(one) && !one.place().check().equals(check.id()))
+        .anyMatch(
+            outage ->
+                checks.stream()
+                    .filter(one -> one.check().id().equals(outage.place().check()))
+                    .anyMatch(failed -> isRestart(check, outage, failed.measured())));
   }
 
-  private boolean isRestart(Check check, Failure outage) {
-    ComponentStatus component = status.component(outage.place().component()).orElse(null);
-    CheckStatus failed =
-        Stream.ofNullable(component)
-            .flatMap(one -> one.checks().stream())
-            .filter(one -> one.check().id().equals(outage.place().check()))
-            .findFirst()
-            .orElse(null);
-    if (component == null || failed == null || failed.check().id().equals(check.id())) {
+  private boolean isRestart(Check check, Failure outage, CheckStatus failed) {
+    Check rule = failed.check();
+    if (!failed.isAnswered() || (rule.isSymptom() && !Signs.countsFailures(rule))) {
       return false;
     }
-    boolean isBrief =
-        status.faults().stream()
-            .filter(
-                one ->
-                    one.component().equals(outage.place().component())
-                        && one.check().equals(check.id()))
-            .allMatch(one -> status.at().isBefore(one.since().plus(Times.RESTART)));
-    if (servesNobody(failed.check())) {
-      // A service that stays down is a fault of its own, which the repair of a cause will not end.
-      return (isOfInstances(check) || check.isSymptom())
-          && failed.measured().isAnswered()
-          && (isBrief || component.explainedBy(failed).isEmpty());
+    if (servesNobody(failed)) {
+      return isOfInstances(check) || check.isSymptom();
     }
-    // Any other check may be about a disk or a certificate, so a lasting stop must still page.
+    // Another check may be about a disk or a certificate, so a lasting stop must still page.
     return isOfInstances(check)
-        && isBrief
-        && !failed.check().isSymptom()
-        && failed.measured().isAnswered()
-        && outage.state() != Failure.State.FAILING;
+        && isBrief(check)
+        && (rule.isSymptom() || isOfInstances(rule) || outage.state() != Failure.State.FAILING);
+  }
+
+  private boolean isBrief(Check check) {
+    return status.faults().stream()
+        .filter(one -> one.component().equals(component) && one.check().equals(check.id()))
+        .allMatch(one -> status.at().isBefore(one.since().plus(Times.RESTART)));
+  }
+
+  private Stream<Failure> failures() {
+    return incidents.stream().flatMap(this::failures);
+  }
+
+  private Stream<Failure> failures(Incident incident) {
+    return incident.failures().stream().filter(one -> one.place().component().equals(component));
   }
 
   private static boolean isTotal(Failure failure) {
@@ -108,10 +102,12 @@ public record KnownFailures(ClusterStatus status, List<Failure> failures) {
             .contains(failure.state());
   }
 
-  private static boolean servesNobody(Check failed) {
-    return Signs.countsFailures(failed)
-        || Signs.isReadiness(failed)
-        || (Signs.isLiveness(failed) && !Signs.isScrape(failed));
+  private static boolean servesNobody(CheckStatus total) {
+    Check rule = total.check();
+    return Signs.isAllDown(total)
+        || Signs.isBlackboxProbe(rule)
+        || (rule.meaning() == Meaning.REQUESTS
+            && rule.unit().filter(unit -> unit.name().equals("ratio")).isPresent());
   }
 
   private static boolean isOfInstances(Check check) {

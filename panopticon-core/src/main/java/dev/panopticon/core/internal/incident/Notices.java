@@ -4,7 +4,6 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Failure.Notice;
 import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.incident.Incident;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -31,6 +31,9 @@ record Notices(
     if (!round.mayPage(failure) || round.isWithin(delay(failure), failure.since)) {
       return Notice.WAITING;
     }
+    if (failure.component().equals(RootCause.SOURCE) && round.status.cluster().isSourceReported()) {
+      return Notice.COVERED;
+    }
     return isRestart(failure) || (!round.options.withAffected() && isCovered(failure))
         ? Notice.COVERED
         : Notice.ANNOUNCED;
@@ -43,15 +46,16 @@ record Notices(
         || (!place.target().isEmpty() && blame.kind(place) != Kind.SERVICE)) {
       return false;
     }
-    List<Failure> paged =
+    List<Incident> paged =
         incidents.stream()
             .filter(one -> failure.since.isAfter(one.pagedAt.plus(round.sameFault())))
-            .flatMap(one -> one.announced(place.component()).stream())
-            .map(TrackedFailure::toFailure)
+            .filter(one -> one.alerts.containsKey(place.component()))
+            .map(TrackedIncident::toIncident)
             .toList();
     return round
         .check(place)
-        .filter(one -> new KnownFailures(round.status, paged).isRestart(one.check()))
+        .filter(
+            one -> new KnownFailures(place.component(), paged, round.status).isRestart(one.check()))
         .isPresent();
   }
 
@@ -129,12 +133,14 @@ record Notices(
     }
     Optional<Fault> fault = round.fault(failure.place);
     Instant shownAt = Times.max(failure.returnedAt, fault.map(Fault::since).orElse(failure.since));
+    boolean hasCausePagedSince =
+        Objects.requireNonNull(incident.alerts.get(cause)).since().isAfter(shownAt);
     // A fault with an unknown start may be old, unless it has ended its component's
     // acknowledgement.
     return (own.isPresent() || fault.filter(Fault::isFirstSeen).isEmpty())
         && acknowledgements
             .since(incident, cause)
-            .or(() -> own.map(Acknowledged::at))
+            .or(() -> own.filter(any -> !hasCausePagedSince).map(Acknowledged::at))
             .filter(at -> shownAt.toEpochMilli() > at.toEpochMilli())
             .filter(at -> !Recurrence.isExpected(failure.toFailure(), at, round.at))
             .isPresent();

@@ -71,7 +71,8 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
                 && !round.isWithin(Times.oneAndAHalf(history.longest()), failure.returnedAt)));
   }
 
-  private boolean isWorseThanBefore(TrackedFailure failure) {
+  /** Returns whether a failure is much worse than the brief outages before it. */
+  boolean isWorseThanBefore(TrackedFailure failure) {
     return failure.history.briefOutages() > 0
         && isMuchWorse(percent(failure.place), failure.history.percent());
   }

@@ -17,6 +17,9 @@ import dev.panopticon.samples.lab.MockReceivers.Message;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Polling;
 import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,14 +86,7 @@ class ReceiversIT {
   @ParameterizedTest
   @EnumSource(Generation.class)
   void outagesPage_warningsGoToTheChat_andAllIsResolved(Generation generation) throws IOException {
-    Files.copy(SHIPPED.resolve("panopticon.tmpl"), folder.resolve("panopticon.tmpl"));
-    Files.writeString(
-        folder.resolve("alertmanager.yml"),
-        receivers
-            .redirect(Files.readString(SHIPPED.resolve("alertmanager.yml")))
-            .replaceAll("(group_wait|group_interval): .*", "$1: 500ms"));
-    try (ServerProcess server =
-            Servers.startAlertmanager(generation, folder, ServerProcess.freePort());
+    try (ServerProcess server = start(generation);
         AlertDelivery alerts = Alertmanager.at(server.uri()).withHeartbeat().start()) {
       play(alerts, 1, samples(0.5, 0, 0));
       play(alerts, 2, samples(0.1, 0, 0));
@@ -144,6 +141,62 @@ class ReceiversIT {
           receivers.accepted::toString);
       assertThat(receivers.refused).isEmpty();
     }
+  }
+
+  @Test
+  void storm_isOneIncidentAtThePagerOfItsTeam() throws IOException {
+    Cluster rules =
+        RuleFiles.parse(
+            "shop",
+            "panopticon: 1\ncluster: shop\nvoters: 1\nlabels: { team: payments }\ncomponents:\n"
+                + forEachService("  s%1$02d: { jobs: s%1$02d }\n"),
+            Map.of());
+    String samples = forEachService("up{job=\"s%1$02d\",instance=\"h%1$d:80\"} 0\n");
+    try (ServerProcess server = start(Generation.CURRENT);
+        AlertDelivery alerts = Alertmanager.at(server.uri()).start()) {
+      tracker
+          .track(rules, RecordedSamples.of(SampleText.parse(samples), now).fetch(rules.queries()))
+          .ifPresent(alerts);
+
+      await("opsgenie", "shop: 30 failures at once: s01, s02, s03");
+      assertThat(incidents("opsgenie")).hasSize(1);
+      assertThat(receivers.of("pagerduty")).isEmpty();
+    }
+  }
+
+  private static String forEachService(String format) {
+    return IntStream.rangeClosed(1, 30).mapToObj(format::formatted).collect(Collectors.joining());
+  }
+
+  @Test
+  void statusPageThatCannotPage_reachesThePager() throws IOException, InterruptedException {
+    try (ServerProcess server = start(Generation.STABLE)) {
+      for (String name : List.of("StatusPageStopped", "StatusPageCannotAlert")) {
+        String alert =
+            "[{\"labels\":{\"alertname\":\"%1$s\"},\"annotations\":{\"summary\":\"%1$s\"}}]"
+                .formatted(name);
+        HttpClient.newHttpClient()
+            .send(
+                HttpRequest.newBuilder(server.uri().resolve("/api/v2/alerts"))
+                    .header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofString(alert))
+                    .build(),
+                HttpResponse.BodyHandlers.discarding());
+
+        assertThat(await("pagerduty", name).title()).isEqualTo(name);
+        await("slack", name);
+      }
+    }
+  }
+
+  private ServerProcess start(Generation generation) throws IOException {
+    Files.copy(SHIPPED.resolve("panopticon.tmpl"), folder.resolve("panopticon.tmpl"));
+    Files.writeString(
+        folder.resolve("alertmanager.yml"),
+        receivers
+            .redirect(Files.readString(SHIPPED.resolve("alertmanager.yml")))
+            .replaceAll("(group_wait|group_interval): .*", "$1: 500ms"));
+    return Servers.startAlertmanager(generation, folder, ServerProcess.freePort());
   }
 
   @Test

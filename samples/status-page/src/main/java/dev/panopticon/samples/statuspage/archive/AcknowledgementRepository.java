@@ -47,6 +47,9 @@ public final class AcknowledgementRepository {
   /** The ids of those that the delivery may not know, because they ended between two rounds. */
   private final Set<Long> inherited = new HashSet<>();
 
+  /** What the last review has returned. */
+  private List<AcknowledgedFaults> reviewed = List.of();
+
   private volatile boolean isLoaded;
 
   AcknowledgementRepository(Database database, ActionRepository actions) {
@@ -183,8 +186,8 @@ public final class AcknowledgementRepository {
           if (isEarlierRound) {
             return entry;
           }
-          // It would keep an alert critical for one more round, and without a silence.
-          if (!given.isExpired(now) || !isRenewed(given, now)) {
+          // The delivery must hear of an expired one once, so that it pages after a restart too.
+          if (!given.isExpired(now) || !(reviewed.contains(faults) || isRenewed(given, now))) {
             before.add(faults);
           }
           Entry known = entry.with(faults);
@@ -197,6 +200,7 @@ public final class AcknowledgementRepository {
           exceeded.put(rest.isPresent() ? -entry.id() : entry.id(), faults);
           return rest.map(known::with).orElseGet(() -> known.ended(now, ""));
         });
+    reviewed = List.copyOf(before);
     return before;
   }
 

@@ -257,7 +257,7 @@ class IncidentNotificationsTest {
         store: -store -web
 
       a fault that keeps returning, acknowledged
-        FLAP FLAP store=0 web=0 45 acknowledge 60 store=1 web=1 75 FLAP FLAP 300
+        FLAP FLAP store=0 web=0 45 acknowledge 60 store=1 web=1 75 FLAP FLAP 1920
         store: store web
         store: -store -web
 

@@ -28,6 +28,7 @@ final class IncidentStory {
   private static final int CLEARED_WITHIN = 3 * 60;
 
   private static final int ACKNOWLEDGED_AFTER = 5 * 60;
+  private static final int BETWEEN_RESTARTS = 14 * 60;
 
   private final RecordedSite site;
   private final Outage outage;
@@ -63,6 +64,10 @@ final class IncidentStory {
           && second == outage.start() + ACKNOWLEDGED_AFTER) {
         page.acknowledge("redis", now.plus(Duration.ofHours(1)));
       }
+      if (outage.kind() == Outage.Kind.RESTARTED_SERVICE
+          && second == outage.start() + BETWEEN_RESTARTS) {
+        page.acknowledge("web", now.plus(Duration.ofHours(1)));
+      }
       for (Notification notification : alertmanager.flush()) {
         receive(notification, second);
       }
@@ -74,7 +79,11 @@ final class IncidentStory {
       faults.add("shop/blackbox"); // only a guess ties it to the page of twelve minutes before
     }
     // The failure becomes total, the acknowledgement ends, or the probe fails after the first page.
-    if (repetitions.size() != (outage.kind() == Outage.Kind.RETURNING_STORE ? 0 : 1)) {
+    if (repetitions.size()
+        != (Set.of(Outage.Kind.RETURNING_STORE, Outage.Kind.RESTARTED_SERVICE)
+                .contains(outage.kind())
+            ? 0
+            : 1)) {
       mistakes.add("it notifies again: " + repetitions);
     }
     if (!opened.equals(faults) || !open.isEmpty()) {

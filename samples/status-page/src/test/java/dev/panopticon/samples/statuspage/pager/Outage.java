@@ -34,6 +34,9 @@ record Outage(Kind kind, int start, int end, int gapStart, int gapEnd, int next)
     /** The store is stopped in a maintenance, so that requests and the probe fail. */
     PLANNED_STOP("redis", "critical"),
 
+    /** The requests of the service fail, and it is restarted twice in vain. */
+    RESTARTED_SERVICE("web", "critical"),
+
     /** The store is down for one minute in three. */
     RETURNING_STORE("redis", "critical");
 
@@ -106,6 +109,11 @@ record Outage(Kind kind, int start, int end, int gapStart, int gapEnd, int next)
 
   boolean hasSecondFaultAt(int second) {
     return kind == Kind.SECOND_FAULT && isLateAt(second) && second < start + 16 * MINUTE;
+  }
+
+  boolean restartsAt(int second) {
+    return kind == Kind.RESTARTED_SERVICE
+        && List.of(8, 9, 16, 17).contains((second - start) / MINUTE);
   }
 
   boolean failsAt(int second) {

@@ -12,11 +12,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The six promises, as the simulation asserts them. It compares the true faults with what
+ * The eight promises, as the simulation asserts them. It compares the true faults with what
  * Alertmanager and the pager have, and uses none of the code that makes alerts.
  *
  * <ol>
@@ -27,6 +28,10 @@ import java.util.function.Predicate;
  *   <li>An alert stays in its group while its failure lasts or cannot be seen.
  *   <li>A restart changes nothing, which {@link PagerSimulationTest} checks by comparing two runs.
  *       {@link PairSimulationTest} has the second replica.
+ *   <li>A team gets at most two incidents and one shared one in five minutes. A shared one takes no
+ *       outage after that time ({@link StormRule}).
+ *   <li>The restart of a service whose own requests all fail opens no incident, and the
+ *       acknowledged return of a failure that comes and goes does not page.
  * </ol>
  *
  * <p>No alert may fire without a reason. Two exceptions are Alertmanager's own: the critical alert
@@ -35,6 +40,8 @@ import java.util.function.Predicate;
 final class PagerRule {
   /** The steps that a change may take to reach the pager while everything runs. */
   static final int MAX_DELAY_STEPS = 4;
+
+  private static final int RESTART_STEPS = 10;
 
   private static final Duration SAME_FAULT = Duration.ofMinutes(5);
 
@@ -80,7 +87,13 @@ final class PagerRule {
   /** The components that were acknowledged while Prometheus was down. */
   private final Set<String> acknowledgedInGap = new HashSet<>();
 
+  /** The failure that a person has acknowledged as one that comes and goes, while it does so. */
+  private Optional<Fault> recurring = Optional.empty();
+
+  private final StormRule storms = new StormRule();
+
   private boolean isInGap;
+  private boolean isRestarting;
 
   private Set<Fault> atPager = Set.of();
   private Set<Fault> hidden = Set.of();
@@ -164,7 +177,16 @@ final class PagerRule {
     }
   }
 
+  void setRestarting(boolean isRestarting) {
+    this.isRestarting = isRestarting;
+  }
+
+  void acknowledgedReturns(Fault fault) {
+    recurring = Optional.of(fault);
+  }
+
   void hasStoppedFlapping(Fault fault) {
+    recurring = Optional.empty();
     owed.put(fault, "the end of flapping does not page");
   }
 
@@ -192,6 +214,11 @@ final class PagerRule {
     }
   }
 
+  /** Records a step without a delivery, after which alerts can arrive late and together. */
+  void undelivered() {
+    storms.interrupt();
+  }
+
   void delivered() {
     ages.replaceAll((fault, age) -> onCall.isInMaintenance(fault) ? age : age + 1);
   }
@@ -201,6 +228,7 @@ final class PagerRule {
       pagedAt.clear(); // it has forgotten which incidents it must close
     }
     groups.clear();
+    storms.interrupt();
   }
 
   /** Checks what must hold at all times. */
@@ -220,6 +248,7 @@ final class PagerRule {
     newSinceAcknowledged.entrySet().removeIf(one -> isReported(one.getValue(), one.getKey()));
     List<Map<String, String>> firing = alertmanager.firing();
     checkNothingIsResolvedEarly(firing);
+    storms.check(firing, clock.instant());
     Set<String> names = new HashSet<>();
     for (Map<String, String> alert : firing) {
       if (!names.add(alert.get("service") + " " + Notification.name(alert))) {
@@ -234,6 +263,15 @@ final class PagerRule {
   private void notePages(Notification notification) {
     List<Map<String, String>> pages =
         notification.firing().stream().filter(alert -> severity(alert) == Rating.CRITICAL).toList();
+    for (Map<String, String> alert : pages) {
+      if (!pager.openAlerts().contains(alert)
+          && recurring.filter(fault -> isAbout(alert, fault)).isPresent()) {
+        throw new Violation("an acknowledged return pages", recurring.get());
+      }
+      if (isRestarting && !pagedAt.containsKey(notification.group())) {
+        throw new Violation("a restart opens an incident", Notification.name(alert));
+      }
+    }
     if (pages.isEmpty()) {
       pagedAt.remove(notification.group());
     } else {
@@ -348,6 +386,9 @@ final class PagerRule {
     }
     audible.retainAll(pager.openAlerts());
     for (Fault fault : onCall.unexpected(seen)) {
+      if (recurring.equals(Optional.of(fault)) || mayBeRestart(fault)) {
+        continue;
+      }
       if (isRated.test(fault)
           && !isOfAcknowledgedNode(fault)
           && (!isReported(audible, fault) || newSinceAcknowledged.containsKey(fault))) {
@@ -357,6 +398,18 @@ final class PagerRule {
         checkPaged(fault, audible);
       }
     }
+  }
+
+  /** An instance of web may be down for five minutes after its total outage has paged. */
+  private boolean mayBeRestart(Fault fault) {
+    return fault.component().equals("web")
+        && fault.check().equals("up")
+        && seen.faults().contains(Shop.TOTAL_ERRORS)
+        && pager.openAlerts().stream()
+            .anyMatch(alert -> names(alert, Shop.TOTAL_ERRORS) && !alert.containsKey("cause"))
+        && seen.faultsOf("web").stream()
+            .filter(one -> one.check().equals("up"))
+            .anyMatch(one -> ages.getOrDefault(one, 0) <= RESTART_STEPS + MAX_DELAY_STEPS);
   }
 
   /**

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Random sequences of faults, repairs, acknowledgements, maintenance, changed rules, restarts,
@@ -186,6 +187,17 @@ class PagerSimulationTest {
             .isEmpty();
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "recur",
+        "release bad, later, restart web, later, restart web",
+        "release bad, later, fail web node1, fail web node2, later, later"
+      })
+  void workOnAFault_keepsTheRule(String events) {
+    assertThat(play(Rules.SITE, Routing.DOCUMENTED, List.of(events.split(", ", -1)))).isEmpty();
   }
 
   @Test

@@ -45,8 +45,8 @@ final class RecordedSite {
     Instant end = Instant.now().truncatedTo(ChronoUnit.DAYS);
     Instant start = end.minusSeconds(length);
     samples = new RemoteWrite(end);
-    addService("web", "web1", this::hasSecondFault);
-    addService("web", "web2", at -> fails(Outage.Kind.DEAD_INSTANCE, at) || hasSecondFault(at));
+    addService("web", "web1", this::isWebDown);
+    addService("web", "web2", at -> fails(Outage.Kind.DEAD_INSTANCE, at) || isWebDown(at));
     addService("mail", "mail1", at -> fails(Outage.Kind.DEAD_SERVICE, at));
     addRedis();
     addProbe();
@@ -70,8 +70,8 @@ final class RecordedSite {
     return at >= 0 && outages.stream().anyMatch(one -> one.kind() == kind && one.failsAt(at));
   }
 
-  private boolean hasSecondFault(int at) {
-    return outages.stream().anyMatch(one -> one.hasSecondFaultAt(at));
+  private boolean isWebDown(int at) {
+    return outages.stream().anyMatch(one -> one.hasSecondFaultAt(at) || one.restartsAt(at));
   }
 
   private boolean hasWorsened(int at) {
@@ -89,6 +89,9 @@ final class RecordedSite {
   }
 
   private double failedShareOfWeb(int at) {
+    if (fails(Outage.Kind.RESTARTED_SERVICE, at)) {
+      return 1;
+    }
     if (isStoreDown(at) || fails(Outage.Kind.FAILED_REQUESTS, at) || hasWorsened(at)) {
       return 0.9;
     }

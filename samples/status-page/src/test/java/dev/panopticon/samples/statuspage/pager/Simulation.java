@@ -106,6 +106,10 @@ final class Simulation {
       steps(14);
     } else if (event.startsWith("flap ")) {
       flap(event.substring("flap ".length()));
+    } else if (event.equals("recur")) {
+      recur();
+    } else if (event.equals("restart web")) {
+      restartWeb();
     } else if (event.equals("restart")) {
       boolean isRunning = page.isRunning();
       page.setRunning(false);
@@ -140,6 +144,37 @@ final class Simulation {
     }
     calmSteps = -PagerRule.MAX_DELAY_STEPS;
     steps(PagerRule.MAX_DELAY_STEPS);
+  }
+
+  /**
+   * Lets an address fail every quarter of an hour, acknowledges its third outage, and lets the
+   * sixth last.
+   */
+  private void recur() {
+    Fault fault = new Fault("probe", "blog");
+    for (int outage = 1; outage <= 5; outage++) {
+      perform("fail probe blog");
+      steps(6);
+      if (outage == 3) {
+        page.acknowledge("probe", now.plus(Duration.ofHours(8)));
+        rule.acknowledgedReturns(fault);
+      }
+      perform("repair probe blog");
+      steps(30);
+    }
+    perform("fail probe blog");
+    steps(8);
+    rule.hasStoppedFlapping(fault);
+    calmSteps = -PagerRule.MAX_DELAY_STEPS;
+  }
+
+  private void restartWeb() {
+    rule.setRestarting(true);
+    Shop.NODES.forEach(node -> perform("fail web " + node));
+    steps(4);
+    Shop.NODES.forEach(node -> perform("repair web " + node));
+    steps(4);
+    rule.setRestarting(false);
   }
 
   private void steps(int count) {
@@ -211,6 +246,9 @@ final class Simulation {
     List<Notification> sent = alertmanager.flush();
     notifications.addAll(sent);
     rule.checkStep(sent);
+    if (!isAlertmanagerReachable) {
+      rule.undelivered();
+    }
     if (page.isRunning() && isAlertmanagerReachable) {
       rule.delivered();
       if (calmSteps >= PagerRule.MAX_DELAY_STEPS) {
