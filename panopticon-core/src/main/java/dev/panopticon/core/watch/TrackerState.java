@@ -35,7 +35,7 @@ import java.util.TreeMap;
  *     added
  * @param faults one entry for each check that is not healthy, with the start time and the known
  *     causes of its problem
- * @param incidents the open incidents and those that ended in the last minutes, the oldest first
+ * @param incidents the open incidents and those that ended in the last hours, the oldest first
  * @param undelivered the events that a listener of {@link Panopticon#onIncident} has not taken yet,
  *     the oldest first. A watch that resumes from this state offers them again
  */
@@ -495,8 +495,8 @@ public record TrackerState(
 
   /**
    * Returns a copy which records that a person is working on an incident. It pages again if it gets
-   * worse, gains a failure, or still lasts at the given time. To take an acknowledgement back, give
-   * a time that has passed.
+   * worse, gains a failure, or still lasts at the given time. The rules are those of {@link
+   * AcknowledgedFaults#exceededIn}. To take an acknowledgement back, give a time that has passed.
    *
    * @throws IllegalArgumentException if no incident with this id has an alert, or {@code by} is
    *     blank

@@ -49,7 +49,7 @@ public final class Incidents {
     if (status.cluster().isRetired()) {
       return List.of();
     }
-    if (before.isEmpty()
+    if (before.stream().allMatch(one -> Recurrence.isOnlyRemembered(one, status.at()))
         && status.isHealthy()
         && status.components().stream().allMatch(one -> one.rating().isHealthy())) {
       return before;

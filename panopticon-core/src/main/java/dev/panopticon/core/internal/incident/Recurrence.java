@@ -2,6 +2,7 @@ package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Failure.History;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.incident.Incident.Alert;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +42,16 @@ public final class Recurrence {
                 "The same failure has paged %s before in the last %d hours."
                     .formatted(pages == 1 ? "once" : pages + " times", Times.REMEMBERED.toHours()))
         .orElse("");
+  }
+
+  /** Returns whether an incident is over, and a healthy round would forget nothing of it. */
+  static boolean isOnlyRemembered(Incident incident, Instant now) {
+    return !incident.isOpen()
+        && incident.ended().isEmpty()
+        && !incident.failures().isEmpty()
+        && incident.failures().stream()
+            .map(Failure::history)
+            .allMatch(one -> !one.pages().isEmpty() && recent(one, now).equals(one));
   }
 
   /** Returns the history of a critical failure that ends now. */

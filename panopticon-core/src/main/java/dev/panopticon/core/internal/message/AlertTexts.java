@@ -13,6 +13,7 @@ import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.insight.LostNode;
 import dev.panopticon.core.internal.incident.CauseRunbooks;
+import dev.panopticon.core.internal.incident.Recurrence;
 import dev.panopticon.core.internal.incident.Summaries;
 import dev.panopticon.core.internal.text.OneLine;
 import dev.panopticon.core.internal.text.Text;
@@ -127,7 +128,9 @@ public final class AlertTexts {
     AlertMessage message = ofComponent(component, alert.severity(), failures, gone, start);
     List<Failure> ofIncident =
         incident.failures().stream().filter(one -> one.state() != Failure.State.OVER).toList();
-    return startingWith(message, Summaries.ofTargets(ofIncident, component));
+    return withLastLine(
+        startingWith(message, Summaries.ofTargets(ofIncident, component)),
+        Recurrence.sentence(failures));
   }
 
   /** Returns the message of the alert about the source of samples. */
@@ -341,6 +344,15 @@ public final class AlertTexts {
         message.runbook(),
         message.links(),
         description.text());
+  }
+
+  private static AlertMessage withLastLine(AlertMessage message, String line) {
+    return new AlertMessage(
+        message.summary(),
+        message.explanation(),
+        message.runbook(),
+        message.links(),
+        (message.description() + "\n" + line).strip());
   }
 
   /** Returns a copy whose summary and description begin with a sentence. */

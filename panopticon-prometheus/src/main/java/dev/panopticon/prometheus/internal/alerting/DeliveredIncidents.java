@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
  *
  * <p>These are the tracker's, unless the delivery knows more: its settings, the acknowledgements of
  * the host, or alerts that it has found in Alertmanager. It then passes that to the same function
- * of the core, and keeps the result until it agrees with the tracker again.
+ * of the core, and keeps the result until it agrees with the tracker again. It cannot tell the
+ * tracker instead, because it only receives rounds, and several deliveries may share one tracker.
  */
 final class DeliveredIncidents {
 

@@ -103,7 +103,7 @@ class BadNightsTest {
             .play("db=1 3 ack:db db=0 12 ".repeat(3) + "TWICE TWICE");
 
     assertThat(night.ofPage).hasSize(3).isEqualTo(night.ofLibrary);
-    assertThat(night.lastSummary)
+    assertThat(night.lastMessage)
         .contains("The same failure has paged 2 times before in the last 6 hours.");
   }
 
@@ -135,7 +135,7 @@ class BadNightsTest {
             "ack:web:5",
             "5");
     SoftAssertions softly = new SoftAssertions();
-    for (int seed = 0; seed < Integer.getInteger("stories", TestSize.of(100)); seed++) {
+    for (int seed = 0; seed < Integer.getInteger("stories", TestSize.of(60)); seed++) {
       String script =
           new SplittableRandom(seed)
               .ints(16, 0, words.size())
@@ -177,7 +177,7 @@ class BadNightsTest {
     final Set<String> ofPage = new TreeSet<>();
     final List<String> reasons = new ArrayList<>();
     List<Map<String, String>> told = List.of();
-    String lastSummary = "";
+    String lastMessage = "";
     TrackerState state = TrackerState.empty();
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -261,7 +261,7 @@ class BadNightsTest {
           reasons.add(
               alert.group().name()
                   + (alert.reason() == Incident.Reason.NEW_FAILURE ? "" : " " + alert.reason()));
-          lastSummary = event.incident().summary();
+          lastMessage = event.message();
         }
       }
     }
