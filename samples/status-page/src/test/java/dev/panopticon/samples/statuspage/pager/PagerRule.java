@@ -406,7 +406,7 @@ lastSeen.values().removeIf(time -> time.plus(AFTERMATH).isBefore(now));
     return fault.component().equals("web")
         && fault.check().equals("up")
         && seen.faults().contains(Shop.TOTAL_ERRORS)
-        && pager.openAlerts().stream()
+        && alertmanager.firing().stream()
             .anyMatch(alert -> names(alert, Shop.TOTAL_ERRORS) && !alert.containsKey("cause"))
         && seen.faultsOf("web").stream()
             .filter(one -> one.check().equals("up"))
