@@ -17,6 +17,7 @@ import dev.panopticon.samples.lab.MockReceivers.Message;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Polling;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -72,6 +73,7 @@ class ReceiversIT {
   @TempDir Path folder;
   private final MockReceivers receivers;
   private final StatusTracker tracker = StatusTracker.create();
+  private Cluster rules = RULES;
   private Instant now = Instant.now().minus(Duration.ofMinutes(50));
 
   ReceiversIT() throws IOException {
@@ -145,7 +147,7 @@ class ReceiversIT {
 
   @Test
   void storm_isOneIncidentAtThePagerOfItsTeam() throws IOException {
-    Cluster rules =
+    rules =
         RuleFiles.parse(
             "shop",
             "panopticon: 1\ncluster: shop\nvoters: 1\nlabels: { team: payments }\ncomponents:\n"
@@ -186,6 +188,54 @@ class ReceiversIT {
         assertThat(await("pagerduty", name).title()).isEqualTo(name);
         await("slack", name);
       }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(Generation.class)
+  void teamOfASymptom_readsItsOwnFailure_andThenTheGuess(Generation generation) throws IOException {
+    rules =
+        RuleFiles.parse(
+            "shop",
+            """
+            panopticon: 1
+            cluster: shop
+            voters: 1
+            components:
+              redis:
+                checks:
+                  up: { fault: is down, query: redis_up, healthy: value == 1 }
+              cart:
+                depends-on: { redis: maybe }
+                checks:
+                  errors: { fault: loses orders, query: cart_ok, symptom: true, healthy: value == 1 }
+              ledger:
+                labels: { team: Data Platform }
+                depends-on: { redis: maybe }
+                checks:
+                  errors: { fault: books nothing, query: ledger_ok, symptom: true, healthy: value == 1 }
+            """,
+            Map.of());
+    String text =
+        "redis_up{instance=\"a\"} X\ncart_ok{instance=\"b\"} X\nledger_ok{instance=\"c\"} X";
+    URI page = URI.create("https://status.test/%7Bcomponent%7D");
+    try (ServerProcess server = start(generation);
+        AlertDelivery alerts = Alertmanager.at(server.uri()).withGeneratorUrl(page).start()) {
+      for (String value : List.of("1", "0")) {
+        play(
+            alerts,
+            2,
+            queries ->
+                RecordedSamples.of(SampleText.parse(text.replace("X", value)), now).fetch(queries));
+      }
+
+      Message mail = await("mail", "[CRITICAL]");
+      assertThat(mail.title())
+          .startsWith("Subject: [CRITICAL] shop: ledger books nothing")
+          .endsWith("Probably because of redis.");
+      assertThat(mail.text()).contains("https://status.test/ledger");
+      await("pagerduty", "shop: redis is down");
+      await("slack", "[CRITICAL] shop/redis");
     }
   }
 
@@ -233,7 +283,7 @@ class ReceiversIT {
   private void play(AlertDelivery alerts, int minutes, SampleSource source) {
     for (int round = 0; round < 4 * minutes; round++) {
       now = now.plusSeconds(15);
-      alerts.accept(tracker.track(RULES, source.fetch(RULES.queries())).orElseThrow());
+      alerts.accept(tracker.track(rules, source.fetch(rules.queries())).orElseThrow());
     }
   }
 
