@@ -20,6 +20,7 @@
     <module>cli</module>
     <module>spring-boot</module>
     <module>status-page</module>
+    <module>distribution</module>
     <module>gluster-exporter</module>
   </modules>
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -21,12 +22,33 @@ public final class Programs {
 
   /** Returns a program on the {@code PATH}. */
   public static Path require(String name, String debianPackage) {
+    return onPath(name).orElseGet(() -> missing(name, debianPackage));
+  }
+
+  /** Returns a program on the {@code PATH} that Debian does not have. */
+  public static Path requireOfConda(String name, String condaPackage) {
+    return onPath(name)
+        .orElseGet(
+            () -> skipOrFail(name + " is not installed (conda-forge: " + condaPackage + ")"));
+  }
+
+  /** Returns the folder of a JDK of version 21 or newer. */
+  public static Path requireNewerJdk() {
+    String home =
+        Runtime.version().feature() >= 21
+            ? System.getProperty("java.home")
+            : System.getenv().getOrDefault("NEWER_JDK", "");
+    return home.isEmpty()
+        ? skipOrFail("NEWER_JDK does not name the folder of JDK 21 or newer")
+        : Path.of(home);
+  }
+
+  private static Optional<Path> onPath(String name) {
     return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
         .filter(folder -> !folder.isEmpty())
         .map(folder -> Path.of(folder, name))
         .filter(Files::isExecutable)
-        .findFirst()
-        .orElseGet(() -> missing(name, debianPackage));
+        .findFirst();
   }
 
   /** Returns an installed file that is not a program, such as a jar. */

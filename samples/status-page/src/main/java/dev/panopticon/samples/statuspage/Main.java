@@ -107,6 +107,7 @@ public final class Main implements Callable<Integer> {
    * @param name the name of the command in messages
    */
   public static int run(String name, PrintStream out, PrintStream err, List<String> args) {
+    keepAddressesWithoutDns();
     ErrorReporter errors = new ErrorReporter(err, System.getenv());
     CommandLine command =
         new CommandLine(new Main(out))
@@ -117,6 +118,15 @@ public final class Main implements Callable<Integer> {
             .setParameterExceptionHandler(errors)
             .setExecutionExceptionHandler(errors);
     return errors.execute(command, args.toArray(String[]::new));
+  }
+
+  /**
+   * An outage of DNS must not keep the page from reporting it. Java 21 and newer read this property
+   * at the first lookup, unless {@code networkaddress.cache.stale.ttl} is set.
+   */
+  private static void keepAddressesWithoutDns() {
+    System.getProperties()
+        .putIfAbsent("sun.net.inetaddr.stale.ttl", String.valueOf(Duration.ofDays(7).toSeconds()));
   }
 
   @Override

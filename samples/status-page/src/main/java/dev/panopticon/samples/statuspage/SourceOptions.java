@@ -3,6 +3,7 @@ package dev.panopticon.samples.statuspage;
 import dev.panopticon.core.check.Ids;
 import dev.panopticon.rules.RuleWatch;
 import dev.panopticon.samples.options.CommandException;
+import dev.panopticon.samples.options.DurationConverter;
 import dev.panopticon.samples.options.SampleFeed;
 import dev.panopticon.samples.options.SampleFiles;
 import dev.panopticon.samples.options.ServerOptions;
@@ -29,6 +30,14 @@ final class SourceOptions {
   private static final String SERVER = "PROMETHEUS_URL";
 
   @Mixin private ServerOptions servers = new ServerOptions();
+
+  @Option(
+      names = "--deadline",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description =
+          "The time limit for all queries together. Default: the client file's deadline, or 10s.")
+  private @Nullable Duration deadline;
 
   @Option(
       names = "--samples",
@@ -107,7 +116,7 @@ final class SourceOptions {
     return new Sources(
         openOwn(clock),
         count == 0 ? Optional.empty() : Optional.of(openCommon(clock)),
-        verdicts.isGiven() ? Optional.of(verdicts.open(Optional.empty())) : Optional.empty());
+        verdicts.isGiven() ? Optional.of(verdicts.open(deadline())) : Optional.empty());
   }
 
   /** Opens the client file next to the cluster files, or else the server of the environment. */
@@ -118,7 +127,7 @@ final class SourceOptions {
     List<String> labels = servers.replicaLabels();
     if (clients.size() == 1 && Files.exists(clients.get(0))) {
       return servers.withMergingOption(
-          ServerOptions.openClient(CLIENT, clients.get(0), Optional.empty(), labels));
+          ServerOptions.openClient(CLIENT, clients.get(0), deadline(), labels));
     }
     if (server.isEmpty() || clients.stream().anyMatch(Files::exists)) {
       throw CommandException.usage(
@@ -126,13 +135,15 @@ final class SourceOptions {
           "Add --prometheus URL, --client FILE or --samples DIR|FILE.");
     }
     return servers.withMergingOption(
-        ServerOptions.openServers(SERVER, List.of(server), Optional.empty(), labels));
+        ServerOptions.openServers(SERVER, List.of(server), deadline(), labels));
+  }
+
+  private Optional<Duration> deadline() {
+    return Optional.ofNullable(deadline);
   }
 
   private SampleFeed openCommon(Clock clock) {
-    return samples == null
-        ? servers.open(Optional.empty())
-        : openFiles("--samples", samples, clock);
+    return samples == null ? servers.open(deadline()) : openFiles("--samples", samples, clock);
   }
 
   private Map<String, SampleFeed> openOwn(Clock clock) {
@@ -156,11 +167,10 @@ final class SourceOptions {
   private SampleFeed openOne(String source, Clock clock) {
     if (isAddress(source)) {
       return ServerOptions.openServers(
-          SOURCE, List.of(source), Optional.empty(), servers.replicaLabels());
+          SOURCE, List.of(source), deadline(), servers.replicaLabels());
     }
     return isClientFile(source)
-        ? ServerOptions.openClient(
-            SOURCE, Path.of(source), Optional.empty(), servers.replicaLabels())
+        ? ServerOptions.openClient(SOURCE, Path.of(source), deadline(), servers.replicaLabels())
         : openFiles(SOURCE, Path.of(source), clock);
   }
 

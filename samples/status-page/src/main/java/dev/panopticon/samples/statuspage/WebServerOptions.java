@@ -2,6 +2,7 @@ package dev.panopticon.samples.statuspage;
 
 import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.statuspage.summary.Titles;
+import dev.panopticon.samples.statuspage.web.PasswordFile;
 import dev.panopticon.samples.statuspage.web.TlsIdentity;
 import dev.panopticon.samples.statuspage.web.Users;
 import dev.panopticon.samples.statuspage.web.WebServerConfig;
@@ -32,7 +33,7 @@ final class WebServerOptions {
       paramLabel = "ADDRESS",
       description =
           "The address to listen on. Default: 127.0.0.1. A non-loopback address requires --proxy,"
-              + " or TLS with --users or --client-ca.")
+              + " --password-file, or TLS with --users or --client-ca.")
   private String host = "127.0.0.1";
 
   @Option(
@@ -68,6 +69,14 @@ final class WebServerOptions {
           "Requires a password. The file has NAME:HASH lines with bcrypt hashes, as printed by"
               + " `htpasswd -nB NAME`.")
   private @Nullable Path users;
+
+  @Option(
+      names = "--password-file",
+      paramLabel = "FILE",
+      description =
+          "Requires the user admin, with the password in this file, which is generated if it is"
+              + " missing. Any --host may then use plain HTTP, as for a port forward.")
+  private @Nullable Path passwordFile;
 
   @Option(
       names = "--external-url",
@@ -134,6 +143,7 @@ final class WebServerOptions {
             frameAncestors.stream().map(text -> origin("--frame-ancestor", text)).toList());
     WebServerConfig door = proxy.apply(direct, externalUrl().map(URI::getPath).orElse(""));
     door.danger()
+        .filter(why -> passwordFile == null)
         .ifPresent(
             why -> {
               throw CommandException.usage(
@@ -161,10 +171,17 @@ final class WebServerOptions {
   }
 
   private Optional<Users> users() {
+    if (users != null && passwordFile != null) {
+      throw CommandException.usage(
+          "--users cannot be combined with --password-file", "Use only one of them.");
+    }
     try {
+      if (passwordFile != null) {
+        return Optional.of(PasswordFile.open(passwordFile));
+      }
       return users == null ? Optional.empty() : Optional.of(Users.read(users));
     } catch (IOException bad) {
-      throw refused("--users", bad);
+      throw refused(users == null ? "--password-file" : "--users", bad);
     }
   }
 

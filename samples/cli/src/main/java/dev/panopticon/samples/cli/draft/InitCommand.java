@@ -55,7 +55,8 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     customSynopsis =
         "panopticon init [--prometheus URL | --client FILE] [--deadline TIME]%n"
-            + "       [--cluster ID] [--where LABEL=VALUE]... [--dry-run] [--force | --update]",
+            + "       [--cluster ID] [--where LABEL=VALUE]... [--dry-run]%n"
+            + "       [--force | --update | --wait]",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:the files are written, or there is nothing new",
@@ -109,6 +110,14 @@ public final class InitCommand implements Callable<Integer> {
           "Adds new jobs to cluster.yaml and keeps all its lines. Prints the edits that are left to you.")
   private boolean isUpdate;
 
+  @Option(
+      names = "--wait",
+      description =
+          "For the start of a container. Does nothing if cluster.yaml exists. Otherwise waits until"
+              + " the server has five minutes of samples and answers every query, and writes only"
+              + " cluster.yaml. The default --deadline is then 2m.")
+  private boolean waits;
+
   public InitCommand(Shell shell) {
     this.shell = shell;
   }
@@ -116,13 +125,43 @@ public final class InitCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
-      return init();
+      return waits ? firstStart() : init();
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+      return ExitCode.UNKNOWN.number();
     } catch (IOException bad) {
       throw new CommandException(
           ExitCode.LOST_RESULTS,
           "a file cannot be written: " + bad.getMessage(),
           List.of("Run the command in a writable folder."));
     }
+  }
+
+  private int firstStart() throws IOException, InterruptedException {
+    if (isForced || isUpdate || isDryRun) {
+      throw CommandException.usage(
+          "--wait cannot be combined with --force, --update or --dry-run", "Use only one of them.");
+    }
+    Path file = new FolderFiles(shell).cluster();
+    PrometheusSource source = open().withDeadline(server.deadline().orElse(FirstStart.DEADLINE));
+    new FirstStart(shell, source).write(file, answers -> rules(answers, file));
+    return ExitCode.HEALTHY.number();
+  }
+
+  private FirstStart.Rules rules(SampleSource source, Path file) throws IOException {
+    Optional<FleetDraft> fleet = fleet(source, file, /* isKept= */ false);
+    FirstStart.Rules rules;
+    if (fleet.isPresent()) {
+      rules = new FirstStart.Rules(fleet.get().text(), fleet.get().summary());
+    } else {
+      SampleSource once = new RememberingSource(source);
+      ClusterDraft first = draft(once);
+      Cluster loaded = load(first.text());
+      ClusterDraft fitted = fit(first, loaded, once.fetch(loaded.plan()));
+      rules = new FirstStart.Rules(fitted.text(), fitted.summary());
+    }
+    Cluster unused = load(rules.text()); // reports its errors
+    return rules;
   }
 
   private int init() throws IOException {

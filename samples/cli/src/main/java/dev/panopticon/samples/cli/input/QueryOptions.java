@@ -47,7 +47,7 @@ public final class QueryOptions {
   }
 
   /** Returns the time limit, if one is given. */
-  Optional<Duration> deadline() {
+  public Optional<Duration> deadline() {
     return Optional.ofNullable(deadline);
   }
 

@@ -38,6 +38,8 @@ public final class Users {
   /** Bcrypt ignores further bytes, so longer passwords would match others. */
   private static final int MAX_PASSWORD_BYTES = 72;
 
+  private static final int COST = 10;
+
   /** The salt and hash that are computed only to take time. No password matches them. */
   private static final String NOBODY = "abcdefghijklmnopqrstuuJv1nXn3pF8sgnsK4.cJHVTKCF7DNX4i";
 
@@ -88,6 +90,19 @@ public final class Users {
       throw new IOException("%s has no users; add a line: htpasswd -nB NAME".formatted(file));
     }
     return new Users(hashes, Users::verify);
+  }
+
+  /** Returns one user, whose password is the only line of a file. */
+  static Users single(String name, Path passwordFile) throws IOException {
+    String password = text(passwordFile).strip();
+    byte[] bytes = password.getBytes(UTF_8);
+    if (password.lines().count() != 1 || bytes.length >= MAX_PASSWORD_BYTES) {
+      throw new IOException(
+          "%s must have one line of at most %d bytes; delete it to get a generated password"
+              .formatted(passwordFile, MAX_PASSWORD_BYTES - 1));
+    }
+    return new Users(
+        Map.of(name, new String(BCrypt.withDefaults().hash(COST, bytes), UTF_8)), Users::verify);
   }
 
   private static String text(Path file) throws IOException {

@@ -1,0 +1,22 @@
+# The command and the status page. Build it in the root of a checkout:
+#   docker build -t panopticon -f samples/distribution/Dockerfile .
+ARG BUILD_IMAGE=docker.io/library/maven:3-eclipse-temurin-17
+ARG RUN_IMAGE=docker.io/library/eclipse-temurin:25-jre
+
+FROM ${BUILD_IMAGE} AS build
+WORKDIR /source
+COPY . .
+RUN mvn -B -q -DskipTests -pl :panopticon-distribution -am package \
+    && tar -xzf samples/distribution/target/panopticon.tar.gz
+
+FROM ${RUN_IMAGE}
+COPY --from=build /source/panopticon /opt/panopticon
+RUN install -d -o 10001 -g 10001 /var/lib/panopticon
+ENV PATH=/opt/panopticon:$PATH
+USER 10001:10001
+# This folder keeps the rules, the password and the history.
+WORKDIR /var/lib/panopticon
+VOLUME /var/lib/panopticon
+EXPOSE 8080
+ENTRYPOINT ["panopticon"]
+CMD ["serve", "--host=0.0.0.0", "--password-file=password"]

@@ -1,0 +1,41 @@
+# The image that you have built from samples/distribution/Dockerfile. Required.
+image: ""
+imagePullSecrets: []
+
+# The address of Prometheus. The default is that of kube-prometheus-stack in the same namespace.
+prometheus: http://prometheus-operated:9090
+
+# The address of Alertmanager, such as http://alertmanager-operated:9093, or a list with each of its pods.
+# Without one, no alerts are sent.
+alertmanager: ""
+
+# The text of cluster.yaml: --set-file rules=cluster.yaml. Without it, each replica writes its own at its first start.
+rules: ""
+
+# The id of the cluster in the rules of the first start.
+cluster: kubernetes
+
+# The address of the page that alerts link to.
+externalUrl: http://localhost:8080
+
+# Further arguments of `panopticon serve`, such as --heartbeat or --deadline=30s.
+args: []
+
+# A Secret with the keys `username`, which must be admin, and `password`. Without it, the chart generates one.
+# Set it if you deploy with `helm template`, as Argo CD does, because each run would generate another password.
+existingSecret: ""
+
+replicas: 2
+storage:
+  size: 5Gi
+  className: ""
+resources:
+  requests: { cpu: 100m, memory: 1Gi }
+  limits: { memory: 1Gi }
+
+# The ServiceMonitor and the alerts about Panopticon itself. They need the Prometheus Operator.
+monitoring:
+  enabled: true
+  # The labels by which your Prometheus selects them. By default, they are read from the Prometheus in this namespace.
+  # If there is none, they are `release: kube-prometheus-stack`.
+  labels: {}

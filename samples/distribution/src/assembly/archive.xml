@@ -1,0 +1,24 @@
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
+  <id>archive</id>
+  <formats>
+    <format>tar.gz</format>
+  </formats>
+  <files>
+    <file>
+      <source>../cli/src/main/launcher/panopticon</source>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
+      <source>../cli/target/panopticon.jar</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../status-page/target/status-page.jar</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../../LICENSE</source>
+      <fileMode>0644</fileMode>
+    </file>
+  </files>
+</assembly>

@@ -1,0 +1,48 @@
+package dev.panopticon.samples.statuspage.web;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A file with the password of the only user. */
+public final class PasswordFile {
+  private static final Logger LOG = LoggerFactory.getLogger(PasswordFile.class);
+  private static final String USER = "admin";
+  private static final int RANDOM_BYTES = 16;
+
+  private PasswordFile() {}
+
+  /**
+   * Reads the file, after writing a random password to it if it does not exist.
+   *
+   * @throws IOException if it cannot be used; the message never contains the password
+   */
+  public static Users open(Path file) throws IOException {
+    if (!Files.exists(file)) {
+      generate(file.toAbsolutePath());
+    }
+    Users users = Users.single(USER, file);
+    LOG.info("sign in as {}, with the password in {}", USER, file.toAbsolutePath());
+    return users;
+  }
+
+  private static void generate(Path file) throws IOException {
+    byte[] random = new byte[RANDOM_BYTES];
+    new SecureRandom().nextBytes(random);
+    try {
+      // Only its owner can read a temporary file.
+      Path next =
+          Files.createTempFile(Files.createDirectories(file.resolveSibling("")), ".password", "");
+      Files.writeString(next, HexFormat.of().formatHex(random) + "\n", StandardOpenOption.SYNC);
+      Files.move(next, file);
+    } catch (IOException refused) {
+      throw new IOException(
+          "%s cannot be created; choose a writable folder".formatted(file), refused);
+    }
+  }
+}
