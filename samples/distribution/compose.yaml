@@ -18,7 +18,7 @@ services:
       - >-
         panopticon init --wait &&
         exec panopticon serve --host=0.0.0.0 --password-file=password --external-url="$$EXTERNAL_URL"
-        $${ALERTMANAGER_URL:+--alertmanager="$$ALERTMANAGER_URL"}
+        --own-workload=${COMPOSE_PROJECT_NAME}/panopticon $${ALERTMANAGER_URL:+--alertmanager="$$ALERTMANAGER_URL"}
     ports: ["127.0.0.1:${PANOPTICON_PORT:-8080}:8080"]
     extra_hosts: ["host.docker.internal:host-gateway"]
     volumes: ["data:/var/lib/panopticon"]

@@ -80,7 +80,7 @@
       <dependencies>
         <dependency>
           <groupId>dev.panopticon</groupId>
-          <artifactId>panopticon-cli</artifactId>
+          <artifactId>panopticon-distribution</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

@@ -38,7 +38,9 @@ spec:
             - --alertmanager=http://alertmanager-main-1.alertmanager-operated:9093
             - --alertmanager=http://alertmanager-main-2.alertmanager-operated:9093
             - --heartbeat
+            - --own-workload=$(NAMESPACE)/status-page
           env:
+            - { name: NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
             - { name: JAVA_TOOL_OPTIONS, value: "-XX:MaxRAMPercentage=60" }
           ports:
             - { name: http, containerPort: 8080 }

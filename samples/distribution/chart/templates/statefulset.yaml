@@ -49,6 +49,7 @@ spec:
             - --host=0.0.0.0
             - --password-file=/etc/panopticon-login/password
             - {{ print "--external-url=" .Values.externalUrl | quote }}
+            - --own-workload={{ .Release.Namespace }}/{{ .Release.Name }}
             # Prometheus scrapes the pod by its address, which is in brackets for IPv6.
             - --name=$(POD_IP)
             - --name=[$(POD_IP)]

@@ -5,6 +5,7 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.rules.explain.EffectiveRules;
 import dev.panopticon.rules.internal.discovery.Discoveries;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.ClusterLoader;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.source.SeenFiles;
@@ -48,6 +49,7 @@ public final class RuleWatch implements AutoCloseable {
 
   private final Path clusterFile;
   private final Map<String, ?> parameters;
+  private final Optional<WorkloadName> ownWorkload;
   private final Duration period;
   private final Consumer<Reload> listener;
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -98,6 +100,7 @@ public final class RuleWatch implements AutoCloseable {
   private RuleWatch(Builder builder) {
     clusterFile = builder.clusterFile;
     parameters = builder.parameters;
+    ownWorkload = builder.ownWorkload;
     period = builder.period;
     listener = builder.listener;
     Loaded first = load();
@@ -121,6 +124,7 @@ public final class RuleWatch implements AutoCloseable {
     values.putAll(selection);
     this.clusterFile = file.clusterFile;
     this.parameters = values;
+    this.ownWorkload = file.ownWorkload;
     this.period = file.period;
     this.listener = file.listener;
     this.state = file.state;
@@ -233,10 +237,13 @@ public final class RuleWatch implements AutoCloseable {
 
   private Loaded load() {
     Problems problems = new Problems();
-    ClusterLoader loader = Discoveries.loader(problems);
+    ClusterLoader loader = Discoveries.loader(problems, ownWorkload);
     Optional<RuleWarnings> rules =
         read(loader)
-            .map(one -> new RuleWarnings(one, () -> read(Discoveries.loader(new Problems()))));
+            .map(
+                one ->
+                    new RuleWarnings(
+                        one, () -> read(Discoveries.loader(new Problems(), ownWorkload))));
     return new Loaded(loader.seen(), rules, rules.isPresent() ? List.of() : problems.sorted());
   }
 
@@ -290,6 +297,7 @@ public final class RuleWatch implements AutoCloseable {
   public static final class Builder {
     private final Path clusterFile;
     private Map<String, ?> parameters = Map.of();
+    private Optional<WorkloadName> ownWorkload = Optional.empty();
     private Duration period = DEFAULT_PERIOD;
     private Consumer<Reload> listener = reload -> {};
 
@@ -303,6 +311,16 @@ public final class RuleWatch implements AutoCloseable {
      */
     public Builder parameters(Map<String, ?> values) {
       parameters = Map.copyOf(values);
+      return this;
+    }
+
+    /**
+     * Names the workload in which the status page runs, which is then at most a warning.
+     *
+     * @hidden
+     */
+    public Builder ownWorkload(String namespace, String name) {
+      ownWorkload = Optional.of(new WorkloadName(namespace, name));
       return this;
     }
 

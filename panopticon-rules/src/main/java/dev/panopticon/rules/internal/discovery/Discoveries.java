@@ -4,6 +4,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.rules.internal.inventory.ClusterCensus;
+import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.ClusterLoader;
 import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.FleetFile;
@@ -31,7 +32,14 @@ public final class Discoveries {
 
   /** Returns a loader whose clusters discover what their files ask for. */
   public static ClusterLoader loader(Problems problems) {
-    return new ClusterLoader(problems, Discoveries::complete);
+    return loader(problems, Optional.empty());
+  }
+
+  /** Returns a loader for a status page that runs in one of the workloads. */
+  public static ClusterLoader loader(Problems problems, Optional<WorkloadName> own) {
+    return new ClusterLoader(
+        problems,
+        (cluster, components, rules) -> complete(cluster, components, rules.runningIn(own)));
   }
 
   private static Cluster complete(Cluster cluster, List<Component> components, FamilyRules rules) {

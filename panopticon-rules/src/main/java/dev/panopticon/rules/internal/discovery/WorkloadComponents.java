@@ -129,7 +129,7 @@ final class WorkloadComponents {
                   joined.add(member.id());
                   return;
                 }
-                components.put(member.id(), loaded);
+                components.put(member.id(), member.limitedIfOwn(loaded, rules));
                 written.remove(member.id());
                 member
                     .names()

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.discovery;
 
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Workload;
@@ -389,5 +390,15 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
 
   private MemberChecks checks() {
     return new MemberChecks(choice, placement);
+  }
+
+  /** The metrics of a status page that has just started still say that it is down. */
+  LoadedComponent limitedIfOwn(LoadedComponent loaded, FamilyRules rules) {
+    Component read = loaded.component();
+    return rules.ownWorkload().equals(Optional.of(choice.name()))
+        ? loaded.with(
+            Components.withChecks(
+                read.checks().stream().map(TestNamespaces::limited).toList(), read))
+        : loaded;
   }
 }

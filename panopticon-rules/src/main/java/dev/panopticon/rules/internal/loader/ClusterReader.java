@@ -227,7 +227,8 @@ final class ClusterReader {
         disabled,
         new MemberReader(changes, parameters, defaults, hostLabel, /* isLenient= */ false),
         unratedWithin,
-        workloads);
+        workloads,
+        Optional.empty());
   }
 
   private boolean isFamily(ComponentSource component) {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param reader reads members
  * @param unratedWithin the jobs that need rules, if the cluster warns of unrated ones
  * @param workloads the templates for Kubernetes workloads, which are not among the others
+ * @param ownWorkload the workload in which the status page runs, if it has been told
  */
 public record FamilyRules(
     Map<String, Family> families,
@@ -27,7 +28,8 @@ public record FamilyRules(
     Set<String> disabled,
     MemberReader reader,
     Optional<JobScope> unratedWithin,
-    Optional<WorkloadRules> workloads) {
+    Optional<WorkloadRules> workloads,
+    Optional<WorkloadName> ownWorkload) {
 
   /** Returns the templates of all families, and those for workloads. */
   public List<LoadedComponent> templates() {
@@ -44,7 +46,12 @@ public record FamilyRules(
   /** Returns these rules as if the components of the workloads were written. */
   public FamilyRules with(Map<String, LoadedComponent> components) {
     return new FamilyRules(
-        families, components, disabled, reader.lenient(), unratedWithin, workloads);
+        families, components, disabled, reader.lenient(), unratedWithin, workloads, ownWorkload);
+  }
+
+  /** Returns these rules for a status page that runs in a workload. */
+  public FamilyRules runningIn(Optional<WorkloadName> own) {
+    return new FamilyRules(families, written, disabled, reader, unratedWithin, workloads, own);
   }
 
   /** Returns the jobs that get basic checks if they have no rules. */

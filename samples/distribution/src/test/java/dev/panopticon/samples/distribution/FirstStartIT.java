@@ -36,6 +36,8 @@ class FirstStartIT {
           Map.of(
               "PROMETHEUS_URL",
               "http://127.0.0.1:" + port,
+              "COMPOSE_PROJECT_NAME",
+              "panopticon",
               "EXTERNAL_URL",
               "http://localhost",
               "ALERTMANAGER_URL",

@@ -13,9 +13,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The arguments that select the cluster files, and the values of their parameters. */
@@ -29,6 +31,14 @@ final class RuleOptions {
 
   @Mixin private ParameterOptions parameters = new ParameterOptions();
   @Mixin private RootOption root = new RootOption();
+
+  @Option(
+      names = "--own-workload",
+      paramLabel = "NS/NAME",
+      description =
+          "The namespace and workload, or the project and service, in which the page runs. It is"
+              + " then at most a warning, so that a start or a rollout does not page.")
+  private @Nullable String ownWorkload;
 
   /** Returns the files that are named, or else the one that {@code panopticon init} writes. */
   List<Path> files() {
@@ -67,13 +77,26 @@ final class RuleOptions {
 
   private RuleWatch start(Path file) {
     try {
-      return RuleWatch.builder(root.apply(List.of(file)).get(0))
+      return withOwnWorkload(RuleWatch.builder(root.apply(List.of(file)).get(0)))
           .parameters(parameters.values())
           .onReload(reload -> log(file, reload))
           .start();
     } catch (RuleFilesException bad) {
       throw RuleProblems.toException(bad.problems());
     }
+  }
+
+  private RuleWatch.Builder withOwnWorkload(RuleWatch.Builder rules) {
+    if (ownWorkload == null) {
+      return rules;
+    }
+    if (!ownWorkload.matches("[^/]+/[^/]+")) {
+      throw CommandException.usage(
+          "--own-workload must be NAMESPACE/NAME",
+          "For example: --own-workload monitoring/panopticon");
+    }
+    String[] parts = ownWorkload.split("/", 2);
+    return rules.ownWorkload(parts[0], parts[1]);
   }
 
   private static void log(Path file, RuleWatch.Reload reload) {

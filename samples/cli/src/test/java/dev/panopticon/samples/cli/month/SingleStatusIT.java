@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.rules.RuleWatch;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +53,29 @@ class SingleStatusIT {
       assertThat(status.component("chat").orElseThrow().own())
           .as("%s", status.causes())
           .isEqualTo(rating);
+    }
+  }
+
+  @Test
+  void workloadOfTheStatusPage_isAtMostAWarning_unlikeItsNamesake() throws Exception {
+    Workload own = site.deploy("ops", "status-page", Program.WITHOUT_METRICS).stateful();
+    Workload namesake = site.deploy("shop", "status-page", Program.WITHOUT_METRICS);
+    site.run(15);
+    Instant calm = last();
+    own.isCrashing = true;
+    namesake.isCrashing = true;
+    site.run(8);
+
+    try (SiteServer server = new SiteServer(site, folder);
+        RuleWatch rules =
+            RuleWatch.builder(Files.writeString(folder.resolve("own.yaml"), server.init(calm)))
+                .ownWorkload("ops", "status-page")
+                .start()) {
+      assertThat(rules.cluster().evaluate(server.sourceAt(last())).causes())
+          .map(cause -> cause.id() + " " + cause.rating().word())
+          .contains("status-page warning")
+          .filteredOn(cause -> cause.endsWith("critical"))
+          .containsExactly("status-page-shop critical");
     }
   }
 

@@ -173,7 +173,7 @@ final class SiteServer implements AutoCloseable {
     return draft.fittedTo(first, past.fetch(first.queries()));
   }
 
-  private SampleSource sourceAt(Instant at) {
+  SampleSource sourceAt(Instant at) {
     return queries ->
         source.range(at, at, Scrapes.INTERVAL).snapshots(queries).findFirst().orElseThrow();
   }

@@ -160,7 +160,7 @@ final class PagerRule {
     Instant now = clock.instant();
     seen.faults().forEach(fault -> lastSeen.put(fault, now));
     recurring.ifPresent(fault -> lastSeen.put(fault, now)); // its returns are no later faults
-lastSeen.values().removeIf(time -> time.plus(AFTERMATH).isBefore(now));
+    lastSeen.values().removeIf(time -> time.plus(AFTERMATH).isBefore(now));
     firstSeen.keySet().retainAll(lastSeen.keySet());
     Set<Fault> faults = shown.with(polled.faults()).faults();
     owed.keySet().retainAll(faults);
