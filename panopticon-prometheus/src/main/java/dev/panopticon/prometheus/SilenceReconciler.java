@@ -319,7 +319,10 @@ public final class SilenceReconciler {
     SilenceContent lease = Objects.requireNonNull(leases.get(id));
     Instant end = leaseEnd(silence);
     long gainMillis = Math.abs(end.toEpochMilli() - lease.to().toEpochMilli());
-    if (gainMillis >= (end.equals(silence.to()) ? 1 : RENEW_EVERY.toMillis())) {
+    boolean isLastLease = end.equals(silence.to());
+    boolean isDue = gainMillis >= (isLastLease ? 1 : RENEW_EVERY.toMillis());
+    // The last lease is not renewed any more, but must not hide a new page either.
+    if (isDue || isLastLease) {
       for (AlertmanagerApi client : clients) {
         if (AlertSender.isReopened(client, cluster, silence.components(), silence.from())) {
           owned.remove(id);
@@ -328,6 +331,8 @@ public final class SilenceReconciler {
           return;
         }
       }
+    }
+    if (isDue) {
       try {
         // Alertmanager keeps the id only if the start stays the same.
         post(silence, lease.from(), Optional.of(id));

@@ -154,6 +154,7 @@ class PagerSimulationTest {
           a warning is blamed for an outage at first | fail cache node1, fail cache node2, disk full, wait, disk low
           acknowledged during a brief improvement   | release bad, settle, release flawed, wait, acknowledge web, fail cache node1, fail cache node2
           the same, and it ends at once             | release bad, settle, release flawed, wait, acknowledge web, release bad
+          the same, late in the acknowledgement     | release bad, wait, wait, release flawed, settle, acknowledge web, wait, wait, release bad
           an outage follows an undelivered end      | fail proxy cart, settle, alertmanager unreachable, repair proxy cart, later, flap proxy search
           the same, and a symptom comes later       | release bad, settle, release good, alertmanager unreachable, settle, release flawed, settle, fail proxy search
           the team changes under an acknowledgement | rules cut-off, release flawed, wait, wait, acknowledge web, rules whole, wait, timeout db, settle, wait, wait
