@@ -9,16 +9,21 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.internal.promql.ClusterLabels;
 import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.MatcherInserter;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.watch.Panopticon;
 import dev.panopticon.core.watch.Watch;
 import dev.panopticon.core.watch.WatchPool;
+import dev.panopticon.rules.FleetMemory.State;
 import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.internal.inventory.ClusterCensus;
 import dev.panopticon.rules.internal.loader.FleetFile;
+import dev.panopticon.rules.internal.loader.SmallerCluster;
 import dev.panopticon.rules.internal.words.Ids;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +35,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the clusters of a rule file with the key {@code fleet}: one for each value of a label.
@@ -44,37 +52,73 @@ import java.util.function.UnaryOperator;
  *
  * <p>A cluster that was found stays until the file leaves it out, so that its loss is an outage.
  * While clusters may be missing, there is a further one that is unknown and says why. Its id ends
- * in {@code -fleet}.
+ * in {@code -fleet}. If the source fails for the watches of all clusters, that one has the
+ * incident.
  */
 public final class Fleet {
 
   /** A cluster that joins is rated once all its targets have been scraped, and have rates. */
   private static final Duration FIRST_SCRAPES = Duration.ofMinutes(1);
 
+  private static final Voters ONE_VOTER =
+      new Voters(List.of("fleet"), 0, List.of(), Optional.of(Rating.UNKNOWN), true);
+  private static final Bands NEVER_HEALTHY =
+      Bands.healthy(Condition.equalTo(0)).withOtherwise(Rating.UNKNOWN);
+
+  /** The fleet has one of these at a time. The other counts as disabled, so that its alert ends. */
+  private static final Set<String> OWN_CHECKS = Set.of("clusters/discovery", "clusters/samples");
+
+  private static final System.Logger LOG = System.getLogger(Fleet.class.getName());
+
   private final RuleWatch file;
   private final SampleSource source;
   private final Map<String, FleetMember> byValue = new LinkedHashMap<>();
   private final Map<RuleWatch, Watch> watches = new HashMap<>();
-  private final RuleWatch doubtful;
-  private volatile Cluster doubt;
-  private List<Object> selection = List.of();
+  private final StoreOutage outage = new StoreOutage();
+  private final Optional<Path> memory;
 
-  private Fleet(RuleWatch file, SampleSource source) {
-    this.file = file;
-    this.source = source;
-    this.doubt = file.cluster();
-    this.doubtful = new RuleWatch(file, Map.of(), any -> doubt);
+  /**
+   * The remembered clusters that the store has not shown since the start. They keep their sizes.
+   */
+  private final Set<String> missed = new HashSet<>();
+
+  /** The cluster that stands for the fleet itself. */
+  private final RuleWatch own;
+
+  private volatile Cluster duringOutage;
+  private volatile Cluster otherwise;
+  private String selection = "";
+  private @Nullable FleetMemory saved;
+  private boolean isSaveFailing;
+
+  private Fleet(RuleWatch file, SampleSource source, Optional<Path> memory) {
+    this.file = Objects.requireNonNull(file, "file");
+    this.source = Objects.requireNonNull(source, "source");
+    this.memory = memory;
+    this.duringOutage = file.cluster();
+    this.otherwise = file.cluster();
+    this.own = new RuleWatch(file, Map.of(), any -> outage.lasts() ? duringOutage : otherwise);
   }
 
   /** Returns the fleet of a file, without asking the source yet. The caller closes both. */
   public static Fleet of(RuleWatch file, SampleSource source) {
-    return new Fleet(
-        Objects.requireNonNull(file, "file"), Objects.requireNonNull(source, "source"));
+    return new Fleet(file, source, Optional.empty());
+  }
+
+  /**
+   * Returns a fleet that still knows its clusters after a restart, even if the store has lost them.
+   *
+   * @param memory the file in which it keeps them, which is created if necessary. If it cannot be
+   *     read or written, a warning is logged
+   */
+  public static Fleet of(RuleWatch file, SampleSource source, Path memory) {
+    return new Fleet(file, source, Optional.of(memory));
   }
 
   /**
    * Asks the source for new clusters, and returns the rules of all. A cluster has the same object
-   * in each call, which follows the changes of the file and need not be closed.
+   * in each call, which follows the changes of the file and need not be closed. One that has left
+   * during a restart is returned once more, with rules that end its incidents.
    *
    * @param taken the ids of clusters from other files. A new cluster whose id is taken gets that of
    *     its file as a prefix
@@ -83,30 +127,122 @@ public final class Fleet {
     FleetFile fleet = file.rules().fleet().orElse(null);
     if (fleet == null) {
       byValue.clear();
+      outage.follow(List.of(), /* searchFailed= */ false);
       return List.of(file);
     }
-    List<Object> now = List.of(fleet.label(), fleet.where());
+    String now = MatcherInserter.insert(fleet.where(), "up") + " by " + fleet.label();
     byValue.keySet().removeIf(value -> !now.equals(selection) || !fleet.allows(value));
     selection = now;
+    Duration ago = byValue.isEmpty() ? Duration.ZERO : FIRST_SCRAPES;
+    FleetMemory before = saved == null ? restore(taken) : FleetMemory.NONE;
+    String problem = search(fleet, ago, taken);
+    if (before.state() == State.STORE_FAILS) {
+      outage.begin();
+    }
+    setOwnRules(problem);
+
+    State ofSearch = problem.isEmpty() ? State.SOUND : State.CLUSTERS_MAY_BE_MISSING;
+    State state = outage.lasts() ? State.STORE_FAILS : ofSearch;
+    save(
+        new FleetMemory(
+            selection, state, byValue.values().stream().map(FleetMember::memory).toList()));
+    List<RuleWatch> all =
+        new ArrayList<>(byValue.values().stream().map(FleetMember::watch).toList());
+    if (state != State.SOUND || before.state() != State.SOUND) {
+      all.add(own);
+    }
+    return List.copyOf(all);
+  }
+
+  /** Adds the new clusters, and returns why further ones may be missing, or an empty string. */
+  private String search(FleetFile fleet, Duration ago, Set<String> taken) {
+    missed.retainAll(byValue.keySet());
+    fleet.expected().stream().filter(fleet::hasEntry).forEach(missed::remove);
     Set<String> values = new LinkedHashSet<>(byValue.keySet());
+    values.removeIf(value -> !fleet.allows(value));
     values.addAll(fleet.expected());
     ClusterCensus census =
         Discoveries.newClusters(
-            fleet, values, byValue.isEmpty() ? Duration.ZERO : FIRST_SCRAPES, source);
+            fleet, values.stream().filter(value -> !missed.contains(value)).toList(), ago, source);
     values.addAll(census.values());
+    census.values().forEach(missed::remove);
     values.stream()
         .limit(FleetFile.MAX_CLUSTERS)
         .filter(value -> !byValue.containsKey(value))
         .forEach(value -> add(value, taken));
-    FleetMember.measure(byValue.values(), file.rules(), source);
-    List<RuleWatch> all =
-        new ArrayList<>(byValue.values().stream().map(FleetMember::watch).toList());
-    String problem = problem(fleet, census, values.size());
-    if (!problem.isEmpty()) {
-      doubt = unknown(file.cluster().withId(ownId()), problem);
-      all.add(doubtful);
+    outage.follow(
+        members(fleet::allows).map(FleetMember::id).toList(), !census.failure().isEmpty());
+    if (!outage.lasts() || census.failure().isEmpty()) { // a hanging store must not delay its alert
+      FleetMember.measure(members(value -> !missed.contains(value)).toList(), file.rules(), source);
     }
-    return List.copyOf(all);
+    return problem(fleet, census, values.size());
+  }
+
+  private Stream<FleetMember> members(Predicate<String> hasValue) {
+    return byValue.entrySet().stream()
+        .filter(one -> hasValue.test(one.getKey()))
+        .map(Map.Entry::getValue);
+  }
+
+  private void setOwnRules(String problem) {
+    Cluster like = file.cluster().withId(ownId());
+    About recovered = new About("", "It is over: the store answers again.", "", Map.of());
+    otherwise =
+        problem.isEmpty()
+            ? like.retired().withAbout(recovered)
+            : unknown(like, problem).withDisabled(OWN_CHECKS);
+    // This query never has a sample, so the source is the cause even if it answers.
+    Check samples =
+        Check.builder("samples", "vector(0) > 0", ONE_VOTER, NEVER_HEALTHY)
+            .about(About.titled("Samples of the clusters"))
+            .combine(Combination.worst())
+            .build();
+    Cluster rules =
+        Cluster.of(like.id(), Component.builder("clusters").check(samples).build())
+            .withLabels(like.labels())
+            .withDisabled(OWN_CHECKS)
+            .withReviewer((status, same) -> outage.noteReported());
+    duringOutage =
+        byValue.values().stream().anyMatch(one -> one.watch().cluster().pages())
+            ? rules
+            : rules.withoutPages();
+  }
+
+  private FleetMemory restore(Set<String> taken) {
+    FleetMemory before = FleetMemory.NONE;
+    try {
+      before = memory.isEmpty() ? before : FleetMemory.read(memory.get());
+    } catch (IOException unreadable) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "%s cannot be read, so clusters that the store has lost are not rated: %s"
+              .formatted(memory.orElseThrow(), unreadable));
+    }
+    saved = before;
+    for (FleetMemory.Member one : before.members()) {
+      if (before.selection().equals(selection) && !taken.contains(one.id())) {
+        byValue.put(one.value(), new FleetMember(file, one, outage));
+        missed.add(one.value());
+      }
+    }
+    return before;
+  }
+
+  private void save(FleetMemory now) {
+    if (memory.isEmpty() || now.equals(saved)) {
+      return;
+    }
+    try {
+      now.write(memory.get());
+      saved = now;
+      isSaveFailing = false;
+    } catch (IOException unwritable) {
+      LOG.log(
+          isSaveFailing ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
+          "%s cannot be written, so a restart may forget clusters: %s"
+              .formatted(memory.get(), unwritable));
+      isSaveFailing = true;
+    }
   }
 
   private String ownId() {
@@ -118,10 +254,10 @@ public final class Fleet {
     ids.add(ownId());
     byValue.values().forEach(one -> ids.add(one.id()));
     String id = FleetFile.idOf(value);
+    String free = ids.contains(id) ? Ids.free(file.cluster().id() + "-" + id, ids) : id;
     byValue.put(
         value,
-        new FleetMember(
-            file, value, ids.contains(id) ? Ids.free(file.cluster().id() + "-" + id, ids) : id));
+        new FleetMember(file, new FleetMemory.Member(value, free, SmallerCluster.NONE), outage));
   }
 
   private static String problem(FleetFile fleet, ClusterCensus census, int clusters) {
@@ -138,7 +274,8 @@ public final class Fleet {
 
   /**
    * Starts a watch in the pool for each new cluster, and closes those that the file now leaves out.
-   * Call it regularly, always with the same pool.
+   * The listeners of a cluster that was switched off get a last round, which resolves its
+   * incidents. Call it regularly, always with the same pool.
    *
    * @param settings sets the interval and the listeners of a new watch
    */
@@ -148,7 +285,7 @@ public final class Fleet {
     List<RuleWatch> current = clusters(others.keySet());
     watches.entrySet().stream()
         .filter(one -> !current.contains(one.getKey()))
-        .forEach(one -> one.getValue().close());
+        .forEach(one -> end(one.getValue(), one.getKey().cluster()));
     watches.keySet().retainAll(current);
     pool.addTogether(
         () ->
@@ -157,6 +294,14 @@ public final class Fleet {
                     watches.computeIfAbsent(
                         rules,
                         any -> settings.apply(Panopticon.of(rules::cluster, source)).start(pool))));
+  }
+
+  private static void end(Watch watch, Cluster last) {
+    if (last.isRetired()) {
+      watch.close(); // RETIRE last
+    } else {
+      watch.close();
+    }
   }
 
   /**
@@ -190,8 +335,8 @@ public final class Fleet {
         Check.builder(
                 "discovery",
                 "label_replace(vector(1), \"fleet\", \"clusters\", \"\", \"\")",
-                new Voters(List.of("fleet"), 0, List.of(), Optional.of(Rating.UNKNOWN), true),
-                Bands.healthy(Condition.equalTo(0)).withOtherwise(Rating.UNKNOWN))
+                ONE_VOTER,
+                NEVER_HEALTHY)
             .about(About.titled("Discovery of clusters"))
             .combine(Combination.worst())
             .unknownBecause(reason)

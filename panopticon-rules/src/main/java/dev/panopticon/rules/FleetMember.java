@@ -20,22 +20,30 @@ final class FleetMember {
   private final String value;
   private final String id;
   private final RuleWatch watch;
+  private final StoreOutage outage;
   private @Nullable RuleWarnings version;
   private @Nullable Cluster cluster;
+  private @Nullable Cluster withSourceReported;
 
   /** Empty if the file has an entry for the cluster. */
   private Optional<ClusterSizes> sizes = Optional.empty();
 
-  private SmallerCluster smaller = SmallerCluster.NONE;
+  private SmallerCluster smaller;
 
-  FleetMember(RuleWatch file, String value, String id) {
-    this.value = value;
-    this.id = id;
+  FleetMember(RuleWatch file, FleetMemory.Member known, StoreOutage outage) {
+    this.value = known.value();
+    this.id = known.id();
+    this.smaller = known.sizes();
+    this.outage = outage;
     this.watch = new RuleWatch(file, Map.of(FleetFile.PARAMETER, value), this::in);
   }
 
   String id() {
     return id;
+  }
+
+  synchronized FleetMemory.Member memory() {
+    return new FleetMemory.Member(value, id, smaller);
   }
 
   RuleWatch watch() {
@@ -64,16 +72,28 @@ final class FleetMember {
 
   private synchronized Cluster in(RuleWarnings rules) {
     if (cluster == null || !rules.equals(version)) {
-      cluster = load(rules).withId(id);
+      cluster = load(rules).withId(id).withReviewer((status, source) -> outage.noteCluster(status));
+      withSourceReported = null;
       version = rules;
     }
-    return cluster;
+    // With other labels, the alert of the fleet may not reach the people of this cluster.
+    if (!outage.isReportedFor(id) || !cluster.labels().equals(rules.cluster().labels())) {
+      return cluster;
+    }
+    if (withSourceReported == null) {
+      withSourceReported = cluster.withSourceReported();
+    }
+    return withSourceReported;
   }
 
   private Cluster load(RuleWarnings rules) {
     FleetFile fleet = rules.fleet().orElse(null);
     if (fleet == null) {
       return Fleet.unknown(rules.cluster(), "the file is no longer a fleet");
+    }
+    if (!fleet.allows(value)) {
+      sizes = Optional.empty();
+      return rules.cluster().retired();
     }
     Problems problems = new Problems();
     LoadedCluster written = fleet.cluster(value, problems).orElse(null);

@@ -18,6 +18,7 @@ import dev.panopticon.core.watch.JointDiscovery;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.core.watch.WatchPool;
+import dev.panopticon.rules.internal.loader.SmallerCluster;
 import dev.panopticon.testing.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +37,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -150,6 +153,8 @@ class FleetTest {
       file.poll();
       fleet.update(pool, each -> each);
       assertThat(pool.watches()).containsOnlyKeys("prod");
+      Polling.await()
+          .until(() -> events.stream().anyMatch(IncidentEvent.Resolved.class::isInstance));
       assertThat(rules(fleet).get(0).about().title()).isEqualTo("Main");
     }
   }
@@ -189,6 +194,146 @@ class FleetTest {
     List<Cluster> named = rules(fleet("clusters: { c1: {} }"));
     assertThat(named).extracting(Cluster::id).containsExactly("c1", "company-fleet");
     assertThat(doubt(named)).contains("too slow");
+  }
+
+  /** Polls the clusters of a fleet as their watches do, in simulated time. */
+  private final class Host {
+    final Map<String, StatusTracker> trackers = new HashMap<>();
+    final Set<String> paged = new HashSet<>();
+    Fleet fleet;
+    List<RuleWatch> clusters = List.of();
+    boolean looksForClusters = true;
+
+    void start(String more) throws IOException {
+      fleet = Fleet.of(file(RULES + more), store, folder.resolve("data/clusters"));
+      clusters = List.of();
+    }
+
+    /** Returns the alerts that fire after some minutes. */
+    List<String> run(int minutes) {
+      for (int i = 0; i < 4 * minutes; i++) {
+        store.now = store.now.plusSeconds(15);
+        List<RuleWatch> before = clusters;
+        clusters = looksForClusters ? fleet.clusters(Set.of()) : before;
+        Stream.concat(clusters.stream(), before.stream())
+            .distinct()
+            .map(RuleWatch::cluster)
+            .toList()
+            .forEach(this::poll);
+        paged.addAll(firing());
+      }
+      return firing();
+    }
+
+    private void poll(Cluster rules) {
+      Cluster found = rules.discover(store);
+      trackers
+          .computeIfAbsent(rules.id(), id -> StatusTracker.create())
+          .track(found, store.fetch(found.plan()))
+          .ifPresent(round -> found.reviewer().accept(round.status(), store));
+    }
+
+    private List<String> firing() {
+      List<String> all = new ArrayList<>();
+      trackers.forEach(
+          (id, tracker) ->
+              tracker.state().incidents().stream()
+                  .flatMap(one -> one.alerts().stream())
+                  .forEach(alert -> all.add(id + "/" + alert.component())));
+      return all;
+    }
+  }
+
+  private Host threeClusters(String more) throws IOException {
+    List.of("a", "b", "c").forEach(name -> store.put(name, 2, 1, "db", "cart"));
+    Host host = new Host();
+    host.start(more);
+    assertThat(host.run(1)).isEmpty();
+    return host;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void deadStore_isOneAlert_throughARestartAndAnUnevenRecovery(boolean answers) throws IOException {
+    Host host = threeClusters("");
+    store.faults.put("", any -> answers ? Answer.noData("empty") : Answer.failed("refused"));
+    assertThat(host.run(1)).containsExactly("company-fleet/source");
+    host.start("");
+    assertThat(host.run(5)).containsExactly("company-fleet/source");
+
+    store.faults.clear();
+    store.faults.put(
+        "cluster=\"b",
+        any -> new Answer.Failed("few", Answer.Trouble.NO_ANSWER, false, Answer.Gap.REFILLING));
+    assertThat(host.run(4)).containsExactly("company-fleet/source");
+    store.faults.clear();
+    assertThat(host.run(1)).isEmpty();
+    assertThat(host.paged).containsExactly("company-fleet/source");
+  }
+
+  @Test
+  void deadStore_withholdsNoAlertThatSaysMore() throws IOException {
+    Host host = threeClusters("clusters: { a: { labels: { team: edge } } }");
+    store.faults.put("", any -> Answer.failed("refused"));
+    assertThat(host.run(2)).containsOnly("company-fleet/source", "a/source");
+
+    store.faults.clear();
+    store.faults.put("cluster=\"b", any -> Answer.noData("gone"));
+    store.put("c", 2, 0, "db", "cart");
+    assertThat(host.run(2)).containsOnly("b/source", "c/db", "c/cart");
+  }
+
+  @Test
+  void deadStore_withoutAWatchOfTheFleet_isReportedByEachCluster() throws IOException {
+    Host host = threeClusters("");
+    host.looksForClusters = false;
+    store.faults.put("", any -> Answer.failed("refused"));
+
+    assertThat(host.run(2)).containsOnly("a/source", "b/source", "c/source");
+  }
+
+  @Test
+  void restart_keepsALostCluster_andEndsTheAlertsOfWhatIsGone() throws IOException {
+    Host host = threeClusters("");
+    store.samples.remove("b");
+    host.start("");
+    assertThat(host.run(2)).containsExactly("b/source");
+    store.faults.put("", any -> Answer.failed("refused"));
+    assertThat(host.run(2)).containsOnly("b/source", "company-fleet/source");
+
+    store.faults.clear();
+    host.start("clusters: { b: { enabled: false } }");
+    assertThat(host.run(1)).isEmpty();
+    assertThat(rules(host.fleet)).extracting(Cluster::id).containsExactly("a", "c");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "clusters=x",
+        "clusters=1\n0.id=../up\n0.value=z\nstate=SOUND\nselection=up by cluster"
+      })
+  void memory_thatIsDamaged_isReplaced(String text) throws IOException {
+    Path memory =
+        Files.writeString(Files.createDirectory(folder.resolve("data")).resolve("clusters"), text);
+
+    assertThat(threeClusters("").clusters).hasSize(3);
+    assertThat(FleetMemory.read(memory).members()).hasSize(3);
+  }
+
+  @Test
+  void memory_keepsAnyValue_withItsSizes() throws IOException {
+    FleetMemory memory =
+        new FleetMemory(
+            "",
+            FleetMemory.State.SOUND,
+            List.of(
+                new FleetMemory.Member(
+                    " Zürich=1\n", "z", new SmallerCluster(Map.of("db/up", 1)))));
+    memory.write(folder.resolve("memory"));
+
+    assertThat(FleetMemory.read(folder.resolve("memory"))).isEqualTo(memory);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.panopticon.samples.statuspage;
 
+import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.options.MaintenanceFile;
@@ -131,7 +132,9 @@ final class RunningCluster implements AutoCloseable {
     LiveCluster live = api().live();
     archive.accept(live.summary(round), alerts.map(RunningAlerts::alerting).orElse(Alerting.NONE));
     saveMemory();
-    replay.afterRound(live);
+    if (!round.status().cluster().isRetired()) {
+      replay.afterRound(live);
+    }
     if (!round.transitions().isEmpty()) {
       publish(); // again, with the incident that was just saved
     }
@@ -151,6 +154,13 @@ final class RunningCluster implements AutoCloseable {
   private void changed() {
     alerts.ifPresent(RunningAlerts::updateSilences);
     publish();
+  }
+
+  /** Closes the cluster with a last round that ends its incidents. The caller closes its alerts. */
+  Optional<RunningAlerts> retire(Cluster retired) {
+    api().live().retire(retired);
+    archive.close();
+    return alerts;
   }
 
   @Override

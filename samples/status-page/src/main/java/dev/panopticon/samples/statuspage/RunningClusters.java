@@ -1,5 +1,6 @@
 package dev.panopticon.samples.statuspage;
 
+import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.rules.Fleet;
 import dev.panopticon.rules.RuleWatch;
 import dev.panopticon.samples.statuspage.live.LiveCluster;
@@ -7,6 +8,7 @@ import dev.panopticon.samples.statuspage.live.LiveClusters;
 import dev.panopticon.samples.statuspage.metrics.Metrics;
 import dev.panopticon.samples.statuspage.web.ClusterApi;
 import dev.panopticon.samples.statuspage.web.EventStream;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,15 +35,21 @@ final class RunningClusters implements AutoCloseable {
   private final ExecutorService replays = Executors.newSingleThreadExecutor();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final RunningCluster.Shared shared;
+  private final LastAlerts lastAlerts = new LastAlerts();
   private boolean isClosed;
 
   private record Entry(Fleet fleet, RuleWatch rules, RunningCluster running) {}
 
   RunningClusters(List<LiveCluster.Plan> files, StatusPage.Settings settings, Metrics metrics) {
-    files.forEach(file -> fleets.put(file, Fleet.of(file.rules(), file.feed().source())));
+    files.forEach(file -> fleets.put(file, fleetOf(file, settings.data())));
     shared =
         new RunningCluster.Shared(
             settings, entries::size, metrics, EventStream.places(), replays, new LiveClusters());
+  }
+
+  private static Fleet fleetOf(LiveCluster.Plan file, Path data) {
+    Path memory = data.resolve(file.rules().cluster().id() + ".clusters");
+    return Fleet.of(file.rules(), file.feed().source(), memory);
   }
 
   /** Starts the clusters that exist now, and looks for further ones once in each interval. */
@@ -111,11 +119,20 @@ final class RunningClusters implements AutoCloseable {
       shared.metrics().hide(api.live());
       api.events().close();
       api.quickEvents().close();
-      one.running().close();
+      Cluster last = one.rules().cluster();
+      if (last.isRetired()) {
+        one.running()
+            .retire(last)
+            .ifPresent(alerts -> lastAlerts.add(last.id(), alerts, file.clock().instant()));
+      } else {
+        one.running().close();
+      }
     }
+    lastAlerts.closeDelivered(file.clock().instant());
     for (RuleWatch rules : current) {
       if (entries.stream().noneMatch(one -> one.rules().equals(rules))) {
         try {
+          lastAlerts.close(rules.cluster().id());
           entries.add(new Entry(fleet, rules, new RunningCluster(file.with(rules), shared)));
         } catch (RuntimeException failed) {
           onFailure.accept(failed);
@@ -125,8 +142,12 @@ final class RunningClusters implements AutoCloseable {
     entries.removeAll(gone);
   }
 
+  /** A cluster that only runs to end its alerts is not shown, unless there is no other. */
   List<ClusterApi> apis() {
-    return entries.stream().map(one -> one.running().api()).toList();
+    List<ClusterApi> all = entries.stream().map(one -> one.running().api()).toList();
+    List<ClusterApi> rated =
+        all.stream().filter(one -> !one.live().status().cluster().isRetired()).toList();
+    return rated.isEmpty() ? all : rated;
   }
 
   @Override
@@ -138,6 +159,7 @@ final class RunningClusters implements AutoCloseable {
       entries.forEach(one -> one.running().close());
     } finally {
       replays.shutdownNow();
+      lastAlerts.closeAll();
     }
   }
 }
