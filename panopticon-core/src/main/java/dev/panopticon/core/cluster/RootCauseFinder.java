@@ -180,7 +180,10 @@ final class RootCauseFinder {
             reasons.add(Text.count(checks, "check is", "checks are") + " not answered: " + cause));
     List<CheckStatus> checks = statuses.stream().flatMap(s -> s.checks().stream()).toList();
     boolean areRejected = !checks.isEmpty() && checks.stream().allMatch(CheckStatus::isRejected);
-    if (!proved && failures.isEmpty() && !areRejected) {
+    if (!proved
+        && failures.isEmpty()
+        && !areRejected
+        && !evaluator.scenario().cluster().isRetired()) {
       reasons.add(
           checks.isEmpty()
               ? "the rules have no enabled check"

@@ -1,6 +1,6 @@
 // The overview of one team: its own failures first, then their causes in other teams, which have no button here.
 
-import { controls, isOpen } from "../acknowledge.js";
+import { controls, openFirst } from "../acknowledge.js";
 import { address } from "../address.js";
 import { h, named, prose } from "../dom.js";
 import { ordered } from "../groups.js";
@@ -46,7 +46,7 @@ export function teamSentence(status, team) {
       more: unmeasured,
     });
   }
-  const first = failing.find((one) => one.rating === failing[0].rating && isOpen(one)) ?? failing[0];
+  const [first] = openFirst(failing.filter((one) => one.rating === failing[0].rating));
   const cause = status.causes.find((one) => one.components.includes(first.id));
   const rest = failing.length > 1 ? `, and ${count(failing.length - 1, "more is", "more are")} not healthy` : "";
   return say({
