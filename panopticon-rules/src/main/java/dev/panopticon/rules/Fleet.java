@@ -298,7 +298,8 @@ public final class Fleet {
 
   private static void end(Watch watch, Cluster last) {
     if (last.isRetired()) {
-      watch.close(); // RETIRE last
+      watch.retire(last);
+      watch.close();
     } else {
       watch.close();
     }

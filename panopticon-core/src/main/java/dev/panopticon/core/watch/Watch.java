@@ -1,15 +1,21 @@
 package dev.panopticon.core.watch;
 
+import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.sample.Snapshot;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Polls a source and rates a cluster in the background until it is closed. Start one with {@link
@@ -42,6 +48,8 @@ public sealed class Watch implements AutoCloseable permits FakeWatch {
   private final RoundScheduler scheduler;
   private final WatchClock clock;
   private final AtomicBoolean isClosed = new AtomicBoolean();
+  private @Nullable CompletableFuture<?> stopped;
+  private OptionalLong retiredNanos = OptionalLong.empty();
 
   Watch(WatchResults results, Listeners listeners, RoundScheduler scheduler, WatchClock clock) {
     this.results = results;
@@ -142,13 +150,43 @@ public sealed class Watch implements AutoCloseable permits FakeWatch {
     closeAll(List.of(this), clock);
   }
 
+  /**
+   * Stops polling, and gives the listeners a round that ends all incidents. The caller closes the
+   * watch, and may call this again before that, to offer the events that a listener has refused.
+   *
+   * <p><b>Internal:</b> public only for fleets.
+   *
+   * @hidden
+   */
+  public void retire(Cluster retired) {
+    if (!awaitEach(List.of(this), Watch::stopRounds, clock)) {
+      Thread.currentThread().interrupt();
+    }
+    tracker().track(retired, new Snapshot(afterLastRound(), Map.of())).ifPresent(results::publish);
+  }
+
+  private synchronized Instant afterLastRound() {
+    long now = clock.nanos();
+    long passed = now - retiredNanos.orElse(now);
+    retiredNanos = OptionalLong.of(now);
+    return tracker().state().at().orElseGet(clock::now).plusNanos(passed).plusMillis(1);
+  }
+
+  /** A pool must be told only once, because another watch may have taken the id since. */
+  private synchronized CompletableFuture<?> stopRounds() {
+    if (stopped == null) {
+      stopped = scheduler.stop();
+    }
+    return stopped;
+  }
+
   /** Closes watches together, so that their time limits do not add up. */
   static void closeAll(Collection<Watch> watches, WatchClock clock) {
     List<Watch> open = watches.stream().filter(watch -> !watch.isClosed.getAndSet(true)).toList();
     if (open.isEmpty()) {
       return;
     }
-    boolean isInterrupted = !awaitEach(open, watch -> watch.scheduler.stop(), clock);
+    boolean isInterrupted = !awaitEach(open, Watch::stopRounds, clock);
     open.forEach(watch -> watch.results.end());
     isInterrupted |= !awaitEach(open, watch -> watch.listeners.end(), clock);
     isInterrupted |= !awaitEach(open, watch -> watch.listeners.endNow(), clock);

@@ -331,7 +331,8 @@ public final class LiveCluster implements AutoCloseable {
 
   /** Closes the watch after a last round with rules that end its incidents. */
   public void retire(Cluster retired) {
-    watch.close(); // RETIRE retired
+    watch.retire(retired);
+    watch.close();
   }
 
   @Override
