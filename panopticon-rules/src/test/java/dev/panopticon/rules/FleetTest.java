@@ -154,7 +154,7 @@ class FleetTest {
       fleet.update(pool, each -> each);
       assertThat(pool.watches()).containsOnlyKeys("prod");
       Polling.await()
-          .until(() -> events.stream().anyMatch(IncidentEvent.Resolved.class::isInstance));
+          .until(() -> events.stream().anyMatch(one -> one.kind() == IncidentEvent.Kind.RESOLVED));
       assertThat(rules(fleet).get(0).about().title()).isEqualTo("Main");
     }
   }
@@ -296,6 +296,7 @@ class FleetTest {
   void restart_keepsALostCluster_andEndsTheAlertsOfWhatIsGone() throws IOException {
     Host host = threeClusters("");
     store.samples.remove("b");
+    store.faults.put("cluster=\"b", any -> Answer.noData("gone"));
     host.start("");
     assertThat(host.run(2)).containsExactly("b/source");
     store.faults.put("", any -> Answer.failed("refused"));

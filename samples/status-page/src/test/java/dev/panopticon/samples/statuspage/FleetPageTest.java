@@ -69,6 +69,7 @@ class FleetPageTest {
         }
       }
       boolean isListed = exchange.getRequestURI().toString().contains("edge") && kept.get() != null;
+      exchange.getResponseHeaders().set("Content-Type", "application/json");
       exchange.sendResponseHeaders(200, 0);
       exchange
           .getResponseBody()
