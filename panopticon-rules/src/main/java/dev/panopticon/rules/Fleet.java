@@ -60,8 +60,6 @@ public final class Fleet {
   /** A cluster that joins is rated once all its targets have been scraped, and have rates. */
   private static final Duration FIRST_SCRAPES = Duration.ofMinutes(1);
 
-  private static final Voters ONE_VOTER =
-      new Voters(List.of("fleet"), 0, List.of(), Optional.of(Rating.UNKNOWN), true);
   private static final Bands NEVER_HEALTHY =
       Bands.healthy(Condition.equalTo(0)).withOtherwise(Rating.UNKNOWN);
 
@@ -74,6 +72,10 @@ public final class Fleet {
   private final SampleSource source;
   private final Map<String, FleetMember> byValue = new LinkedHashMap<>();
   private final Map<RuleWatch, Watch> watches = new HashMap<>();
+
+  /** The watches that no longer poll, but whose listeners have not taken their last events yet. */
+  private final Map<Watch, Cluster> retired = new HashMap<>();
+
   private final StoreOutage outage = new StoreOutage();
   private final Optional<Path> memory;
 
@@ -186,14 +188,18 @@ public final class Fleet {
 
   private void setOwnRules(String problem) {
     Cluster like = file.cluster().withId(ownId());
-    About recovered = new About("", "It is over: the store answers again.", "", Map.of());
+    About recovered = new About("", "It is over: samples arrive again.", "", Map.of());
     otherwise =
         problem.isEmpty()
             ? like.retired().withAbout(recovered)
             : unknown(like, problem).withDisabled(OWN_CHECKS);
     // This query never has a sample, so the source is the cause even if it answers.
     Check samples =
-        Check.builder("samples", "vector(0) > 0", ONE_VOTER, NEVER_HEALTHY)
+        Check.builder(
+                "samples",
+                "vector(0) > 0",
+                new Voters(List.of(), 1, List.of(), Optional.of(Rating.UNKNOWN), false),
+                NEVER_HEALTHY)
             .about(About.titled("Samples of the clusters"))
             .combine(Combination.worst())
             .build();
@@ -287,6 +293,7 @@ public final class Fleet {
         .filter(one -> !current.contains(one.getKey()))
         .forEach(one -> end(one.getValue(), one.getKey().cluster()));
     watches.keySet().retainAll(current);
+    deliverLastRounds(current);
     pool.addTogether(
         () ->
             current.forEach(
@@ -296,13 +303,26 @@ public final class Fleet {
                         any -> settings.apply(Panopticon.of(rules::cluster, source)).start(pool))));
   }
 
-  private static void end(Watch watch, Cluster last) {
+  private void end(Watch watch, Cluster last) {
     if (last.isRetired()) {
-      watch.retire(last);
-      watch.close();
+      retired.put(watch, last);
     } else {
       watch.close();
     }
+  }
+
+  /** Events of a cluster that is back are given up, because they would end its new incidents. */
+  private void deliverLastRounds(List<RuleWatch> current) {
+    Map.copyOf(retired)
+        .forEach(
+            (watch, last) -> {
+              watch.retire(last);
+              if (watch.tracker().state().undelivered().isEmpty()
+                  || current.stream().anyMatch(one -> one.cluster().id().equals(last.id()))) {
+                watch.close();
+                retired.remove(watch);
+              }
+            });
   }
 
   /**
@@ -336,7 +356,7 @@ public final class Fleet {
         Check.builder(
                 "discovery",
                 "label_replace(vector(1), \"fleet\", \"clusters\", \"\", \"\")",
-                ONE_VOTER,
+                new Voters(List.of("fleet"), 0, List.of(), Optional.of(Rating.UNKNOWN), true),
                 NEVER_HEALTHY)
             .about(About.titled("Discovery of clusters"))
             .combine(Combination.worst())

@@ -35,6 +35,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -335,6 +336,39 @@ class FleetTest {
     memory.write(folder.resolve("memory"));
 
     assertThat(FleetMemory.read(folder.resolve("memory"))).isEqualTo(memory);
+  }
+
+  @Test
+  void retiredCluster_offersItsEndAgain_toAListenerThatFailed() throws IOException {
+    store.put("prod", 2, 1, "db", "cart");
+    store.put("old", 2, 0, "db");
+    RuleWatch file = file(RULES);
+    Fleet fleet = Fleet.of(file, store);
+    List<IncidentEvent.Kind> offered = new CopyOnWriteArrayList<>();
+    Consumer<IncidentEvent> chat =
+        event -> {
+          if (event.incident().cause().equals("db")
+              && offered.add(event.kind())
+              && offered.size() == 2) {
+            throw new IllegalStateException("the chat is down");
+          }
+        };
+    try (WatchPool pool = WatchPool.create()) {
+      fleet.update(pool, each -> each.onIncident(chat).onProblem(expected -> {}));
+      Polling.await().until(() -> offered.size() == 1);
+      Files.writeString(
+          folder.resolve("cluster.yaml"), RULES + "clusters: { old: { enabled: false } }");
+      file.poll();
+      file.poll();
+
+      Polling.await()
+          .untilAsserted(
+              () -> {
+                fleet.update(pool, each -> each);
+                assertThat(offered)
+                    .endsWith(IncidentEvent.Kind.RESOLVED, IncidentEvent.Kind.RESOLVED);
+              });
+    }
   }
 
   @Test

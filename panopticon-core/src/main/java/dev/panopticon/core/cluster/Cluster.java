@@ -410,14 +410,20 @@ public final class Cluster {
 
   /**
    * Returns the rules for the last round of a cluster that was switched off. They have no
-   * components, and end all its incidents.
+   * components, and end all its incidents. Their description tells people why.
    *
    * <p><b>Internal:</b> public only for fleets.
    *
    * @hidden
    */
   public Cluster retired() {
-    return of(id(), List.of()).withLabels(labels()).with(copy -> copy.isRetired = true);
+    About why =
+        new About(
+            "", "This alert has ended, because the cluster is no longer rated.", "", Map.of());
+    return of(id(), List.of())
+        .withLabels(labels())
+        .withAbout(why)
+        .with(copy -> copy.isRetired = true);
   }
 
   /**

@@ -47,6 +47,9 @@ public final class EndedAlertTexts {
 
   /** An alert also ends when another one replaces it, which must not read like a recovery. */
   private static String summary(String id, List<String> nodes, ClusterStatus status) {
+    if (status.cluster().isRetired()) {
+      return status.cluster().about().description();
+    }
     if (id.equals(RootCause.SOURCE)) {
       return "It is over: samples arrive again.";
     }

@@ -180,6 +180,10 @@ class SharedStoreIT {
     assertThat(ratings(clusters, source))
         .containsExactly(Rating.CRITICAL, Rating.UNKNOWN, Rating.CRITICAL);
 
+    assertThat(clusters.get(1).evaluate(source).rootCauses())
+        .extracting(RootCause::id)
+        .containsExactly(RootCause.SOURCE);
+
     thanos.set("", Fault.DEAD_SHARD_OF_COUNTERS);
     assertThat(ratings(clusters, source))
         .containsExactly(Rating.UNKNOWN, Rating.UNKNOWN, Rating.CRITICAL);
