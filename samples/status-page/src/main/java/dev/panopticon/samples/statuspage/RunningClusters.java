@@ -38,7 +38,12 @@ final class RunningClusters implements AutoCloseable {
   private final LastAlerts lastAlerts = new LastAlerts();
   private boolean isClosed;
 
-  private record Entry(Fleet fleet, RuleWatch rules, RunningCluster running) {}
+  private record Entry(
+      Fleet fleet, RuleWatch rules, RunningCluster running, boolean wasRetiredAtStart) {
+    boolean isShown() {
+      return !wasRetiredAtStart || !rules.cluster().isRetired();
+    }
+  }
 
   RunningClusters(List<LiveCluster.Plan> files, StatusPage.Settings settings, Metrics metrics) {
     files.forEach(file -> fleets.put(file, fleetOf(file, settings.data())));
@@ -133,7 +138,12 @@ final class RunningClusters implements AutoCloseable {
       if (entries.stream().noneMatch(one -> one.rules().equals(rules))) {
         try {
           lastAlerts.close(rules.cluster().id());
-          entries.add(new Entry(fleet, rules, new RunningCluster(file.with(rules), shared)));
+          entries.add(
+              new Entry(
+                  fleet,
+                  rules,
+                  new RunningCluster(file.with(rules), shared),
+                  rules.cluster().isRetired()));
         } catch (RuntimeException failed) {
           onFailure.accept(failed);
         }
@@ -142,12 +152,10 @@ final class RunningClusters implements AutoCloseable {
     entries.removeAll(gone);
   }
 
-  /** A cluster that only runs to end its alerts is not shown, unless there is no other. */
+  /** A cluster that was only started to end its alerts is not shown, unless there is no other. */
   List<ClusterApi> apis() {
-    List<ClusterApi> all = entries.stream().map(one -> one.running().api()).toList();
-    List<ClusterApi> rated =
-        all.stream().filter(one -> !one.live().status().cluster().isRetired()).toList();
-    return rated.isEmpty() ? all : rated;
+    List<Entry> shown = entries.stream().filter(Entry::isShown).toList();
+    return (shown.isEmpty() ? entries : shown).stream().map(one -> one.running().api()).toList();
   }
 
   @Override
