@@ -3,7 +3,6 @@ package dev.panopticon.core.internal.promql;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.DoublePredicate;
 import java.util.stream.Collectors;
@@ -27,7 +26,7 @@ public final class EmptyStore {
 
   /** Returns a test for the values that the query may return although it finds no series. */
   public static DoublePredicate mayReturn(String query) {
-    Map<PromqlExpression, Set<Double>> known = new IdentityHashMap<>();
+    IdentityHashMap<PromqlExpression, Set<Double>> known = new IdentityHashMap<>();
     List<PromqlExpression> parts =
         PromqlParser.tryParse(query).map(PromqlExpression::all).orElse(List.of());
     // Operands come first, without recursion, because the tree of a long sum is deep.
