@@ -112,7 +112,7 @@ public record Failure(
    * @param pages when they paged, the oldest first
    * @param briefOutages how many brief ones have followed each other
    * @param recurringSince when the second of the brief ones ended
-   * @param longest the duration of the longest of the brief ones
+   * @param longest the duration of the longest of the first three brief ones
    * @param percent the largest share that failed in the first of the brief ones, from 0 to 100
    */
   public record History(

@@ -77,6 +77,7 @@ public record KnownFailures(String component, List<Incident> incidents, ClusterS
     // Another check may be about a disk or a certificate, so a lasting stop must still page.
     return isOfInstances(check)
         && isBrief(check)
+        && !isCrashLoop(check)
         && (rule.isSymptom() || isOfInstances(rule) || outage.state() != Failure.State.FAILING);
   }
 
@@ -84,6 +85,17 @@ public record KnownFailures(String component, List<Incident> incidents, ClusterS
     return status.faults().stream()
         .filter(one -> one.component().equals(component) && one.check().equals(check.id()))
         .allMatch(one -> status.at().isBefore(one.since().plus(Times.RESTART)));
+  }
+
+  /** Each crash is brief, so the times of successive ones are added up. */
+  private boolean isCrashLoop(Check check) {
+    return failures()
+        .filter(one -> one.lasts() && one.place().check().equals(check.id()))
+        .map(Failure::history)
+        .anyMatch(
+            past ->
+                past.longest().multipliedBy(past.briefOutages()).compareTo(Times.ALL_RESTARTS)
+                    >= 0);
   }
 
   private Stream<Failure> failures() {

@@ -26,6 +26,9 @@ final class Times {
   /** A service that is down for longer is not just being restarted. */
   static final Duration RESTART = Duration.ofMinutes(5);
 
+  /** Successive restarts that have taken this long together are a crash loop. */
+  static final Duration ALL_RESTARTS = Duration.ofMinutes(8);
+
   /** For this long after its page, an open incident counts towards a storm. */
   static final Duration NEW_INCIDENT = Duration.ofMinutes(15);
 

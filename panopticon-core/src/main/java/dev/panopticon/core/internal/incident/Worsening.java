@@ -65,6 +65,12 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
   /** Returns whether a failure that came and went no longer pauses. */
   private boolean hasBecomeLasting(TrackedFailure failure) {
     History history = failure.history;
+    boolean hasLostItsPauses =
+        failure.returns > FLAPPING_RETURNS
+            && history.briefOutages() >= failure.returns + FLAPPING_RETURNS;
+    if (hasLostItsPauses) {
+      return true;
+    }
     return !round.isWithin(Times.LASTING, failure.returnedAt)
         && (failure.returns >= FLAPPING_RETURNS
             || (history.recurringSince().isPresent()

@@ -74,6 +74,8 @@ class BadNightsTest {
           nobody acknowledges it       | TWICE TWICE                                     | db, db, db, db
           acknowledged too early       | db=1 3 db=0 15 db=1 3 ack:db db=0 15 db=1 3     | db, db, db
           it stays                     | TWICE db=1 3 ack:db db=0 15 db=1 6              | db, db, db, db LASTING
+          it grows step by step        | TWICE db=1 3 ack:db db=0 15 db=1 4 db=0 15 db=1 5.5 | db, db, db, db LASTING
+          its pauses all but end       | TWICE db=1 3 ack:db db=0 15 db=1 3 db=0 1 db=1 3 db=0 1 db=1 3 db=0 1 db=1 3 | db, db, db, db LASTING
           it returns after a long calm | TWICE db=1 3 ack:db db=0 35 db=1 3              | db, db, db, db
           the time runs out in a pause | TWICE db=1 3 ack:db:10 db=0 15 db=1 3           | db, db, db, db
           longer outages return        | db=1 7 db=0 9 db=1 7 db=0 9 db=1 2 ack:db 5 db=0 9 db=1 8 | db, db, db
@@ -85,6 +87,7 @@ class BadNightsTest {
           two restarts in vain         | broken=1 8 ledger=1 2 ledger=0 8 ledger=1 2 ledger=0 8 | ledger
           the same, acknowledged       | broken=1 3 ack:ledger ledger=1 2 ledger=0 8 ledger=1 2 ledger=0 8 | ledger
           it does not start again      | broken=1 8 ledger=1 6                           | ledger, ledger/2
+          a crash loop is no restart   | broken=1 8 ledger=1 4 ledger=0 1 ledger=1 4 ledger=0 1 ledger=1 4 ledger=0 1 ledger=1 4 | ledger, ledger/2
           a long stop, all failed      | errors=1 8 ack:web web=1 15 web=0 5             | web
           a stop, some failed          | errors=0.2 8 web=1 2                            | web, web/2
           a stop with a full disk      | disk=1 8 web=1 2                                | web, web/2
