@@ -17,8 +17,7 @@ component: docker-services
 title: Docker services
 description: A service of Compose or Swarm, or a container. It is found while Panopticon runs.
 runbook: >-
-  First: `${docker_command}`, then look at its last change. If you have removed it, give `${name}` the line
-  `enabled: false` under `components`.
+  First: `${docker_command}`, then look at its last change.
 parameters:
   container_job: { type: list, default: [cadvisor], description: the job labels of cAdvisor }
   container_memory:
@@ -82,6 +81,7 @@ checks:
   containers:
     title: Running containers
     fault: has no running container
+    runbook: "First: `${docker_command}`; if you have removed it, give `${name}` the line `enabled: false` under `components`."
     means: pods
     unit: containers
     queries:

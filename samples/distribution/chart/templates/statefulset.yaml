@@ -48,7 +48,7 @@ spec:
             {{- end }}
             - --host=0.0.0.0
             - --password-file=/etc/panopticon-login/password
-            - {{ print "--external-url=" .Values.externalUrl | quote }}
+            - {{ required "set externalUrl to the address of the page" .Values.externalUrl | print "--external-url=" | quote }}
             - --own-workload={{ .Release.Namespace }}/{{ .Release.Name }}
             # Prometheus scrapes the pod by its address, which is in brackets for IPv6.
             - --name=$(POD_IP)
@@ -56,7 +56,7 @@ spec:
             {{- range toStrings .Values.alertmanager | compact }}
             - {{ print "--alertmanager=" . | quote }}
             {{- end }}
-            {{- range .Values.args }}
+            {{- range toStrings .Values.args }}
             - {{ quote . }}
             {{- end }}
           ports:

@@ -52,12 +52,21 @@ public record DockerQuestions(List<String> jobs, List<LabelMatcher> where) {
     return all;
   }
 
+  /**
+   * It must also have run halfway through, because Compose starts the container of a migration
+   * again.
+   */
   private Query lastSeenAtAge(Duration age) {
+    long minutes = age.toMinutes() + 1;
     return byContainer(
         "max",
-        "last_over_time((%1$s and %1$s offset %2$dm)[%3$dh:5m])"
+        "last_over_time((%1$s > (%1$s offset %2$dm > %1$s offset %3$dm) >= %1$s offset %3$dm + %4$d)[%5$dh:1m])"
             .formatted(
-                containers(LAST_SEEN), age.toMinutes() + 5, WorkloadMemory.REMEMBERED.toHours()));
+                containers(LAST_SEEN),
+                minutes / 2,
+                minutes,
+                age.toSeconds(),
+                WorkloadMemory.REMEMBERED.toHours()));
   }
 
   private String containers(String metric) {

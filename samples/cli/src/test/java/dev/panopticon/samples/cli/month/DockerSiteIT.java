@@ -89,7 +89,10 @@ class DockerSiteIT {
       Engine engine, String id, String command) throws Exception {
     DockerSite site = new DockerSite(engine);
     Service worker = site.add("shop", "worker", "worker:1");
-    site.run(20);
+    Service migration = site.add("shop", "migrate", "worker:1");
+    site.run(2);
+    migration.runs = false;
+    site.run(5);
     Instant calm = site.scrapes.now();
     site.add("shop", "grafana", "grafana:12");
     worker.runs = false;
@@ -102,7 +105,8 @@ class DockerSiteIT {
 
       assertThat(status.rating()).isEqualTo(Rating.CRITICAL);
       assertThat(status.causes()).map(Cause::id).containsExactly(id);
-      assertThat(status.causes().get(0).firstStep()).contains("`" + command + "`");
+      assertThat(status.causes().get(0).firstStep())
+          .contains("`" + command + "`", "enabled: false");
       assertThat(
               server
                   .status(rules + "  %s: { enabled: false }\n".formatted(id), last(site))
