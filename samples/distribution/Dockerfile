@@ -11,7 +11,7 @@ RUN mvn -B -q -DskipTests -pl :panopticon-distribution -am package \
 
 FROM ${RUN_IMAGE}
 COPY --from=build /source/panopticon /opt/panopticon
-RUN install -d -o 10001 -g 10001 /var/lib/panopticon
+RUN mkdir -p /var/lib/panopticon && chown 10001:10001 /var/lib/panopticon
 ENV PATH=/opt/panopticon:$PATH
 USER 10001:10001
 # This folder keeps the rules, the password and the history.
