@@ -77,6 +77,8 @@ import java.util.stream.Stream;
  * as a rejected query, wrong credentials or a certificate error, are not retried. The first retry
  * waits 50 to 100 milliseconds, and the second 100 to 200. The time in a {@code Retry-After} header
  * of HTTP 429 or 503 is added to that. There is no retry if the wait would end after the deadline.
+ * If the server has answered no query, later fetches do not ask it until that time is over, or for
+ * at most 2 minutes.
  *
  * <p><b>Failover.</b> If any query is still unanswered after its retries, or gets HTTP 422, all
  * queries are sent to the next server. A query with HTTP 422 only counts as rejected if all servers
@@ -210,7 +212,8 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
 
   private PrometheusSource of(Tenant tenant) {
     return new PrometheusSource(
-        servers.stream().map(Upstream::withOwnBreaker).toList(), options.withTenant(tenant));
+        servers.stream().map(Upstream::withOwnBreaker).map(Upstream::withOwnPause).toList(),
+        options.withTenant(tenant));
   }
 
   /**
@@ -455,10 +458,18 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
 
   private Replay replay(Steps steps, LongSupplier endNanos) {
     FetchSteps fetch = new FetchSteps(List.of(), options.replicaLabels(), cache);
+    // The parts follow each other at once, so a shared pause would fail all the remaining ones.
     return new Replay(
         steps,
         fetch,
-        (requests, plan, queries) -> ask(requests, plan, queries, endNanos.getAsLong()));
+        (requests, plan, queries) ->
+            ask(
+                servers.stream().map(Upstream::withOwnPause).toList(),
+                ScopedProbes.of(queries),
+                requests,
+                plan,
+                queries,
+                endNanos.getAsLong()));
   }
 
   /**

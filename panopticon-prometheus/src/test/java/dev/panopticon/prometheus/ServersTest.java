@@ -470,6 +470,67 @@ class ServersTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"429, 60, 60", "503, 45, 45", "429, 86400, 120"})
+  void fetch_afterRetryAfter_sendsNothingForALimitedTime(int status, int wanted, int seconds)
+      throws Exception {
+    AtomicBoolean isBusy = new AtomicBoolean(true);
+    try (FakeServer one =
+        FakeServer.replying(request -> isBusy.get() ? busy(status, wanted) : json(number("1")))) {
+      PrometheusSource source =
+          source(one).withRetries(new RetryPolicy(later::get, () -> 0, pause -> {}));
+      assertThat(source.fetch(QUERIES).answers().values()).doesNotContain(value(1));
+      int sent = one.requests().size();
+      isBusy.set(false);
+
+      pass(Duration.ofSeconds(seconds - 1));
+      assertThat(source.fetch(QUERIES).answers().values())
+          .hasSize(3)
+          .allSatisfy(
+              answer ->
+                  assertThat(((Answer.Failed) answer).cause())
+                      .contains("HTTP " + status, "Retry-After"));
+      assertThat(one.requests()).hasSize(sent);
+      assertThat(source.withHeader("X-Scope-OrgID", "other").fetch(QUERIES).answers().values())
+          .containsOnly(value(1));
+
+      pass(Duration.ofSeconds(1));
+      assertThat(source.fetch(QUERIES).answers().values()).containsOnly(value(1));
+    }
+  }
+
+  @Test
+  void fetch_firstAsksForAPause_secondAnswersMeanwhile() throws Exception {
+    try (FakeServer one = FakeServer.replying(request -> busy(429, 120));
+        FakeServer two = giving("2")) {
+      PrometheusSource source = source(one, two);
+      assertThat(source.fetch(QUERIES).answers().values()).containsOnly(value(2));
+      int sent = one.requests().size();
+
+      pass(Duration.ofSeconds(20));
+      assertThat(source.fetch(QUERIES).answers().values()).containsOnly(value(2));
+      assertThat(one.requests()).hasSize(sent);
+    }
+  }
+
+  @Test
+  void fetch_retryAfterForOneQueryOrARange_othersAreStillAsked() throws Exception {
+    try (FakeServer one =
+        FakeServer.replying(
+            request -> request.query().equals("c") ? busy(429, 120) : json(number("1")))) {
+      PrometheusSource source = source(one);
+      for (int poll = 0; poll < 2; poll++) {
+        assertThat(source.fetch(QUERIES).answer(Query.of("a"))).isEqualTo(value(1));
+        assertThat(source.range(NOW, NOW, Duration.ofMinutes(1)).snapshots(List.of(Query.of("c"))))
+            .hasSize(1);
+      }
+    }
+  }
+
+  private static byte[] busy(int status, int seconds) {
+    return reply(status + " Busy\r\nRetry-After: " + seconds, "text/plain", "");
+  }
+
   private void pass(Duration time) {
     later.addAndGet(time.toNanos());
   }

@@ -41,6 +41,7 @@ public final class FailoverFetch {
   public record Upstream(
       Server server,
       Breaker breaker,
+      RequestedPause pause,
       Freshness freshness,
       ServerClock clock,
       OptionalParameters parameters,
@@ -52,6 +53,7 @@ public final class FailoverFetch {
       return new Upstream(
           Server.at(base),
           new Breaker(),
+          new RequestedPause(),
           new Freshness(),
           new ServerClock(),
           new OptionalParameters(),
@@ -62,13 +64,35 @@ public final class FailoverFetch {
 
     /** Returns whether the server has failed so recently that it is skipped. */
     public boolean isSkipped(long nanos) {
-      return breaker.isOpen(nanos);
+      return breaker.isOpen(nanos) || pause.cause(nanos).isPresent();
+    }
+
+    /** Returns a copy that does not share the pauses which the server requests. */
+    public Upstream withOwnPause() {
+      return new Upstream(
+          server,
+          breaker,
+          new RequestedPause(),
+          freshness,
+          clock,
+          parameters,
+          merging,
+          smallAnswers,
+          queue);
     }
 
     /** Returns a copy whose failures and old samples do not count against this server. */
     public Upstream withOwnBreaker() {
       return new Upstream(
-          server, new Breaker(), new Freshness(), clock, parameters, merging, smallAnswers, queue);
+          server,
+          new Breaker(),
+          pause,
+          new Freshness(),
+          clock,
+          parameters,
+          merging,
+          smallAnswers,
+          queue);
     }
 
     /** Returns a copy that has its own limit of requests in flight. */
@@ -76,6 +100,7 @@ public final class FailoverFetch {
       return new Upstream(
           server,
           breaker,
+          pause,
           freshness,
           clock,
           parameters,
@@ -121,6 +146,16 @@ public final class FailoverFetch {
     Attempts attempts = new Attempts();
     for (int i = 0; i < servers.size() && !attempts.isFinished() && !isInterrupted(); i++) {
       Upstream server = servers.get(i);
+      Optional<Answer> paused = server.pause().cause(options.retries().nanos()).map(Answer::failed);
+      if (paused.isPresent()) {
+        attempts.add(
+            new Attempt(
+                server,
+                now(server),
+                AnswerMaps.of(queries, query -> paused.get()),
+                /* isStale= */ false));
+        continue;
+      }
       Breaker.Pass pass = server.breaker().pass(options.retries().nanos());
       if (pass == Breaker.Pass.LEAVE_OUT && !areAllOpen) {
         attempts.leaveOut(server);
@@ -194,11 +229,13 @@ public final class FailoverFetch {
   private Attempt attempt(
       Upstream server, Breaker.Pass pass, ServerFetch fetch, Set<Query> queries) {
     Duration ahead = server.clock().ahead();
+    long answers = server.pause().answers();
     try {
       Attempt attempt = ask(fetch, server, pass, queries);
       if (ServerClock.areApart(ahead, server.clock().ahead())) {
         attempt = ask(fetch, server, Breaker.Pass.ASK, queries);
       }
+      server.pause().endFetch(answers);
       updateBreaker(server.breaker(), attempt);
       return attempt;
     } catch (Error machine) {

@@ -244,6 +244,7 @@ final class ServerFetch {
       Query query = toSend(written);
       List<Parameter> optional = upstream.parameters().at(options.retries().nanos());
       Outcome whole = ask(query, optional, memory);
+      upstream.pause().record(whole, options.retries().nanos());
       // Fresh samples of all targets would not show that a long range is complete.
       return whole.gap() != Answer.Gap.NONE
               && requests.type() == QueryType.INSTANT
