@@ -14,10 +14,11 @@ import java.util.TreeMap;
  * The label values that all queries of a cluster select, usually because of its {@code where}. They
  * are read from the queries, so that no wrapper of a source can lose them.
  */
-record ClusterScope(Map<String, String> labels) {
+public record ClusterScope(Map<String, String> labels) {
   private static final Set<String> OF_TARGETS = Set.of("job", "instance", Labels.NAME);
 
-  static ClusterScope of(Collection<Query> queries) {
+  /** Returns the scope of the queries of one cluster. */
+  public static ClusterScope of(Collection<Query> queries) {
     Map<String, String> labels = new TreeMap<>();
     queries.stream()
         .flatMap(query -> ReadMetrics.selectors(query.text()).stream())

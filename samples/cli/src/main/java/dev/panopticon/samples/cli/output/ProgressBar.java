@@ -6,29 +6,40 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A progress bar on standard error; invisible unless that is a terminal. */
+/** A progress bar on standard error; if that is not a terminal, a line every minute. */
 public final class ProgressBar implements AutoCloseable {
   private static final int WIDTH = 40;
+  private static final Duration LINE_INTERVAL = Duration.ofMinutes(1);
 
   private final @Nullable PrintStream terminal;
   private final Instant from;
   private final Instant to;
+  private final Shell shell;
+  private final String task;
+  private Instant nextLine;
   private int shown = -1;
 
-  private ProgressBar(@Nullable PrintStream terminal, Instant from, Instant to) {
-    this.terminal = terminal;
+  private ProgressBar(Shell shell, String task, Instant from, Instant to) {
+    this.terminal = shell.showsProgress() ? shell.err() : null;
+    this.shell = shell;
+    this.task = task;
+    this.nextLine = shell.clock().instant().plus(LINE_INTERVAL);
     this.from = from;
     this.to = to;
   }
 
   /** Returns a progress bar for a period of time. */
-  public static ProgressBar of(Shell shell, Instant from, Instant to) {
-    return new ProgressBar(shell.showsProgress() ? shell.err() : null, from, to);
+  public static ProgressBar of(Shell shell, String task, Instant from, Instant to) {
+    return new ProgressBar(shell, task, from, to);
   }
 
   /** Shows that an instant is reached. */
   public void reach(Instant at) {
     int percent = percent(at);
+    if (terminal == null && !shell.clock().instant().isBefore(nextLine)) {
+      nextLine = shell.clock().instant().plus(LINE_INTERVAL);
+      shell.err().println(task + ": " + percent + " %");
+    }
     if (terminal != null && percent != shown) {
       shown = percent;
       int done = percent * WIDTH / 100;

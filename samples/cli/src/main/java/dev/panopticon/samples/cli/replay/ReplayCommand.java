@@ -42,6 +42,7 @@ import picocli.CommandLine.Option;
     name = "replay",
     description = {
       "Rates clusters over a past period: time in each rating, incidents, transitions and pages.",
+      "Compares the incidents with your own alerts, from the series ALERTS.",
       "Use it to try out new rules and thresholds on historical data."
     },
     sortOptions = false,
@@ -112,7 +113,10 @@ public final class ReplayCommand implements Callable<Integer> {
 
   /** The timeline of a cluster. */
   private record ClusterTimeline(
-      Cluster cluster, Timeline timeline, List<NotificationCount.Row> pager) {}
+      Cluster cluster,
+      Timeline timeline,
+      List<NotificationCount.Row> pager,
+      Comparison comparison) {}
 
   @Override
   public Integer call() {
@@ -131,11 +135,18 @@ public final class ReplayCommand implements Callable<Integer> {
     List<ClusterTimeline> timelines = new ArrayList<>();
     ReloadedRules files = rules.loadWithWarnings();
     Map<String, ClusterStatus> latest = new HashMap<>();
+    TeamAlerts alerts = readAlerts(prometheus, first, last);
     for (Cluster cluster : files.clusters(prometheus)) {
       NotificationCount pager = new NotificationCount();
-      Consumer<Round> listener = pager.andThen(round -> latest.put(cluster.id(), round.status()));
+      List<ReplayedIncident> incidents = new ArrayList<>();
+      Consumer<Round> listener =
+          pager
+              .andThen(ReplayedIncident.collectInto(incidents))
+              .andThen(round -> latest.put(cluster.id(), round.status()));
       Timeline timeline = replay(cluster, prometheus, past, first, last, listener);
-      timelines.add(new ClusterTimeline(cluster, timeline, pager.rows()));
+      Comparison comparison =
+          Comparison.of(incidents, alerts.within(cluster), timeline.from(), timeline.to());
+      timelines.add(new ClusterTimeline(cluster, timeline, pager.rows(), comparison));
     }
     // Reading the rules again is only needed to name the parameters.
 
@@ -150,7 +161,9 @@ public final class ReplayCommand implements Callable<Integer> {
                         one.pager().isEmpty()
                             ? Map.of()
                             : CheckSetting.of(files.explain(timelines.indexOf(one), prometheus))),
-                one -> TimelineJson.print(one.cluster(), one.timeline(), one.pager())));
+                one ->
+                    TimelineJson.print(
+                        one.cluster(), one.timeline(), one.pager(), one.comparison())));
     if (isAnswered.get()) {
       past.warning().ifPresent(shell.err()::println);
     }
@@ -188,6 +201,12 @@ public final class ReplayCommand implements Callable<Integer> {
     }
   }
 
+  private TeamAlerts readAlerts(PrometheusSource prometheus, Instant first, Instant last) {
+    try (ProgressBar progress = ProgressBar.of(shell, "Reading your alerts", first, last)) {
+      return TeamAlerts.read(new PatientHistory(prometheus), first, last, step, progress::reach);
+    }
+  }
+
   private Timeline replay(
       Cluster cluster,
       PrometheusSource prometheus,
@@ -195,7 +214,7 @@ public final class ReplayCommand implements Callable<Integer> {
       Instant first,
       Instant last,
       Consumer<Round> listener) {
-    try (ProgressBar progress = ProgressBar.of(shell, first, last)) {
+    try (ProgressBar progress = ProgressBar.of(shell, "Replaying " + cluster.id(), first, last)) {
       progress.reach(first);
       StatusTracker changes = StatusTracker.create();
       return Timeline.revising(
@@ -232,6 +251,8 @@ public final class ReplayCommand implements Callable<Integer> {
     return timeline.explain()
         + (transitions.isEmpty() ? "" : "\n" + transitions)
         + "\n"
-        + ReplayedPager.text(past.pager(), settings, step);
+        + ReplayedPager.text(past.pager(), settings, step)
+        + "\n"
+        + ComparisonText.print(past.comparison());
   }
 }

@@ -24,11 +24,16 @@ final class TimelineJson {
   }
 
   /** Returns the timeline as a document that ends with a newline. */
-  static String print(Cluster cluster, Timeline timeline, List<NotificationCount.Row> pager) {
-    return JsonText.print(json -> new TimelineJson(json, timeline).timeline(cluster, pager));
+  static String print(
+      Cluster cluster,
+      Timeline timeline,
+      List<NotificationCount.Row> pager,
+      Comparison comparison) {
+    return JsonText.print(
+        json -> new TimelineJson(json, timeline).timeline(cluster, pager, comparison));
   }
 
-  private void timeline(Cluster cluster, List<NotificationCount.Row> pager) {
+  private void timeline(Cluster cluster, List<NotificationCount.Row> pager, Comparison comparison) {
     json.writeStringProperty("cluster", cluster.id());
     json.writeStringProperty("from", timeline.from().toString());
     json.writeStringProperty("to", timeline.to().toString());
@@ -41,6 +46,7 @@ final class TimelineJson {
             .toList();
     JsonText.objects(json, "subjects", subjects, this::subject);
     JsonText.objects(json, "pager", pager, this::notifications);
+    new ComparisonJson(json).write(comparison);
     JsonText.objects(json, "transitions", timeline.transitions(), this::transition);
   }
 

@@ -50,6 +50,8 @@ class ReplayCommandTest {
                 The pager would have got 1 page and 0 warnings:
                   web-critical/answers: 1 page and 0 warnings; it has no parameter, so change its 'healthy' or 'for'
                 A watch also sees shorter faults. To count them, add --step 15s.
+
+                ALERTS has none of your own alerts in this period, so nothing was compared.
                 """,
                 ""));
   }
@@ -66,6 +68,8 @@ class ReplayCommandTest {
 
             The pager would have got 0 pages and 0 warnings.
             A watch also sees shorter faults. To count them, add --step 15s.
+
+            ALERTS has none of your own alerts in this period, so nothing was compared.
             """);
   }
 

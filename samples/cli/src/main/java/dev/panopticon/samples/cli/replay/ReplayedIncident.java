@@ -1,0 +1,157 @@
+package dev.panopticon.samples.cli.replay;
+
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.incident.Failure;
+import dev.panopticon.core.incident.Incident;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.watch.Round;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** An incident for as long as it had alerts, with what failed when. Not thread-safe. */
+final class ReplayedIncident {
+  /** A rule with a range or a {@code for} can begin to fire after the repair. */
+  private static final Duration MAX_ALERT_DELAY = Duration.ofMinutes(2);
+
+  private final Instant from;
+  private Instant to;
+  private String cause = "";
+  private Optional<Instant> pagedAt = Optional.empty();
+  private final Map<Key, Sightings> failures = new HashMap<>();
+
+  private record Key(Failure.Place place, Map<String, String> voter, boolean isPaging) {}
+
+  /** A failure, with the last round of each of its periods by the first. */
+  private record Sightings(FailureSubject subject, NavigableMap<Instant, Instant> periods) {
+    void add(Instant previous, Instant at) {
+      boolean continues = !periods.isEmpty() && !periods.lastEntry().getValue().isBefore(previous);
+      periods.put(continues ? periods.lastKey() : at, at);
+    }
+
+    Optional<Instant> firstWith(TeamAlert alert) {
+      return periods.entrySet().stream()
+          .filter(
+              period -> alert.overlaps(period.getKey(), period.getValue().plus(MAX_ALERT_DELAY)))
+          .map(Map.Entry::getKey)
+          .findFirst()
+          .filter(at -> subject.matches(alert));
+    }
+  }
+
+  private ReplayedIncident(Instant from) {
+    this.from = from;
+    this.to = from;
+  }
+
+  /** Returns a listener that adds each incident to a list, and keeps it up to date. */
+  static Consumer<Round> collectInto(List<ReplayedIncident> all) {
+    Map<String, ReplayedIncident> open = new HashMap<>();
+    return round -> {
+      List<Incident> alerting =
+          round.state().incidents().stream().filter(one -> !one.alerts().isEmpty()).toList();
+      open.keySet().retainAll(alerting.stream().map(Incident::id).collect(Collectors.toSet()));
+      for (Incident incident : alerting) {
+        ReplayedIncident replayed = open.get(incident.id());
+        if (replayed == null) {
+          replayed = new ReplayedIncident(round.status().at());
+          open.put(incident.id(), replayed);
+          all.add(replayed);
+        }
+        replayed.update(incident, round.status());
+      }
+    };
+  }
+
+  private void update(Incident incident, ClusterStatus status) {
+    boolean isPaging = incident.severity() == Rating.CRITICAL;
+    if (isPaging && pagedAt.isEmpty()) {
+      pagedAt = Optional.of(status.at());
+    }
+    for (Failure failure : incident.failures()) {
+      Failure.Place place = failure.place();
+      ComponentStatus component = status.component(place.component()).orElse(null);
+      if (component != null && failure.lasts() && failure.notice() != Failure.Notice.WAITING) {
+        component.checks().stream()
+            .filter(check -> check.check().id().equals(place.check()))
+            .flatMap(check -> failedVoters(check, place, status).stream())
+            .map(
+                voter ->
+                    failures.computeIfAbsent(
+                        new Key(place, voter, isPaging),
+                        key ->
+                            new Sightings(
+                                new FailureSubject(place, component.component(), voter),
+                                new TreeMap<>())))
+            .forEach(sightings -> sightings.add(to, status.at()));
+      }
+    }
+    cause = incident.cause();
+    to = status.at();
+  }
+
+  private static List<Map<String, String>> failedVoters(
+      CheckStatus check, Failure.Place place, ClusterStatus status) {
+    List<VoterStatus> failed =
+        check.voters().stream().filter(one -> one.rating() != Rating.HEALTHY).toList();
+    if (failed.isEmpty()) {
+      return List.of(identity(check, label -> ""));
+    }
+    List<VoterStatus> atTarget =
+        failed.stream()
+            .filter(one -> List.of(one.voter(), status.nodeOf(one)).contains(place.target()))
+            .toList();
+    return (place.target().isEmpty() || atTarget.isEmpty() ? failed : atTarget)
+        .stream().map(one -> identity(check, one::label)).toList();
+  }
+
+  private static Map<String, String> identity(CheckStatus check, UnaryOperator<String> values) {
+    return check.check().voters().by().stream().collect(Collectors.toMap(label -> label, values));
+  }
+
+  boolean overlaps(TeamAlert alert) {
+    return alert.overlaps(from, to.plus(MAX_ALERT_DELAY));
+  }
+
+  /** Returns whether it had a failure with the subject of an alert while that fired. */
+  boolean covers(TeamAlert alert) {
+    return overlaps(alert)
+        && failures.values().stream().anyMatch(one -> one.firstWith(alert).isPresent());
+  }
+
+  /** Returns since when it covered an alert and was critical. */
+  Optional<Instant> pagedFor(TeamAlert alert) {
+    return failures.entrySet().stream()
+        .filter(one -> one.getKey().isPaging())
+        .flatMap(one -> one.getValue().firstWith(alert).stream())
+        .min(Comparator.naturalOrder());
+  }
+
+  Instant from() {
+    return from;
+  }
+
+  Instant to() {
+    return to;
+  }
+
+  String cause() {
+    return cause;
+  }
+
+  Optional<Instant> pagedAt() {
+    return pagedAt;
+  }
+}

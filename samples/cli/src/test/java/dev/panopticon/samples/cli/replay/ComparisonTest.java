@@ -1,0 +1,192 @@
+package dev.panopticon.samples.cli.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.watch.Timeline;
+import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.samples.cli.output.JsonText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ComparisonTest {
+  private static final Instant FROM = Instant.parse("2026-01-01T00:00:00Z");
+  private static final Duration STEP = Duration.ofMinutes(1);
+  private static final Instant TO = FROM.plus(STEP.multipliedBy(300));
+
+  /** The instance {@code a:1} fails each check from minute 230 to 250, across two requests. */
+  private static final String RULES =
+      """
+      panopticon: 1
+      cluster: shop
+      where: { cluster: eu }
+      components:
+        part:
+          voters: any
+          checks:
+            works: { query: 'works{%s}', healthy: value == 1, combine: worst, else: %s }
+      """;
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      job="db" | job=db,instance=a:1 | COVERED
+      job="db" | job=db | COVERED
+      job="db" | job=db,instance=b:1 | NOT_RAISED
+      job="db" | job=node,instance=a:2 | NOT_RAISED
+      job=~".+" | job=mail | NOT_RAISED
+      job="db",env="prod" | job=db,env=test | NOT_RAISED
+      job="db" | team=shop | UNKNOWN_SUBJECT
+      job="cadvisor",name=~"web-.*" | job=cadvisor,instance=a:1,name=web-1 | COVERED
+      job="cadvisor",name=~"web-.*" | job=cadvisor,instance=a:1,name=mail-1 | NOT_RAISED
+      job="cadvisor",name=~"web-.*" | job=cadvisor,instance=a:1 | NOT_RAISED
+      namespace="shop",deployment="web" | job=state,namespace=shop,deployment=web | COVERED
+      namespace="shop",deployment="web" | namespace=blog,deployment=web | NOT_RAISED
+      namespace="shop",deployment="web" | namespace=shop,pod=web-7d9f8b6c5d-x2x4z | COVERED
+      namespace="shop",deployment="web" | namespace=shop,pod=mail-7d9f8b6c5d-x2x4z | NOT_RAISED
+      """)
+  void alertAtTheSameTime_needsTheSameSubject(
+      String selected, String labels, Comparison.Outcome expected) throws IOException {
+    Comparison comparison = compare(selected, "critical", firing(labels, 235, 245));
+
+    assertThat(comparison.alerts())
+        .extracting(Comparison.Theirs::outcome)
+        .containsExactly(expected);
+    assertThat(comparison.incidents())
+        .extracting(Comparison.Ours::isOnlyOurs)
+        .containsExactly(expected == Comparison.Outcome.NOT_RAISED);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      critical | job=db | 235 | 245 | 0 | Panopticon was first by 5m
+      critical | job=db | 228 | 245 | 0 | yours was first by 2m
+      critical | job=db | 200 | 245 | 1 | paged more than 15m later
+      critical | job=db | 200 | 229 | 1 | no matching incident
+      critical | job=db | 280 | 290 | 1 | no matching incident
+      warning | job=db,severity=P1 | 235 | 245 | 1 | only a warning
+      warning | job=db,severity=warning | 230 | 245 | 0 | in the same step
+      critical | team=shop | 235 | 245 | 0 | could not be compared, so keep them
+      critical | team=shop | 10 | 20 | 1 | no page at that time
+      critical | job=db,severity=info | 0 | 300 | 0 | Firing all the time: Theirs.
+      critical | job=mail | 0 | 300 | 1 | panopticon import
+      """)
+  void timeAndSeverity_decideWhatIsMissed(
+      String rating, String labels, int from, int to, int missed, String text) throws IOException {
+    Comparison comparison = compare("job=\"db\"", rating, firing(labels, from, to));
+
+    assertThat(ComparisonText.print(comparison)).contains(text);
+    assertThat(json(comparison))
+        .contains("\"missed\" : " + missed, "\"isMissed\" : " + (missed > 0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"alertname=Watchdog", "alertname=ClusterTrouble", "cluster=us"})
+  void ignoredAlerts_leaveNothingToCompare(String labels) throws IOException {
+    Comparison comparison = compare("job=\"db\"", "critical", firing(labels, 235, 245));
+
+    assertThat(ComparisonText.print(comparison)).endsWith("nothing was compared.\n");
+    assertThat(json(comparison)).doesNotContain("\"missed\"", "true");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, false", "240, false", "240, true"})
+  void unreadAlerts_claimNothing(int since, boolean isPartial) throws IOException {
+    Answer bad =
+        isPartial ? new Answer.Samples(List.of(), List.of(), isPartial) : Answer.failed("HTTP 503");
+    Comparison comparison =
+        compare(
+            "job=\"db\"",
+            "critical",
+            minute -> minute < since ? firing("job=mail,severity=info", 5, 9).apply(minute) : bad);
+
+    assertThat(ComparisonText.print(comparison))
+        .startsWith("Your own alerts could not all be read")
+        .doesNotContain("None of", "Only Panopticon");
+    assertThat(json(comparison)).contains("\"failure\"").doesNotContain("\"missed\"", "true");
+  }
+
+  private static String json(Comparison comparison) {
+    return JsonText.print(json -> new ComparisonJson(json).write(comparison));
+  }
+
+  private static IntFunction<Answer> firing(String labels, int from, int to) {
+    Map<String, String> all = new HashMap<>(Map.of("alertname", "Theirs"));
+    all.putAll(Labels.of(List.of(labels.split("[,=]"))).asMap());
+    return minute ->
+        minute >= from && minute <= to ? Answer.of(Sample.of(Labels.of(all), 1)) : Answer.of();
+  }
+
+  private Comparison compare(String selected, String rating, IntFunction<Answer> alerts)
+      throws IOException {
+    Cluster cluster =
+        RuleFiles.load(
+            Files.writeString(folder.resolve("shop.yaml"), RULES.formatted(selected, rating)));
+    Past samples =
+        new Past(
+            minute ->
+                Answer.of(
+                    Sample.of(
+                        Labels.of("works", "instance", "a:1"),
+                        minute >= 230 && minute <= 250 ? 0 : 1),
+                    Sample.of(Labels.of("works", "instance", "b:1"), 1)));
+    List<ReplayedIncident> incidents = new ArrayList<>();
+    Timeline.discovering(
+        cluster,
+        queries -> samples.history(Set.copyOf(queries), FROM, TO, STEP),
+        STEP,
+        ReplayedIncident.collectInto(incidents));
+    return Comparison.of(
+        incidents,
+        TeamAlerts.read(new Past(alerts), FROM, TO, STEP, at -> {}).within(cluster),
+        FROM,
+        TO);
+  }
+
+  private record Past(IntFunction<Answer> byMinute) implements SampleSource {
+    @Override
+    public Snapshot fetch(Collection<Query> queries) {
+      throw new AssertionError("a replay does not read the present");
+    }
+
+    @Override
+    public Stream<Snapshot> history(Set<Query> queries, Instant from, Instant to, Duration step) {
+      return Stream.iterate(from, at -> !at.isAfter(to), at -> at.plus(step))
+          .map(at -> snapshot(queries, at));
+    }
+
+    private Snapshot snapshot(Set<Query> queries, Instant at) {
+      Answer answer = byMinute.apply((int) Duration.between(FROM, at).toMinutes());
+      return new Snapshot(
+          at, queries.stream().collect(Collectors.toMap(query -> query, query -> answer)));
+    }
+  }
+}
