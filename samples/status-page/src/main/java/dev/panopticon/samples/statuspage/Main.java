@@ -122,11 +122,13 @@ public final class Main implements Callable<Integer> {
 
   /**
    * An outage of DNS must not keep the page from reporting it. Java 21 and newer read this property
-   * at the first lookup, unless {@code networkaddress.cache.stale.ttl} is set. The time counts from the last lookup, and a connection can stay open for months.
+   * at the first lookup, unless {@code networkaddress.cache.stale.ttl} is set. The time counts from
+   * the last lookup, and a connection can stay open for months.
    */
   private static void keepAddressesWithoutDns() {
     System.getProperties()
-        .putIfAbsent("sun.net.inetaddr.stale.ttl", String.valueOf(Duration.ofDays(365).toSeconds()));
+        .putIfAbsent(
+            "sun.net.inetaddr.stale.ttl", String.valueOf(Duration.ofDays(365).toSeconds()));
   }
 
   @Override
