@@ -60,6 +60,7 @@ class ExportsTest {
                 "dev.panopticon.core.purpose",
                 Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
             tuple("dev.panopticon.core.internal.machine", Set.of("dev.panopticon.rules")),
+            tuple("dev.panopticon.core.internal.message", Set.of("dev.panopticon.prometheus")),
             tuple("dev.panopticon.core.internal.pairing", Set.of("dev.panopticon.rules")),
             tuple(
                 "dev.panopticon.core.internal.plan",
