@@ -7,6 +7,7 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.internal.promql.EmptyStore;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -213,7 +215,11 @@ class PrometheusIT {
             .map(Query::of)
             .collect(Collectors.toSet());
     Map<String, Answer> answers = new LinkedHashMap<>();
-    source.fetch(queries).answers().forEach((query, answer) -> answers.put(query.text(), answer));
+    // The server may have no series, which a source would otherwise report as a failure.
+    Set<Query> search = new HashSet<>(queries);
+    search.add(Query.of(EmptyStore.IS_EXPECTED));
+    source.fetch(search).answers().forEach((query, answer) -> answers.put(query.text(), answer));
+    answers.remove(EmptyStore.IS_EXPECTED);
     assertThat(answers).hasSameSizeAs(queries);
     return answers;
   }

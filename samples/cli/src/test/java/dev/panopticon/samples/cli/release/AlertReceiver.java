@@ -76,6 +76,7 @@ final class AlertReceiver {
 
   /** An alert keeps its group when its own blame moves, where the release moved it to another. */
   private static String describe(Map<?, ?> labels, List<Round> rounds) {
+    labels.remove("alert_storm"); // it is new, so no released route or silence matches it
     if (hasBlameMoved(labels.get("component").toString(), rounds)) {
       List.of("service", "namespace", "cause").forEach(labels::remove);
     }
