@@ -172,7 +172,7 @@ public sealed class Watch implements AutoCloseable permits FakeWatch {
     return tracker().state().at().orElseGet(clock::now).plusNanos(passed).plusMillis(1);
   }
 
-  /** A pool must be told only once, because another watch may have taken the id since. */
+  /** A pool must be notified only once, because another watch may have taken the id since. */
   private synchronized CompletableFuture<?> stopRounds() {
     if (stopped == null) {
       stopped = scheduler.stop();

@@ -43,7 +43,7 @@ record Muting(
     if (incident.announced(alert.component()).stream().noneMatch(this::mayPage)) {
       return;
     }
-    // A page under a silence has reached nobody, unless it has a new label.
+    // A page under a silence is not delivered, unless it has a new label.
     acknowledgements
         .all(incident, alert.component())
         .filter(one -> one.hasEnded() && (one.hasSilence() || isSeen(alert, one.at())))

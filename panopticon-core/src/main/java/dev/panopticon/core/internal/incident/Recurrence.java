@@ -72,7 +72,7 @@ public final class Recurrence {
         pages,
         outages,
         outages == Worsening.FLAPPING_RETURNS ? Optional.of(now) : old.recurringSince(),
-        // Later outages may reach nobody, so they must not raise the limit for the next.
+        // Later outages may not page, so they must not raise the limit for the next.
         old.briefOutages() > Worsening.FLAPPING_RETURNS
             ? old.longest()
             : Times.max(old.longest(), length),

@@ -20,7 +20,7 @@ final class Times {
   /** A failure that came and went counts as repaired after a pause of this length. */
   static final Duration RECURS_WITHIN = Duration.ofMinutes(30);
 
-  /** How long a message mentions an earlier page for the same failure. */
+  /** The time for which a message mentions an earlier page for the same failure. */
   static final Duration REMEMBERED = Duration.ofHours(6);
 
   /** A service that is down for longer is not just being restarted. */
@@ -32,7 +32,7 @@ final class Times {
   /** For this long after its page, an open incident counts towards a storm. */
   static final Duration NEW_INCIDENT = Duration.ofMinutes(15);
 
-  /** How long the shared group of a storm takes further outages. */
+  /** The time for which the shared group of a storm takes further outages. */
   static final Duration STORM = Duration.ofMinutes(5);
 
   /** Limits how long the possible return of a brief failure delays the news of its end. */

@@ -20,7 +20,7 @@ public interface TrackedRatings {
   /** Returns when the current rating took effect. */
   Instant since(String component, String check);
 
-  /** Returns what the assignee of an incident has acknowledged. */
+  /** Returns the faults that the assignee of an incident has acknowledged. */
   Incident.Coverage coverage(Incident incident, Incident.Assignee person);
 
   /** Returns the tracker's acknowledgement of a component in one of the incidents. */

@@ -29,7 +29,7 @@ final class RequestedPause {
     }
   }
 
-  /** Returns how many requests have been answered so far. */
+  /** Returns the number of requests that have been answered so far. */
   synchronized long answers() {
     return answers;
   }

@@ -48,7 +48,7 @@ final class ResponseReader {
   private static final Pattern FAILED_STORE =
       Pattern.compile("proxy Series\\(\\): .{0,2000}rpc error");
 
-  /** What a cluster of VictoriaMetrics says in that case. */
+  /** The message of a VictoriaMetrics cluster in that case. */
   private static final Pattern FAILED_SHARD = Pattern.compile("(?i) vmstorage[ :]|storage ?node");
 
   private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*+\"");

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param reader reads members
  * @param unratedWithin the jobs that need rules, if the cluster warns of unrated ones
  * @param workloads the templates for Kubernetes workloads, which are not among the others
- * @param ownWorkload the workload in which the status page runs, if it has been told
+ * @param ownWorkload the workload in which the status page runs, if that is known
  */
 public record FamilyRules(
     Map<String, Family> families,

@@ -19,8 +19,8 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * {@code panopticon init --wait}: writes the rules where nobody is there to read a warning. A draft
- * from incomplete answers would page, so it is discarded and made again.
+ * {@code panopticon init --wait}: writes the rules for a container, which starts unattended. A
+ * draft from incomplete answers would page, so it is discarded and made again.
  */
 final class FirstStart {
   /** The default time limit of a fetch. Prometheus itself ends a query after two minutes. */

@@ -16,7 +16,7 @@ record Comparison(List<Theirs> alerts, List<Ours> incidents, Optional<String> fa
   /** A page that comes later than this does not replace the team's alert. */
   static final Duration MAX_PAGE_DELAY = Duration.ofMinutes(15);
 
-  /** What we would have made of one of their alerts. */
+  /** The result of the comparison for one of their alerts. */
   enum Outcome {
     COVERED,
     NOT_RAISED,

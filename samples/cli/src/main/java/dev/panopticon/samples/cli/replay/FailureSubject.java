@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a failed check is about: the series that it selects, and the instance that failed. */
+/** The subject of a failed check: the series that it selects, and the instance that failed. */
 final class FailureSubject {
   private static final Set<String> TARGET_LABELS = Set.of("job", "instance");
 

@@ -47,7 +47,7 @@ public final class AcknowledgementRepository {
   /** The ids of those that the delivery may not know, because they ended between two rounds. */
   private final Set<Long> inherited = new HashSet<>();
 
-  /** What the last review has returned. */
+  /** The result of the last review. */
   private List<AcknowledgedFaults> reviewed = List.of();
 
   private volatile boolean isLoaded;
