@@ -85,7 +85,12 @@ final class RunningCluster implements AutoCloseable {
         List.of(this::alert, this::save, round -> publish(), shared.metrics());
     LiveCluster live =
         LiveCluster.start(
-            plan, shared.watches(), archive.remembered(), this::maintenance, listeners);
+            plan,
+            shared.watches(),
+            archive.remembered(),
+            this::maintenance,
+            new TrackedAcknowledgements(archive.acknowledgements())::applyTo,
+            listeners);
     StatusApi reading =
         new StatusApi(live, archive, shared.clusters(), this::alertState, this::problems);
     api.complete(

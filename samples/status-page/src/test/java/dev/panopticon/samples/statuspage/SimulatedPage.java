@@ -2,6 +2,7 @@ package dev.panopticon.samples.statuspage;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
@@ -102,6 +103,7 @@ public final class SimulatedPage {
   public ClusterStatus poll(Cluster rules, Snapshot snapshot) {
     MaintenancePlan plan = new MaintenancePlan(archive.maintenance().planned(clock.instant()));
     tracker.change(plan::applyTo);
+    tracker.change(new TrackedAcknowledgements(archive.acknowledgements())::applyTo);
     lastRound = tracker.track(rules, snapshot, plan.nodes());
     unsaved = lastRound;
     relay.accept(lastRound.orElseThrow());
@@ -112,6 +114,11 @@ public final class SimulatedPage {
       throw new AssertionError(interrupted);
     }
     return lastRound.orElseThrow().status();
+  }
+
+  /** Returns the incidents that the page stores and shows. */
+  public List<Incident> incidents() {
+    return tracker.state().incidents();
   }
 
   /** Acknowledges a component that is shown as unhealthy, and returns those that this covers. */

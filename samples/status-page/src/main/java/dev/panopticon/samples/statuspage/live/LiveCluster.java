@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +50,7 @@ public final class LiveCluster implements AutoCloseable {
   private final RoundLog log = new RoundLog();
   private final Watch watch;
   private final Supplier<MaintenancePlan> planned;
+  private final UnaryOperator<TrackerState> acknowledge;
   private volatile MaintenancePlan maintenance;
   private volatile boolean isStarted;
   private final LongAdder tookInAll = new LongAdder();
@@ -115,9 +117,11 @@ public final class LiveCluster implements AutoCloseable {
       LiveClusters all,
       TrackerState remembered,
       Supplier<MaintenancePlan> planned,
+      UnaryOperator<TrackerState> acknowledge,
       List<Consumer<Round>> listeners) {
     this.plan = plan;
     this.planned = planned;
+    this.acknowledge = acknowledge;
     maintenance = planned.get();
     source = all.sourceOf(plan);
     timer = plan.verdicts().isPresent() ? new RoundTimer(plan.clock()) : source.timer();
@@ -125,7 +129,7 @@ public final class LiveCluster implements AutoCloseable {
     Panopticon panopticon =
         builder()
             .every(plan.interval())
-            .from(maintenance.applyTo(remembered))
+            .from(acknowledge.apply(maintenance.applyTo(remembered)))
             .withMaintenance(() -> maintenance.nodes())
             .onRound(this::over)
             .onProblem(this::report);
@@ -140,6 +144,7 @@ public final class LiveCluster implements AutoCloseable {
    * @param all the threads and sources that the clusters of the page share
    * @param remembered the state of the last process
    * @param planned is asked for the maintenance before each round
+   * @param acknowledge adds the acknowledgements to the state before each round
    * @param listeners are called after each round, independently of each other
    */
   public static LiveCluster start(
@@ -147,8 +152,9 @@ public final class LiveCluster implements AutoCloseable {
       LiveClusters all,
       TrackerState remembered,
       Supplier<MaintenancePlan> planned,
+      UnaryOperator<TrackerState> acknowledge,
       List<Consumer<Round>> listeners) {
-    return new LiveCluster(plan, all, remembered, planned, listeners);
+    return new LiveCluster(plan, all, remembered, planned, acknowledge, listeners);
   }
 
   private Panopticon builder() {
@@ -162,11 +168,11 @@ public final class LiveCluster implements AutoCloseable {
         .orElseGet(() -> Panopticon.of(current, source));
   }
 
-  /** Applies the current maintenance, and returns the current rules. */
+  /** Applies the current maintenance and acknowledgements, and returns the current rules. */
   private Cluster beforeRound() {
     if (isStarted) {
       maintenance = planned.get();
-      watch.tracker().change(maintenance::applyTo);
+      watch.tracker().change(state -> acknowledge.apply(maintenance.applyTo(state)));
     }
     return rules().cluster();
   }

@@ -82,6 +82,7 @@ class LiveClusterTest {
                 all,
                 TrackerState.empty(),
                 () -> new MaintenancePlan(List.of()),
+                state -> state,
                 List.of(told -> round.countDown()))) {
       asked.await();
       metrics.show(live, () -> 0, () -> AlertState.NONE);

@@ -36,8 +36,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Plays each story to a tracker and to the status page, which must page alike. In a script, a
- * number lets that many minutes pass, and {@code name=1} makes something fail.
+ * Plays each story to a tracker and to the status page, which must have the same incidents and
+ * pages. In a script, a number lets that many minutes pass, and {@code name=1} makes something
+ * fail.
  */
 class BadNightsTest {
   private static final String RULES =
@@ -82,6 +83,9 @@ class BadNightsTest {
           errors rise and fall         | ERRORS ERRORS errors=0.2 3 ack:web errors=0 15 ERRORS ERRORS | web, web, web
           they return much worse       | ERRORS ERRORS errors=0.2 3 ack:web errors=0 15 errors=1 2 | web, web, web, web/2
           another fault in a pause     | ERRORS ERRORS errors=0.2 3 ack:web errors=0 15 disk=1 2 | web, web, web, web/2
+          renewed after a restart      | db=1 3 ack:db:5 1 restart 1 ack:db:10 8         | db
+          the renewal runs out         | db=1 3 ack:db:5 1 restart 1 ack:db:10 12        | db, db ACKNOWLEDGEMENT_ENDED
+          taken back in a pause        | TWICE db=1 3 ack:db db=0 5 restart 1 unack 5 db=1 3 | db, db, db, db
           one good sample              | errors=1 3 ack:web errors=0 0.5 errors=1 5      | web
           a further instance           | db@1=1 db@2=1 3 ack:db db@1=0 db@3=1 3              | db, db ACKNOWLEDGEMENT_ENDED
           two restarts in vain         | broken=1 8 ledger=1 2 ledger=0 8 ledger=1 2 ledger=0 8 | ledger
@@ -184,6 +188,7 @@ class BadNightsTest {
     TrackerState state = TrackerState.empty();
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
+    private final List<String> played = new ArrayList<>();
     private final Cluster rules;
     private final Map<String, Double> values = new HashMap<>();
     private final InstantSource clock = () -> now;
@@ -204,6 +209,7 @@ class BadNightsTest {
               .replace("TWICE", "db=1 3 db=0 15 db=1 3 db=0 15")
               .replace("ERRORS", "errors=0.07 1.5 errors=0.2 3 errors=0 15");
       for (String word : whole.split(" ", -1)) {
+        played.add(word);
         String[] parts = word.split("[=:]", -1);
         if (word.contains("=")) {
           values.put(parts[0], Double.valueOf(parts[1]));
@@ -211,6 +217,8 @@ class BadNightsTest {
           acknowledge(
               parts[1],
               now.plus(Duration.ofMinutes(parts.length > 2 ? Long.parseLong(parts[2]) : 480)));
+        } else if (word.equals("unack")) {
+          takeBackAcknowledgements();
         } else if (word.equals("restart")) {
           page.setRunning(false);
           page.setRunning(true);
@@ -233,6 +241,15 @@ class BadNightsTest {
       }
     }
 
+    private void takeBackAcknowledgements() {
+      page.takeBackAcknowledgements();
+      for (Incident incident : state.incidents()) {
+        if (incident.assignee().isPresent()) {
+          state = state.acknowledgedIncident(incident.id(), "Ann", now);
+        }
+      }
+    }
+
     private void poll() {
       now = now.plusSeconds(30);
       Snapshot snapshot =
@@ -245,6 +262,9 @@ class BadNightsTest {
                   one.kind() == IncidentEvent.Kind.OPENED || one.kind() == IncidentEvent.Kind.WORSE)
           .forEach(this::receive);
       page.poll(rules, snapshot);
+      assertThat(alertsByIncident(page.incidents()))
+          .as("at %s of %s", now, played)
+          .isEqualTo(alertsByIncident(state.incidents()));
       alertmanager.flush();
       storms.check(alertmanager.firing(), now);
       for (Map<String, String> alert : alertmanager.firing()) {
@@ -255,6 +275,12 @@ class BadNightsTest {
         }
       }
       told = alertmanager.firing();
+    }
+
+    private static Map<String, List<Incident.Alert>> alertsByIncident(List<Incident> incidents) {
+      return incidents.stream()
+          .filter(Incident::isOpen)
+          .collect(Collectors.toMap(Incident::id, Incident::alerts));
     }
 
     private void receive(IncidentEvent event) {
