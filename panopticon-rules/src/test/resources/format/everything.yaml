@@ -38,6 +38,8 @@ components:
     needs: { exporter: web, versions: 1.2, metrics: [web_queue] }
     voters: { at-least: 4 }
     where: { rack: 7 }
+    except: { disk: [sda, sdb] }
+    pages: false
     by: host
     silent: critical
     for: 1m
@@ -49,6 +51,7 @@ components:
         title: Share of requests that fail
         fault: fails more than ${limit} requests
         unit: ratio
+        except: [{ path: /health }, { method: HEAD }]
         description: Counted by the proxy.
         runbook: https://wiki.example.org/ratio
         links: { logs: https://logs.example.org/ratio }

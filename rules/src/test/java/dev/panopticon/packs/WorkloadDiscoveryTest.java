@@ -142,6 +142,34 @@ class WorkloadDiscoveryTest {
     assertThat(checks("web").contains("lag")).isEqualTo(hasCheck);
   }
 
+  @Test
+  void pages_ofATemplateOrAnEntry_reachesOnlyItsWorkloads() {
+    rules = load("  web: { pages: false }\noverride: { tills: { pages: false } }\n");
+
+    round(
+        0,
+        CART
+            + WEB
+            + deployment("shop", "pay")
+            + ofCart("up{} 1")
+            + ofCart("till_total{code='200'} 1"));
+
+    assertThat(members())
+        .filteredOn(id -> found.component(id).orElseThrow().pages())
+        .containsExactly("pay");
+  }
+
+  @Test
+  void target_thatAWrittenComponentLeavesOut_isNotRatedByATemplate() {
+    rules =
+        load(
+            "  own: { extends: classpath:service.yaml, with: { service_job: pods }, except: { instance: a } }\n");
+
+    round(0, CART + WEB + ofCart("up{} 1"));
+
+    assertThat(checks("cart")).doesNotContain("up");
+  }
+
   private static String owner(String owned, String kind, String name) {
     return "kube_%s_owner{namespace='shop',%s,owner_kind='%s',owner_name='%s'} 1\n"
         .formatted(owned.replaceFirst("=.*", ""), owned, kind, name);

@@ -4,6 +4,7 @@ import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.internal.machine.HostNames;
 import dev.panopticon.core.internal.machine.NodeSamples;
 import dev.panopticon.core.internal.machine.UnreadyPods;
+import dev.panopticon.core.internal.promql.Exclusion;
 import dev.panopticon.core.internal.promql.UpQueries;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
@@ -53,6 +54,7 @@ public final class Check {
   private final Optional<Condition> undercount;
   private final String unknownBecause;
   private final Set<Query> trends;
+  private final Exclusion exclusion;
   private final Function<Row, Rating> worstVote;
   private final Supplier<Boolean> isUp = new Memoized<>(this::readsUp);
   private final Supplier<Meaning> inferredMeaning = new Memoized<>(() -> InferredMeaning.of(this));
@@ -80,6 +82,7 @@ public final class Check {
     undercount = builder.undercount;
     unknownBecause = builder.unknownBecause;
     trends = builder.trends;
+    exclusion = builder.exclusion;
     worstVote = builder.worstVote;
   }
 
@@ -294,6 +297,16 @@ public final class Check {
     return trends;
   }
 
+  /**
+   * Returns the series that its queries leave out on purpose.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports") // for the other modules of Panopticon
+  public Exclusion exclusion() {
+    return exclusion;
+  }
+
   /** Returns the rating of a row, after the limit for its voter. */
   Rating limited(Rating rating, Row row) {
     return rating.isHealthy() ? rating : Rating.best(rating, worstVote.apply(row));
@@ -484,6 +497,7 @@ public final class Check {
     private Optional<Condition> undercount = Optional.empty();
     private String unknownBecause = "";
     private Set<Query> trends = Set.of();
+    private Exclusion exclusion = Exclusion.NONE;
     private Function<Row, Rating> worstVote = row -> Rating.CRITICAL;
 
     private Builder(String id, Question question, Voters voters, Bands bands) {
@@ -699,6 +713,17 @@ public final class Check {
     }
 
     /**
+     * States which series its queries leave out on purpose.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("exports") // for the other modules of Panopticon
+    public Builder exclusion(Exclusion leftOut) {
+      exclusion = leftOut;
+      return this;
+    }
+
+    /**
      * Sets the worst rating for which each row can vote. Exported rules do not have this limit.
      *
      * @hidden
@@ -730,6 +755,7 @@ public final class Check {
       undercount = other.undercount;
       unknownBecause = other.unknownBecause;
       trends = other.trends;
+      exclusion = other.exclusion;
       worstVote = other.worstVote;
       return this;
     }

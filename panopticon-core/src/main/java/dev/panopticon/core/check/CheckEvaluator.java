@@ -76,7 +76,9 @@ final class CheckEvaluator {
   private CheckStatus evaluateVoters() {
     VoterSamples samplesByVoter = VoterSamples.collect(check, snapshot, hosts);
     Map<Object, VoterStatus> reporting = vote(samplesByVoter);
-    ExpectedVoters voters = ExpectedVoters.of(check, snapshot, samplesByVoter, reporting);
+    ExpectedVoters voters =
+        new LeftOutVoters(check, snapshot, hosts)
+            .removeFrom(ExpectedVoters.of(check, snapshot, samplesByVoter, reporting), remarks);
     remarks.addAll(voters.remarks(check, samplesByVoter));
     samplesByVoter.unlisted().ifPresent(remarks::add);
     Votes votes = count(voters.listed(), voters.count());

@@ -19,6 +19,7 @@ import java.util.TreeSet;
  *
  * @param listed the voters that are known by name, never more than are expected
  * @param count the number of expected voters
+ * @param known the number of those that are named, report, or were removed by a what-if change
  * @param heard the names of the voters with a sample that is not too old
  * @param outdated the names of the unlisted voters that have only old samples
  * @param isOneAlone whether exactly one voter reported and no other is known
@@ -26,6 +27,7 @@ import java.util.TreeSet;
 record ExpectedVoters(
     List<VoterStatus> listed,
     int count,
+    int known,
     List<String> heard,
     Set<String> outdated,
     boolean isOneAlone) {
@@ -69,7 +71,12 @@ record ExpectedVoters(
           }
         });
     silentNames.forEach(name -> listed.add(VoterStatus.withoutSample(check, name)));
-    return new ExpectedVoters(listed, count, heardNames, outdated, isOneAlone);
+    return new ExpectedVoters(listed, count, known, heardNames, outdated, isOneAlone);
+  }
+
+  /** Returns a copy that expects other voters. */
+  ExpectedVoters with(List<VoterStatus> others, int expected) {
+    return new ExpectedVoters(others, expected, known, heard, outdated, isOneAlone && expected > 1);
   }
 
   /** Returns the remarks on voters that are not as the rules expect them. */

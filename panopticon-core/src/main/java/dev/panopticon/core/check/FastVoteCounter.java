@@ -54,6 +54,7 @@ final class FastVoteCounter {
         && first.alternatives().size() == 1
         && first.split().isEmpty()
         && first.maxAge().isEmpty()
+        && check.exclusion().targets().isEmpty()
         && question.fold().isEmpty()
         && question.joinOn().isEmpty()
         && check.voters().by().size() == 1

@@ -29,14 +29,16 @@ final class ReplicaSplitter {
   private static final List<String> TARGET = List.of("job", "instance");
 
   private final List<Query> queries;
+  private final List<Query> leftOut;
   private final Snapshot snapshot;
   private final Replicas replicas;
 
   /** For each server that answered the targets that it has. */
   private final Map<Labels, Set<Labels>> targets = new LinkedHashMap<>();
 
-  private ReplicaSplitter(List<Query> queries, Snapshot snapshot) {
-    this.queries = queries;
+  private ReplicaSplitter(Check check, Snapshot snapshot) {
+    this.queries = check.queries();
+    this.leftOut = check.exclusion().targets().stream().map(Query::of).toList();
     this.snapshot = snapshot;
     this.replicas = snapshot.replicas();
   }
@@ -47,7 +49,7 @@ final class ReplicaSplitter {
    */
   static Map<Labels, Snapshot> split(Check check, Snapshot snapshot) {
     return snapshot.replicas().areSeveral() && !isAboutReplicas(check, snapshot.replicas())
-        ? new ReplicaSplitter(check.queries(), snapshot).split()
+        ? new ReplicaSplitter(check, snapshot).split()
         : Map.of();
   }
 
@@ -99,6 +101,7 @@ final class ReplicaSplitter {
       }
       answers.put(query, answer);
     }
+    leftOut.forEach(query -> answers.put(query, snapshot.answer(query)));
     return new Snapshot(snapshot.at(), answers);
   }
 

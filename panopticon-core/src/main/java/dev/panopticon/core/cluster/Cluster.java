@@ -192,6 +192,17 @@ public final class Cluster {
     return new Cluster(settings, Optional.empty(), others);
   }
 
+  /**
+   * Returns a part of this cluster. Its status names no unrated jobs, because the other components
+   * may rate them.
+   *
+   * @hidden
+   */
+  public Cluster limitedTo(Set<String> ids) {
+    return withComponents(components().stream().filter(one -> ids.contains(one.id())).toList())
+        .withCoverage(coverage().withoutTargets());
+  }
+
   /** Returns a copy with the given title, description, runbook and links. */
   public Cluster withAbout(About description) {
     return with(copy -> copy.about = description);
@@ -610,7 +621,12 @@ public final class Cluster {
   private static Stream<Query> clues(Component component) {
     return Stream.concat(
         Stream.concat(component.position().queries(), HangingExporters.queries(component)),
-        component.checks().stream().flatMap(check -> ProbeSteps.queries(check).stream()));
+        component.checks().stream()
+            .flatMap(
+                check ->
+                    Stream.concat(
+                        ProbeSteps.queries(check).stream(),
+                        check.exclusion().targets().stream().map(Query::of))));
   }
 
   /**

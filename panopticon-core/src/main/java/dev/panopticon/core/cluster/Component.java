@@ -35,6 +35,7 @@ public final class Component {
   private final List<Dependency> dependencies;
   private final Optional<Group> group;
   private final Optional<Rating> atMost;
+  private final boolean pages;
   private final boolean representsMachines;
   private final Position position;
   private final Map<RecentChange.Kind, Query> changes;
@@ -49,6 +50,7 @@ public final class Component {
     dependencies = List.copyOf(builder.dependencies);
     group = builder.group;
     atMost = builder.atMost;
+    pages = builder.pages;
     representsMachines = builder.representsMachines;
     position = builder.position;
     changes = Collections.unmodifiableMap(new EnumMap<>(builder.changes));
@@ -119,6 +121,11 @@ public final class Component {
    */
   public Optional<Rating> atMost() {
     return atMost;
+  }
+
+  /** Returns whether the alerts of this component can be worse than warnings. */
+  public boolean pages() {
+    return pages;
   }
 
   /**
@@ -198,6 +205,7 @@ public final class Component {
     private Map<String, String> labels = Map.of();
     private Optional<Group> group = Optional.empty();
     private Optional<Rating> atMost = Optional.empty();
+    private boolean pages = true;
     private boolean representsMachines;
     private Position position = Position.NONE;
 
@@ -271,6 +279,15 @@ public final class Component {
                 + " instead");
       }
       atMost = Optional.of(cap);
+      return this;
+    }
+
+    /**
+     * Sets whether the alerts of the component can be worse than warnings, which is the default.
+     * This changes no rating, and a component that fails because of this one still pages.
+     */
+    public Builder pages(boolean mayPage) {
+      pages = mayPage;
       return this;
     }
 

@@ -67,6 +67,11 @@ public record Coverage(
         Map.of());
   }
 
+  /** Returns a copy that does not look for targets without rules. */
+  public Coverage withoutTargets() {
+    return new Coverage(List.of(), ignored, switchedOff, pods, replaced, machines, needed);
+  }
+
   /** Returns the queries that show where pods run, and whether missing metrics have appeared. */
   public Stream<Query> queries() {
     return Stream.concat(
@@ -80,10 +85,10 @@ public record Coverage(
     return checks
         .flatMap(
             one ->
-                one.isSymptom()
-                    ? one.question().inputs().get(0).alternatives().stream()
-                    : one.queries().stream())
-        .map(Query::text)
+                (one.isSymptom()
+                        ? one.question().inputs().get(0).alternatives().stream()
+                        : one.queries().stream())
+                    .map(query -> one.exclusion().removeFrom(query.text())))
         .distinct()
         .flatMap(Coverage::selections)
         .distinct()

@@ -54,7 +54,8 @@ final class ComponentSettings {
     KeySettings keys = new KeySettings(map, written, origins);
     keys.add("extends");
     keys.add(loaded.component().about());
-    keys.add("group", "stack", "behind", "machines", "needs", "at-most", "jobs", "suppress");
+    keys.add(
+        "group", "stack", "behind", "machines", "needs", "at-most", "pages", "jobs", "suppress");
     origins.override(id()).ifPresent(keys::addRemoved);
     List<Setting> settings = new ArrayList<>(keys.settings());
     for (String key : List.of("each", "calls", "changes")) {

@@ -1,6 +1,7 @@
 package dev.panopticon.rules.export;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.rules.RuleFilesException;
 import dev.panopticon.rules.export.ExportOptions.Alerts;
 import dev.panopticon.rules.internal.discovery.Discoveries;
@@ -107,10 +108,24 @@ public final class RuleExport {
           "the ratings are recorded as cluster=\"%s\" whatever --match selects; if the store gets another export of these rules, give each its own --cluster, or they overwrite each other"
               .formatted(name));
     }
+    cluster.components().forEach(this::warnOfIgnoredKeys);
     try {
       write(loaded, new Ruler(name, options));
     } catch (NotExportableException refusal) {
       errors.add(refusal.problem(name, place));
+    }
+  }
+
+  private void warnOfIgnoredKeys(Component component) {
+    if (!component.pages()) {
+      warnings.add(
+          "exported rules ignore `pages: false` of '%1$s'; route component=\"%1$s\" in Alertmanager instead"
+              .formatted(component.id()));
+    }
+    if (component.checks().stream().anyMatch(one -> !one.exclusion().targets().isEmpty())) {
+      warnings.add(
+          "if 'except' leaves out instances of '%s', exported rules count them as silent; lower their number for the export"
+              .formatted(component.id()));
     }
   }
 

@@ -48,6 +48,7 @@ final class ParameterReferences {
           "retried",
           "unless",
           "where",
+          "except",
           "title",
           "description",
           "runbook",

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds label values that were pasted from elsewhere and probably match nothing: those with
- * variables of Grafana, shells and templates, and those with characters that cannot be seen.
+ * variables of Grafana, shells and templates, negated ones, and those with characters that cannot
+ * be seen.
  */
 final class VariableLint implements CheckLint {
   /** Leaves out real values such as {@code $SYS/broker} and {@code Outer$Inner}. */
@@ -33,6 +34,7 @@ final class VariableLint implements CheckLint {
 
   @Override
   public void inspect(LintedCheck check) {
+    negations(check);
     for (QueryLocation query : QueryLocation.of(check.loaded())) {
       for (String value : labelValues(query.query().text())) {
         Matcher variable = VARIABLE.matcher(value);
@@ -46,6 +48,20 @@ final class VariableLint implements CheckLint {
               origin(unseen.group(), query, check),
               "a label value has the invisible character U+%04X, so the query probably matches nothing; remove it, or write a space"
                   .formatted(unseen.group().codePointAt(0)));
+        }
+      }
+    }
+  }
+
+  private static void negations(LintedCheck check) {
+    for (Node.Entry label : check.map().section("where")) {
+      for (Scalar value : label.value().scalars().toList()) {
+        if (value.text().startsWith("!")) {
+          check.report(
+              Code.FOREIGN_VARIABLE,
+              value.place(),
+              "'!' does not negate a value, so the queries probably match nothing; write `except: { %s: %s }` in the component or check"
+                  .formatted(label.name(), value.text().replaceFirst("^![=~]?\\s*", "")));
         }
       }
     }

@@ -308,6 +308,7 @@ public final class LiveCheck {
       }
     }
     inspect(withJob);
+    new UnmatchedExclusions(source).report(withJob.stream().flatMap(this::checks).toList());
     for (String message :
         new UntrustedSamples(source, snapshot, loaded.cluster().queries()).messages()) {
       findings.add(Code.NOT_JOINABLE, Place.whole(loaded.root().place().source()), message);

@@ -81,7 +81,13 @@ final class SampleInspector {
     QueryLocation first = all.get(0);
     List<Sample> samples = samples(first.input());
     if (!samples.isEmpty()) {
-      new VoterCount(loaded, labels.voters(samples, check.voters().by()), findings).inspect(first);
+      SortedSet<String> heard = new TreeSet<>(labels.voters(samples, check.voters().by()));
+      heard.addAll(check.exclusion().names());
+      heard.addAll(
+          labels.voters(
+              samples(check.exclusion().targets().stream().map(Query::of).toList()),
+              check.voters().by()));
+      new VoterCount(loaded, heard, findings).inspect(first);
       readLabels(samples);
       first.input().split().ifPresent(split -> split(split, samples));
       usable();

@@ -75,7 +75,10 @@ public final class ClusterSizes {
       }
       for (LoadedCheck loaded : component.checks()) {
         Check check = loaded.check();
-        String selector = ExcusedTargets.withoutAnyExcuse(check.queries().get(0).text()).strip();
+        String selector =
+            ExcusedTargets.withoutAnyExcuse(
+                    check.exclusion().removeFrom(check.queries().get(0).text()))
+                .strip();
         List<String> matchers =
             ReadMetrics.only("up", selector).map(one -> one.labelMatchers()).orElse(List.of());
         if (check.isUp() && !matchers.isEmpty()) {

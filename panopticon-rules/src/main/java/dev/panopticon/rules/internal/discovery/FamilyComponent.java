@@ -35,6 +35,7 @@ record FamilyComponent(Family family, FamilyFindings found) {
             .about(new About("", "The discovery of the members of this family.", "", Map.of()))
             .displayGroup(family.heading())
             .labels(labels)
+            .pages(written.pages())
             .check(check(String.join("; ", problems)));
     written.atMost().ifPresent(component::atMost);
     return component.build();

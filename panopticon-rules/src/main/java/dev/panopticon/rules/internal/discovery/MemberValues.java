@@ -218,6 +218,7 @@ final class MemberValues {
         .settingsOf(template)
         .about(about(template.about()))
         .fault(text(template.fault()))
+        .exclusion(template.exclusion().withTargets(texts(template.exclusion().targets())))
         .trends(queries(template.trends()))
         .build();
   }
@@ -250,6 +251,7 @@ final class MemberValues {
             .about(about(old.about()))
             .displayGroup(text(old.displayGroup()))
             .labels(texts(old.labels()))
+            .pages(old.pages())
             .changes(changes)
             .reasons(reasons(old.reasons(), values))
             .position(new Position(texts(old.position().stacks()), proxies));

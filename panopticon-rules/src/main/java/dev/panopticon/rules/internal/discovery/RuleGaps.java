@@ -94,7 +94,8 @@ record RuleGaps(
                                 service,
                                 Optional.empty(),
                                 isNew(one),
-                                Optional.of(one.labels()).filter(any -> isNew(one))))));
+                                Optional.of(one.labels())
+                                    .filter(any -> isNew(one) && one.pages())))));
     components.stream()
         .filter(one -> !members.contains(one.id()))
         .forEach(one -> gaps.addAll(besideExporter(one, targets)));

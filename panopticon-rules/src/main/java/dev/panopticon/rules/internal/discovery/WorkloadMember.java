@@ -65,6 +65,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
           "group",
           "init",
           "labels",
+          "pages",
           "stack",
           "title");
 

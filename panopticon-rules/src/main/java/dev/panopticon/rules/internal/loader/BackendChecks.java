@@ -53,7 +53,8 @@ public record BackendChecks(
     backends.someScalars("unless");
     backends.scalar("found-by");
     List<Reason> unused =
-        new ReasonReader(Optional.empty(), context).read(backends.section(ReasonReader.KEY));
+        new ReasonReader(Mapping.empty(component.place()), context)
+            .read(backends.section(ReasonReader.KEY));
     if (!backends.someScalars("by").isEmpty()) {
       new VotersReader(backends, context).labels("by");
     }
@@ -172,7 +173,7 @@ public record BackendChecks(
     List<Reason> reasons =
         added.isEmpty() || own.checks().stream().noneMatch(one -> one.meaning() == Meaning.PODS)
             ? List.of()
-            : new ReasonReader(Optional.ofNullable(around.entries().get(WhereReader.KEY)), ofProxy)
+            : new ReasonReader(around, ofProxy)
                 .read(backends.section(ReasonReader.KEY)).stream()
                     .map(
                         one ->

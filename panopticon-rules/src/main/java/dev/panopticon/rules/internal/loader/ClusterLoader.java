@@ -11,6 +11,7 @@ import dev.panopticon.rules.internal.loader.source.SizeBudget;
 import dev.panopticon.rules.internal.loader.source.SourceFiles;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Level;
+import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Code;
@@ -175,7 +176,18 @@ public final class ClusterLoader {
     }
     return selected == null
         ? Optional.of(shared.with(shared.cluster(), Optional.of(fleet)))
-        : fleet.cluster(selected.toString(), problems);
+        : select(fleet, selected);
+  }
+
+  /** A rule test gives its parameters as entries of its file. */
+  private Optional<LoadedCluster> select(FleetFile fleet, Object selected) {
+    if (selected instanceof Node.Entry entry) {
+      return new MappingReader(
+              Mapping.empty(entry.key().place()).with(entry.key(), entry.value()), problems)
+          .scalar(entry.name())
+          .flatMap(name -> fleet.cluster(name.text().strip(), problems));
+    }
+    return fleet.cluster(selected.toString(), problems);
   }
 
   private Optional<LoadedCluster> readCluster(

@@ -83,6 +83,7 @@ final class ComponentReader {
         Component.builder(source.id())
             .about(about.about())
             .displayGroup(about.group())
+            .pages(fields.flag("pages", true))
             .labels(LabelsReader.read(fields, context));
     about.atMost().ifPresent(component::atMost);
     if (fields.flag("machines", false)) {
@@ -93,6 +94,7 @@ final class ComponentReader {
     Stacks.read(fields);
     BackendChecks.checkShapes(fields, context);
     new WhereReader(fields, context).read(); // reports errors even if no check inherits it
+    new ExceptReader(fields, context).read();
     fields.map("changes").map(this::changes).ifPresent(component::changes);
     fields.map("checks").ifPresent(checks -> checks(checks, component));
     fields.map(ReasonReader.KEY).map(this::reasons).ifPresent(component::reasons);
@@ -121,8 +123,7 @@ final class ComponentReader {
 
   private List<Reason> reasons(Mapping written) {
     Mapping around = inherit(source.map(), cluster, List.of());
-    ReasonReader reader =
-        new ReasonReader(Optional.ofNullable(around.entries().get(WhereReader.KEY)), context);
+    ReasonReader reader = new ReasonReader(around, context);
     if (!isMember) { // a workload has only some of the checks of its template
       reader.requireChecks(written, Set.copyOf(source.map().section("checks").keys()));
     }
@@ -163,7 +164,6 @@ final class ComponentReader {
             .ifPresent(
                 read -> {
                   MeaningConflicts.report(read, mayBeWorkload(), context);
-                  component.check(read.check());
                   this.checks.add(read);
                 });
       } else {
@@ -173,12 +173,35 @@ final class ComponentReader {
             "the check '%s' must be a map, found %s".formatted(id, entry.value().shape()));
       }
     }
+    List<Check> all = this.checks.stream().map(LoadedCheck::check).toList();
+    this.checks.replaceAll(one -> withLeftOutVoters(one, all));
+    this.checks.forEach(one -> component.check(one.check()));
     if (isMember || source.map().has(Family.EACH)) {
       return; // the family's own component is unknown if the series of all members are gone
     }
     this.checks.stream()
         .filter(check -> check.check().voters().expected() == 0 && !isExporterExpected(check))
         .forEach(check -> requireExporter(check, checks));
+  }
+
+  private LoadedCheck withLeftOutVoters(LoadedCheck loaded, List<Check> all) {
+    Check check = loaded.check();
+    if (check.exclusion().values().isEmpty()) {
+      return loaded;
+    }
+    List<String> jobs = jobs(check).toList();
+    List<Check> scrapes = all.stream().filter(Check::isUp).toList();
+    List<Check> own =
+        scrapes.stream()
+            .filter(up -> jobs.isEmpty() ? scrapes.size() == 1 : jobs(up).anyMatch(jobs::contains))
+            .filter(
+                up ->
+                    up.voters().mayBeMore() || up.voters().expected() == check.voters().expected())
+            .toList();
+    return new LoadedCheck(
+        new ExceptReader(fields, context).withVoters(check, own, fields.flag("machines", false)),
+        loaded.id(),
+        loaded.map());
   }
 
   /** A component file that is read without a cluster may become a part of any template. */
@@ -188,7 +211,9 @@ final class ComponentReader {
 
   private Optional<LoadedCheck> check(Scalar id, Mapping check, Context ofChecks) {
     Mapping map = around(id.text());
-    Mapping whole = inherit(inherit(withVoters(check), map, INHERITED), map, List.of("runbook"));
+    Mapping whole =
+        ExceptReader.inherit(
+            inherit(inherit(withVoters(check), map, INHERITED), map, List.of("runbook")), map);
     Mapping copied = source.map().section(BackendChecks.BACKENDS).section("checks");
     Mapping limited =
         copied.has(id.text())
@@ -196,6 +221,7 @@ final class ComponentReader {
             : whole;
     return new CheckReader(id, runbooks.adapt(limited), ofChecks, size(check, map))
         .read()
+        .map(new ExceptReader(ofChecks.reader(limited), ofChecks)::withValues)
         .map(read -> AbsentTargets.excuse(read, cluster, context))
         .map(read -> mayBeIdle(whole) ? AbsentTargets.idleWithoutTargets(read) : read)
         .map(read -> new LoadedCheck(read, id, limited));

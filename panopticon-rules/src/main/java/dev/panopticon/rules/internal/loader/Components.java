@@ -23,6 +23,7 @@ public final class Components {
             .about(component.about())
             .displayGroup(component.displayGroup())
             .labels(component.labels())
+            .pages(component.pages())
             .changes(component.changes())
             .reasons(component.reasons())
             .position(component.position());

@@ -27,7 +27,6 @@ final class FileMerger {
   private static final String JOBS = "jobs";
   private static final String ROLES = "roles";
   private static final String DEPENDS_ON = "depends-on";
-  private static final String AT_MOST = "at-most";
 
   /** The keys that are taken from the first file that has them. */
   private static final List<String> SINGLE =
@@ -73,6 +72,7 @@ final class FileMerger {
     Map<String, Entry> bind = new HashMap<>();
     // Checks that the component adds inherit from the first file, as they would in an override.
     ComponentReader.INHERITED.forEach(key -> take(key, bases.get(0).map()));
+    take(ExceptReader.KEY, bases.get(0).map());
     take(WhereReader.KEY, WhereReader.inherit(bases.get(0).map(), where));
     for (ComponentSource pack : bases) {
       PassedParameters passed = PassedParameters.of(pack, bases, component);
@@ -91,8 +91,10 @@ final class FileMerger {
     }
     hints(bases);
     // The limit of one file must not soften the faults that another file finds.
-    if (bases.stream().map(base -> base.map().text(AT_MOST)).distinct().count() == 1) {
-      take(AT_MOST, bases.get(0).map());
+    for (String limit : List.of("at-most", "pages")) {
+      if (bases.stream().map(base -> base.map().text(limit)).distinct().count() == 1) {
+        take(limit, bases.get(0).map());
+      }
     }
     Mapping merged = new Mapping(keys, component.map().place());
     return ComponentSource.of(component.id(), merged, component.place(), with, bind)

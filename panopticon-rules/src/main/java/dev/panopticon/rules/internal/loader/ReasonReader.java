@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 /**
  * Reads the key {@code reasons} of a component.
  *
- * @param where the labels that the component's queries are limited to
+ * @param around the keys that limit the component's queries
  */
-record ReasonReader(Optional<Entry> where, Context context) {
+record ReasonReader(Mapping around, Context context) {
   static final String KEY = "reasons";
 
   /** Returns the reasons that are written without errors, in their order. */
@@ -46,7 +46,11 @@ record ReasonReader(Optional<Entry> where, Context context) {
                 .formatted(entry.name(), key));
       }
     }
-    WhereReader limits = new WhereReader(context.reader(WhereReader.inherit(keys, where)), context);
+    Optional<Entry> where = Optional.ofNullable(around.entries().get(WhereReader.KEY));
+    WhereReader limits =
+        new WhereReader(
+            context.reader(ExceptReader.inherit(WhereReader.inherit(keys, where), around)),
+            context);
     Optional<Query> query =
         fields
             .scalar("query")

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.internal.promql.Exclusion;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.MatcherInserter;
 import dev.panopticon.core.internal.promql.PromqlException;
@@ -52,8 +53,13 @@ public record WhereReader(MappingReader fields, Context context) {
 
   /** Returns a matcher for each label. */
   List<LabelMatcher> read() {
+    return read(KEY, fields.section(KEY));
+  }
+
+  /** Returns a matcher for each label in the value of a key. */
+  List<LabelMatcher> read(String key, Mapping labels) {
     List<LabelMatcher> matchers = new ArrayList<>();
-    for (Entry label : fields.section(KEY)) {
+    for (Entry label : labels) {
       List<String> values = values(label.name(), label.value());
       if (PodNames.LABELS.contains(label.name())
           && values.size() == 1
@@ -64,25 +70,27 @@ public record WhereReader(MappingReader fields, Context context) {
             "'%s' matches no pod; write the whole name of a workload and then -*, like cart-*"
                 .formatted(values.get(0)));
       }
-      if (isLabel(label.key()) && !values.isEmpty()) {
+      if (isLabel(label.key(), key) && !values.isEmpty()) {
         matchers.add(new LabelMatcher(LabelNames.of(label.key()), values));
       }
     }
     return matchers;
   }
 
-  private boolean isLabel(Scalar key) {
+  private boolean isLabel(Scalar key, String parent) {
     if (LabelNames.of(key).equals(Labels.NAME)) {
       context.report(
-          Code.NAME, key.place(), "'where' cannot match __name__; name the metric in the query");
+          Code.NAME,
+          key.place(),
+          "'%s' cannot match __name__; name the metric in the query".formatted(parent));
       return false;
     }
     if (!LabelNames.isValid(key)) {
       context.report(
           Code.NAME,
           key.place(),
-          "'%s' in 'where' is not a valid label name%s"
-              .formatted(key.text(), LabelNames.advice(key)));
+          "'%s' in '%s' is not a valid label name%s"
+              .formatted(key.text(), parent, LabelNames.advice(key)));
       return false;
     }
     return true;
@@ -153,13 +161,18 @@ public record WhereReader(MappingReader fields, Context context) {
     return "";
   }
 
-  /** Returns a query that is limited to these labels, or nothing if it cannot be read. */
+  /**
+   * Returns a query that is limited to these labels and by {@code except}, or nothing if it cannot
+   * be read.
+   */
   Optional<Query> limit(Query query, List<LabelMatcher> where, Scalar text) {
     List<LabelMatcher> matchers = PackScopes.ofQuery(query, text, where, context);
-    if (matchers.isEmpty()) {
+    Exclusion except = new ExceptReader(fields, context).read();
+    if (matchers.isEmpty() && except.values().isEmpty()) {
       return Optional.of(query);
     }
-    Optional<Query> limited = attempt(() -> MatcherInserter.insert(matchers, query.text()), text);
+    Optional<Query> limited =
+        attempt(() -> except.addTo(MatcherInserter.insert(matchers, query.text())), text);
     limited.ifPresent(
         one -> context.written().put(one.text(), new WrittenQuery(query.text(), matchers)));
     return limited;

@@ -196,8 +196,11 @@ public record WorkloadRules(
   private static Stream<Selector> selectors(LoadedComponent component, Predicate<Check> which) {
     return component.component().checks().stream()
         .filter(which)
-        .flatMap(check -> check.question().inputs().get(0).alternatives().stream())
-        .flatMap(query -> Sign.of(query.text()).selectors().stream().limit(1))
+        .flatMap(
+            check ->
+                check.question().inputs().get(0).alternatives().stream()
+                    .map(query -> check.exclusion().removeFrom(query.text())))
+        .flatMap(query -> Sign.of(query).selectors().stream().limit(1))
         .flatMap(text -> Queries.plain(Query.of(text)).stream());
   }
 

@@ -47,6 +47,7 @@ final class ComponentKeys {
         SharedKeys.part(
             "The worst rating that this component can give the cluster. Components that "
                 + "depend on it still receive its full rating."));
+    keys.add(pages());
     keys.addAll(SharedKeys.voting());
     keys.addAll(SharedKeys.times());
     keys.add(
@@ -68,6 +69,16 @@ final class ComponentKeys {
             "How `panopticon init` uses this file as a pack. The guesses within a `stack` go by "
                 + "`kind` and `used-by-pods`."));
     return List.copyOf(keys);
+  }
+
+  private static Key pages() {
+    return Key.optional(
+        "pages",
+        Notation.BOOLEAN,
+        "`true`",
+        "With `false`, its alerts are at most warnings, and so are those of its backends at the proxies and probes "
+            + "that it is `behind`. No rating changes, and a component that fails because of it still pages. "
+            + "Exported rules ignore this key.");
   }
 
   /** The keys that build a component from other files. */

@@ -91,6 +91,19 @@ final class SharedKeys {
             + "inserts a parameter. Each label is inherited separately. `pod: cart-*` selects the pods of the workload cart, and `pod: ${NAME}-*` those of a list of workloads.");
   }
 
+  private static Key except() {
+    Named label = Named.of(Notation.LABEL_NAME, new Many(Notation.LABEL_VALUE, 1, true));
+    return Key.optional(
+        "except",
+        Either.of(label, new Many(label, 0, false)),
+        "The series that every query leaves out: `{ mountpoint: /data }` or `{ instance: [db1, db2] }`. "
+            + "For several labels, write a list of such maps. An instance without a port stands for all its ports, "
+            + "and `host` for the cluster's `host-label`. Do not lower the number of instances: one that is left out is "
+            + "not expected while it is a target. A quorum still needs a majority of all members, "
+            + "and conditions that count members or leaders do not change. "
+            + "A check also leaves out what its component does.");
+  }
+
   /** The hold times. They have no effect on a single evaluation. */
   static List<Key> times() {
     return List.of(
@@ -123,6 +136,7 @@ final class SharedKeys {
   static List<Key> part(String capped) {
     return List.of(
         Key.optional("at-most", Notation.words(Choices.AT_MOST), capped),
+        except(),
         Key.optional(
             "enabled",
             Notation.ENABLED,

@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -201,6 +202,20 @@ class InitFilesTest {
 
     assertThat(List.of(pack.idFor(job, true), pack.idFor(job, false), pack.titleFor(job, "")))
         .containsExactly(alone, amongOthers, title);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"pages: false", "except: { mountpoint: /data }", "except: { instance: web1 }"})
+  void editOfOneLine_passesTheCheck_andSurvivesAnUpdate(String line)
+      throws IOException, DraftException {
+    ClusterDraft draft = RecordedSite.read("cause-proxied-machines").draft();
+    String text = draft.text().replace("\n  linux-host:\n", "\n  linux-host:\n    " + line + "\n");
+    Path file = Files.writeString(folder.resolve("cluster.yaml"), text);
+
+    assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH)).isEmpty();
+    assertThat(draft.comparedWith(file)).isEmpty();
+    assertThat(draft.addedTo(file)).contains(line).isEqualTo(text);
   }
 
   /** The files are those that each release wrote for two of the recorded sites. */

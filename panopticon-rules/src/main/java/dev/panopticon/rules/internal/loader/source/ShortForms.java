@@ -30,6 +30,7 @@ public final class ShortForms {
           "links",
           "labels",
           "where",
+          "except",
           "behind",
           "needs",
           "suppress",

@@ -53,10 +53,7 @@ public record ComponentSelection(List<String> ids) {
           .filter(needed::add)
           .forEach(open::add);
     }
-    return copy(
-        cluster,
-        cluster.id(),
-        cluster.components().stream().filter(one -> needed.contains(one.id())).toList());
+    return cluster.limitedTo(needed);
   }
 
   private static Stream<String> needs(Component component) {

@@ -3,6 +3,7 @@ package dev.panopticon.samples.cli.status;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.rating.Votes;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.sample.VisibleText;
@@ -30,13 +31,15 @@ final class SizeHint {
       ComponentStatus component, Snapshot snapshot, Supplier<Optional<EffectiveRules>> rules) {
     for (CheckStatus check : component.troubled()) {
       int expected = check.check().voters().expected();
+      int leftOut = Math.max(0, expected - check.votes().map(Votes::expected).orElse(expected));
       int seen =
           component.checks().stream()
-              .filter(other -> other.check().voters().by().equals(check.check().voters().by()))
-              .mapToInt(other -> other.voters().size())
-              .max()
-              .orElse(0);
-      if (check.votes().isPresent() && seen > 0 && seen < expected) {
+                  .filter(other -> other.check().voters().by().equals(check.check().voters().by()))
+                  .mapToInt(other -> other.voters().size())
+                  .max()
+                  .orElse(0)
+              + leftOut;
+      if (check.votes().isPresent() && seen > leftOut && seen < expected) {
         String id = component.component().id();
         if (check.check().voters().by().equals(List.of("host"))
             && instances(check, snapshot) >= expected) {

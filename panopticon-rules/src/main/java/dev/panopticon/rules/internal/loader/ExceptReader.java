@@ -1,0 +1,133 @@
+package dev.panopticon.rules.internal.loader;
+
+import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Voters;
+import dev.panopticon.core.internal.promql.Exclusion;
+import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.rules.internal.mapping.MappingReader;
+import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.rules.internal.yaml.Node;
+import dev.panopticon.rules.internal.yaml.Node.Entry;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.problem.Code;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Reads the key {@code except}, which leaves series and their instances out of checks. */
+record ExceptReader(MappingReader fields, Context context) {
+  static final String KEY = "except";
+
+  private static final String HOST = "host";
+
+  /** Returns keys that also leave out what the map around them does. */
+  static Mapping inherit(Mapping keys, Mapping around) {
+    Entry outer = around.entries().get(KEY);
+    if (outer == null) {
+      return keys;
+    }
+    Entry own = keys.entries().get(KEY);
+    if (own == null) {
+      return keys.with(outer.key(), outer.value());
+    }
+    List<Node> both = Stream.of(outer, own).flatMap(one -> one.value().items().stream()).toList();
+    return keys.with(own.key(), new Node.Sequence(both, own.value().place()));
+  }
+
+  /** Returns the series to leave out of a query. */
+  Exclusion read() {
+    if (!fields.has(KEY)) {
+      return Exclusion.NONE;
+    }
+    List<Exclusion.Value> values = new ArrayList<>();
+    for (Node item : fields.node(KEY).orElseThrow().items()) {
+      if (!(item instanceof Mapping labels)) {
+        context.report(
+            Code.SHAPE,
+            item.place(),
+            "'except' takes a label and its values, like `except: { mountpoint: /data }` or `except: { instance: [db1, db2] }`");
+      } else if (labels.keys().size() > 1) {
+        context.report(
+            Code.CONFLICT,
+            item.place(),
+            "'except' cannot leave out a combination of labels; to leave out each of them everywhere, write a list, like `except: [{ instance: db1 }, { mountpoint: /data }]`");
+      } else {
+        for (LabelMatcher one : new WhereReader(fields, context).read(KEY, labels)) {
+          one.values().forEach(text -> values.add(value(one.label(), text, item)));
+        }
+      }
+    }
+    return Exclusion.of(values.stream().distinct().toList());
+  }
+
+  private Exclusion.Value value(String written, String text, Node item) {
+    String label = resolved(written);
+    if (text.isEmpty()) {
+      context.report(
+          Code.VALUE,
+          item.place(),
+          "an empty value would leave out every series without the label '%s'; name what to leave out"
+              .formatted(label));
+    }
+    String pattern = new LabelMatcher(label, List.of(text)).pattern();
+    boolean isHost = isAddress(label) && Voters.host(text).equals(text) && !text.contains("://");
+    return new Exclusion.Value(label, text, isHost ? pattern + "(:[0-9]+)?" : pattern);
+  }
+
+  /**
+   * Returns a check that knows which voters its queries leave out.
+   *
+   * @param scrapes the checks of {@code up} for its instances, which also show those that are down
+   */
+  Check withVoters(Check check, List<Check> scrapes, boolean areMachines) {
+    List<Exclusion.Value> values = check.exclusion().values();
+    Voters voters = check.voters();
+    if (voters.by().isEmpty() || voters.expected() == 0) {
+      return check;
+    }
+    Set<String> names = new TreeSet<>();
+    Set<String> targets = new TreeSet<>();
+    for (Exclusion.Value value : values) {
+      scrapes.forEach(up -> selecting(value, up).forEach(targets::add));
+      if (voters.by().stream().map(this::resolved).toList().equals(List.of(value.label()))) {
+        voters.names().stream().filter(name -> name.matches(value.pattern())).forEach(names::add);
+        selecting(value, check).forEach(targets::add);
+      }
+    }
+    return with(
+        check, new Exclusion(values, List.copyOf(names), List.copyOf(targets), !areMachines));
+  }
+
+  /** Returns a check that knows which series its queries leave out. */
+  Check withValues(Check check) {
+    return fields.has(KEY) ? with(check, read()) : check;
+  }
+
+  private static Check with(Check check, Exclusion exclusion) {
+    return Check.builder(check.id(), check.question(), check.voters(), check.bands())
+        .settingsOf(check)
+        .exclusion(exclusion)
+        .build();
+  }
+
+  /** Returns the main selector of a check, for the series with a value that it leaves out. */
+  private static Stream<String> selecting(Exclusion.Value value, Check check) {
+    String query = check.exclusion().removeFrom(check.queries().get(0).text());
+    return Queries.selectors(query).stream()
+        .limit(1)
+        .map(
+            one ->
+                MatcherInserter.insert(value.matcher(), query.substring(one.start(), one.end())));
+  }
+
+  private String resolved(String label) {
+    return label.equals(HOST) ? context.hostLabel() : label;
+  }
+
+  private boolean isAddress(String label) {
+    return label.equals(HostGroupings.INSTANCE) || label.equals(context.hostLabel());
+  }
+}
