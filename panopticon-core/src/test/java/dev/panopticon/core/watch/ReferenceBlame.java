@@ -58,9 +58,10 @@ final class ReferenceBlame {
                     own.component().equals(effect.component())
                         && own.check().equals("up")
                         && !effect.rating().isWorseThan(own.rating())
-                        && brokenMachines(own).isEmpty());
+                        && brokenMachines(own).isEmpty()
+                        && awaited(own).isEmpty());
     if (certainCauses(effect).isEmpty() && !effect.isSymptom()) {
-      return brokenMachines(effect);
+      return brokenMachines(effect).isEmpty() ? awaited(effect) : brokenMachines(effect);
     }
     return !certainCauses(effect).isEmpty() || isDown
         ? certainCauses(effect)
@@ -83,6 +84,22 @@ final class ReferenceBlame {
         .toList();
   }
 
+  /** Returns the guessed dependencies that broke just before an instance stopped answering. */
+  private List<Failure> awaited(Failure effect) {
+    List<String> guessed =
+        cluster.component(effect.component()).orElseThrow().dependencies().stream()
+            .filter(edge -> edge.impact().equals(Impact.maybe()) && !edge.on().equals("host"))
+            .map(Dependency::on)
+            .toList();
+    return candidates(effect)
+        .filter(cause -> effect.check().equals("up") && guessed.contains(cause.component()))
+        .filter(cause -> cause.rating() == Rating.CRITICAL && !cause.isSymptom())
+        .filter(
+            cause -> cause.second() < effect.second() && effect.second() <= cause.second() + 120)
+        .filter(cause -> !isReached(cause, effect, ReferenceBlame::isPossible))
+        .toList();
+  }
+
   private List<Failure> certainCauses(Failure effect) {
     return candidates(effect)
         .filter(
@@ -100,14 +117,21 @@ final class ReferenceBlame {
             cause ->
                 !cause.component().equals(effect.component())
                     && !effect.rating().isWorseThan(cause.rating()))
-        .filter(
-            cause ->
-                cause.second() >= effect.second() - 600 && cause.second() <= effect.second() + 120)
+        .filter(cause -> cause.second() <= effect.second() + 120 && !isTooOld(cause, effect))
         .filter(
             cause ->
                 cause.component().equals("host")
                     ? isOn(effect, cause.host())
                     : cause.rating() == Rating.CRITICAL || !effect.check().equals("up"));
+  }
+
+  /** A component whose own requests still fail is never too old for a symptom. */
+  private boolean isTooOld(Failure cause, Failure effect) {
+    boolean failsRequests =
+        failures.stream()
+            .filter(own -> own.component().equals(cause.component()) && own.isSymptom())
+            .anyMatch(own -> !effect.rating().isWorseThan(own.rating()));
+    return cause.second() < effect.second() - 600 && !(effect.isSymptom() && failsRequests);
   }
 
   /** Every component runs on every host, so any dependency takes a symptom there. */

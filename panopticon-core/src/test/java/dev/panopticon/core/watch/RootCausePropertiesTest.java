@@ -22,6 +22,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RootCausePropertiesTest {
   private static final List<String> SERVICES = List.of("a", "b", "c", "d", "host");
@@ -33,7 +35,8 @@ class RootCausePropertiesTest {
   @Property(tries = 1000)
   void watch_faultsThatLast_hasTheRootCausesOfTheModel(@ForAll long seed) {
     Random random = new Random(seed);
-    Cluster cluster = BlameScene.cluster(String.join("; ", components(random, SERVICES, false)));
+    String rules = String.join("; ", components(random, SERVICES, false));
+    Cluster cluster = BlameScene.cluster(rules);
     List<ReferenceBlame.Failure> failures = new ArrayList<>();
     for (Component component : cluster.components()) {
       for (Check check : component.checks()) {
@@ -68,8 +71,14 @@ class RootCausePropertiesTest {
     }
 
     assertThat(ratingsOfCauses(status))
-        .as("%s", failures)
+        .as("%s%n%s%n%s", rules, failures, status.explain())
         .isEqualTo(new ReferenceBlame(cluster, failures).rootCauses());
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({"an old cause still fails requests, 67", "an instance waits for a dependency, 333"})
+  void watch_rareScene_hasTheRootCausesOfTheModel(String name, long seed) {
+    watch_faultsThatLast_hasTheRootCausesOfTheModel(seed);
   }
 
   @Property(tries = 300)
