@@ -287,6 +287,26 @@ class TimelineTest {
   }
 
   /** Slow and obvious: all ratings are kept, and each second of the span is looked at alone. */
+  @Test
+  void incidents_ofAnOutageThatKeepsReturning_leaveOutTheHealthyTime() {
+    Timeline timeline =
+        timeline(
+            "0 critical, 30 healthy, 60 critical, 90 healthy, 120 critical, 150 healthy, 180 critical, 210 healthy");
+
+    assertThat(timeline.incidents(Subject.cluster())).hasSize(4).isEqualTo(timeline.incidents(A));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "unknown after a repair, 1726915",
+    "unknown without an alert, 60",
+    "worse than its alert, 78",
+    "taken over by another incident, 139"
+  })
+  void of_rareScript_agreesWithLookingAtEverySecond(String name, long seed) {
+    of_anyScript_agreesWithLookingAtEverySecond(seed);
+  }
+
   @Property(tries = 200)
   void of_anyScript_agreesWithLookingAtEverySecond(@ForAll long seed) {
     RandomScript script = new RandomScript(seed);
