@@ -58,7 +58,7 @@ alertmanager:
               # Newer Alertmanagers parse a detail as YAML if they can. The star keeps it text.
               firing: '* {{ template "panopticon.text" . }}'
               resolved: ''
-      - name: opsgenie
+      - name: opsgenie    # ends in April 2027; docs/operate/status-page-setup.md names its successor
         opsgenie_configs:
           - api_url: https://api.opsgenie.com/
             api_key: YOUR-API-KEY

@@ -301,7 +301,7 @@ class DocsIT {
   @ValueSource(
       strings = {
         "README.md",
-        "docs/start/getting-started.md",
+        "docs/guide/try-it.md",
         "docs/rules/recipes.md",
         "docs/start/many-services.md",
         "docs/rules/own-packs.md"

@@ -50,8 +50,8 @@ import net.jqwik.api.Arbitrary;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each example in the Javadoc of the library is code that stands here or in {@code
- * docs/java/api.md}, and so compiles.
+ * Each example in the Javadoc of the library is code that stands here or in the manual, and so
+ * compiles.
  */
 class JavadocExamplesTest {
   private static final Path ROOT = Path.of("../..");
@@ -190,7 +190,10 @@ class JavadocExamplesTest {
   void examples_ofAllModules_standHere() throws IOException {
     List<String> examples = examples();
     String here =
-        onOneLine(Files.readString(THIS) + Files.readString(ROOT.resolve("docs/java/api.md")));
+        onOneLine(
+            Files.readString(THIS)
+                + Files.readString(ROOT.resolve("docs/guide/embed-it.md"))
+                + Files.readString(ROOT.resolve("docs/java/api.md")));
     assertThat(examples).hasSizeGreaterThanOrEqualTo(4);
     assertThat(examples).allSatisfy(example -> assertThat(here).contains(onOneLine(example)));
   }

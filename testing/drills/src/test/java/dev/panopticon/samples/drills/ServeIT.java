@@ -56,10 +56,9 @@ class ServeIT {
     try (ServerProcess prometheus = prometheus(exporter);
         ServerProcess alertmanager = alertmanager(listen(notifications))) {
       String init =
-          documented("panopticon init")
-              .replace("http://localhost:9090", prometheus.uri().toString());
+          command("panopticon init").replace("http://localhost:9090", prometheus.uri().toString());
       String serve =
-          documented("panopticon serve")
+          command("panopticon serve")
               .replace("http://localhost:9093", alertmanager.uri().toString());
       Polling.await().until(() -> isUp(prometheus, 1));
       assertThat(start(JAR, init).waitFor()).as(output()).isZero();
@@ -78,7 +77,8 @@ class ServeIT {
       assertThat(notifications).anyMatch(text -> text.contains("https://example.org/status/"));
 
       Path file = folder.resolve("cluster.yaml");
-      String override = documented("override:", "\n```").replace("web/latency", "web/up");
+      String override =
+          documented("start/init.md", "override:", "\n```").replace("web/latency", "web/up");
       Files.writeString(file, Files.readString(file) + "\n" + override + "\n");
       awaitNotification("resolved", "ClusterTrouble");
       assertThat(page.descendants()).as("what a killed command would leave behind").isEmpty();
@@ -149,12 +149,12 @@ class ServeIT {
     return start(command);
   }
 
-  private static String documented(String start) throws IOException {
-    return documented(start, "\n");
+  private static String command(String start) throws IOException {
+    return documented("guide/machines.md", start, "\n");
   }
 
-  private static String documented(String start, String end) throws IOException {
-    String docs = Files.readString(ROOT.resolve("docs/operate/status-page-setup.md"));
+  private static String documented(String page, String start, String end) throws IOException {
+    String docs = Files.readString(ROOT.resolve("docs/" + page)).replace("\n$ ", "\n");
     int from = docs.indexOf("\n" + start) + 1;
     return docs.substring(from, docs.indexOf(end, from));
   }

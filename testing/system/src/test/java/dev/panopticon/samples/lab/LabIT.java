@@ -119,7 +119,7 @@ class LabIT {
 
   /** Returns the menu in the docs; the lines above it are checked by using them. */
   private static List<String> menuOfTheDocs() throws IOException {
-    List<String> lines = Files.readAllLines(Path.of("../../docs/start/getting-started.md"));
+    List<String> lines = Files.readAllLines(Path.of("../../docs/guide/try-it.md"));
     List<String> menu =
         lines
             .subList(lines.indexOf("$ java -jar samples/lab/target/lab.jar"), lines.size())

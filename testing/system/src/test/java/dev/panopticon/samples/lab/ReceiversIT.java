@@ -25,12 +25,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -239,14 +242,86 @@ class ReceiversIT {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(Generation.class)
+  void nightlyIntervalOfTheGuide_mutesOneComponent_untilItEnds(Generation generation)
+      throws IOException, InterruptedException {
+    rules =
+        RuleFiles.parse(
+            "shop",
+            """
+            panopticon: 1
+            cluster: shop
+            voters: 1
+            components:
+              mysql: { jobs: mysql }
+              web: { jobs: web }
+              redis: { jobs: redis, labels: { team: databases } }
+            """,
+            Map.of());
+    try (ServerProcess server = start(generation, withRoutesOfTheGuide(0, 24));
+        AlertDelivery alerts = Alertmanager.at(server.uri()).start()) {
+      play(alerts, 2, down("mysql"));
+      await("slack", "[CRITICAL] shop/mysql");
+      play(alerts, 2, down("mysql", "web", "redis"));
+      await("pagerduty", "web");
+      await("mail", "redis");
+      assertThat(receivers.of("pagerduty")).noneMatch(one -> one.title().contains("mysql"));
+
+      // The clock of Alertmanager cannot be set, so the interval moves instead.
+      int hour = LocalTime.now(ZoneOffset.UTC).plusHours(12).getHour();
+      configure(withRoutesOfTheGuide(hour, hour + 1));
+      HttpClient.newHttpClient()
+          .send(
+              HttpRequest.newBuilder(server.uri().resolve("/-/reload"))
+                  .POST(HttpRequest.BodyPublishers.noBody())
+                  .build(),
+              HttpResponse.BodyHandlers.discarding());
+      await("pagerduty", "mysql");
+    }
+  }
+
+  private static String withRoutesOfTheGuide(int fromHour, int toHour) throws IOException {
+    String routes = guide("read-an-alert.md", "- {") + guide("machines.md", "- {");
+    return Files.readString(SHIPPED.resolve("alertmanager.yml"))
+            .replace("routes: &teams\n", "routes: &teams\n" + routes.indent(12))
+        + guide("read-an-alert.md", "time_intervals:")
+            .replace("start_time: '02", "start_time: '%02d".formatted(fromHour))
+            .replace("end_time: '03", "end_time: '%02d".formatted(toHour));
+  }
+
+  private static String guide(String page, String start) throws IOException {
+    return Stream.of(Files.readString(Path.of("../../docs/guide", page)).split("```(yaml)?\n", -1))
+        .filter(block -> block.startsWith(start))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private SampleSource down(String... jobs) {
+    String text =
+        Stream.of("mysql", "web", "redis")
+            .map(
+                job ->
+                    "up{job=\"%1$s\",instance=\"%1$s1\"} %2$d"
+                        .formatted(job, List.of(jobs).contains(job) ? 0 : 1))
+            .collect(Collectors.joining("\n"));
+    return queries -> RecordedSamples.of(SampleText.parse(text), now).fetch(queries);
+  }
+
   private ServerProcess start(Generation generation) throws IOException {
+    return start(generation, Files.readString(SHIPPED.resolve("alertmanager.yml")));
+  }
+
+  private ServerProcess start(Generation generation, String config) throws IOException {
     Files.copy(SHIPPED.resolve("panopticon.tmpl"), folder.resolve("panopticon.tmpl"));
+    configure(config);
+    return Servers.startAlertmanager(generation, folder, ServerProcess.freePort());
+  }
+
+  private void configure(String config) throws IOException {
     Files.writeString(
         folder.resolve("alertmanager.yml"),
-        receivers
-            .redirect(Files.readString(SHIPPED.resolve("alertmanager.yml")))
-            .replaceAll("(group_wait|group_interval): .*", "$1: 500ms"));
-    return Servers.startAlertmanager(generation, folder, ServerProcess.freePort());
+        receivers.redirect(config).replaceAll("(group_wait|group_interval): .*", "$1: 500ms"));
   }
 
   @Test
