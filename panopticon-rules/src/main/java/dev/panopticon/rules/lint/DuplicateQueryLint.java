@@ -50,7 +50,8 @@ final class DuplicateQueryLint implements CheckLint {
     Place place = queries.get(0).place();
     Check rules = check.check();
     // A workload has only one template, so two of them never report the same fault.
-    boolean isOfWorkloads = check.owner().source().map().section("parameters").has("workload_job");
+    var parameters = check.owner().source().map().section("parameters");
+    boolean isOfWorkloads = parameters.has("workload_job") || parameters.has("docker_containers");
     First first =
         asked.putIfAbsent(
             new Asked(

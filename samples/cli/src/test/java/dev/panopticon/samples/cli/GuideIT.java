@@ -17,6 +17,7 @@ import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Polling;
 import dev.panopticon.testing.Recordings;
 import dev.panopticon.testing.SourceClocks;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ class GuideIT {
   void pages_onARecordedDay_haveRealOutputAndValidEdits(
       String cluster, String recording, Instant calm, Instant outage, String pages)
       throws Exception {
+    TestSize.skipUnlessFullOr(cluster, "hotel");
     Recordings.unpack(ROOT.resolve("testing/recorded-days/" + recording + ".tar.xz"), folder);
     try (ServerProcess server =
             ServerProcess.startPrometheus(
@@ -91,6 +93,21 @@ class GuideIT {
         }
       }
     }
+  }
+
+  @Test
+  void entryOfADockerService_isNoDuplicateOfItsTemplate() throws IOException {
+    Files.writeString(
+        file(),
+        """
+        panopticon: 1
+        cluster: shop
+        components:
+          containers: { extends: 'classpath:docker-services.yaml' }
+          proxy: { pages: false }
+        """);
+
+    assertThat(RuleFiles.lint(file(), Map.of(), LocalDate.EPOCH)).isEmpty();
   }
 
   @Test
