@@ -2,6 +2,7 @@
 # alertmanager.yaml.
 panopticon: 1
 component: alertmanager-trends
+adaptable: true
 title: Alertmanager (trends)
 description: Groups alerts and sends them to people. How reliably it does that.
 runbook: >-

@@ -2,6 +2,7 @@
 # cluster needs no quorum: an isolated instance still sends every alert, only more often.
 panopticon: 1
 component: alertmanager
+adaptable: true
 title: Alertmanager
 description: Groups alerts and sends them to people. Its instances tell each other what was sent.
 runbook: >-

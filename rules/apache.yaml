@@ -2,6 +2,7 @@
 # codes, so a server that answers every request with an error looks healthy. Add a probe with blackbox.yaml.
 panopticon: 1
 component: apache
+adaptable: true
 title: Apache
 description: Serves web pages, or passes requests on to the services behind it.
 runbook: >-

@@ -1,6 +1,7 @@
 # The application has no metrics here: it works if its network and its files work.
 panopticon: 1
 component: application
+adaptable: true
 title: Application
 description: The containers that serve the users.
 runbook: "First: fix the root cause that is shown with this status. Users lack services or data."

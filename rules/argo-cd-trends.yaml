@@ -2,6 +2,7 @@
 # application by itself, so rollouts that overlap do not add up. One healthy scrape starts an application's time anew.
 panopticon: 1
 component: argo-cd-trends
+adaptable: true
 title: Argo CD (trends)
 description: Applications whose rollout does not finish.
 runbook: "First: `argocd app get APP` shows which of its resources are not healthy."

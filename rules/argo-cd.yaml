@@ -3,6 +3,7 @@
 # Without hold times, as in `panopticon status`, an automatic sync is a warning until its changes are applied.
 panopticon: 1
 component: argo-cd
+adaptable: true
 title: Argo CD
 description: Deploys applications to Kubernetes clusters from Git. What it has deployed runs on without it.
 runbook: >-

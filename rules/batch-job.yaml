@@ -2,6 +2,7 @@
 # on the check.
 panopticon: 1
 component: batch-job
+adaptable: true
 title: Batch job
 description: Whether a job that runs on a schedule has succeeded recently.
 runbook: "First: read the log of the last run, and check that its scheduler still starts it."

@@ -3,6 +3,7 @@
 # targets from one place: if all of them fail at once, look at its own network first.
 panopticon: 1
 component: blackbox
+adaptable: true
 title: Blackbox probes
 description: Reach services from outside, as their users do.
 runbook: >-

@@ -4,6 +4,7 @@
 # Limit: A joining node counts as up. Unless cassandra_nodes includes it, it can hide a node that is down.
 panopticon: 1
 component: cassandra-criteo
+adaptable: true
 title: Cassandra
 description: Distributed database. A query at QUORUM needs a majority of the replicas of its data.
 runbook: >-

@@ -2,6 +2,7 @@
 # 0.9.7 or newer. Use it with cassandra.yaml.
 panopticon: 1
 component: cassandra-trends
+adaptable: true
 title: Cassandra (trends)
 description: "Failing requests, writes that miss a replica, and cache hits."
 runbook: "First: `nodetool status` and `nodetool tpstats` on the affected node."

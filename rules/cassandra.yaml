@@ -3,6 +3,7 @@
 # any two nodes may hold the same data.
 panopticon: 1
 component: cassandra
+adaptable: true
 title: Cassandra
 description: Distributed database. A query at QUORUM needs a majority of the replicas of its data.
 runbook: >-

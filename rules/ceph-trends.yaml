@@ -2,6 +2,7 @@
 # Use it with ceph.yaml.
 panopticon: 1
 component: ceph-trends
+adaptable: true
 title: Ceph (trends)
 description: >-
   Distributed storage for blocks, files and objects. Whether the manager still collects new metrics: without them, the

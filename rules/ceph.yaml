@@ -3,6 +3,7 @@
 # without a monitor serves old metrics from its cache: use ceph-trends.yaml as well.
 panopticon: 1
 component: ceph
+adaptable: true
 title: Ceph
 description: Distributed storage for blocks, files and objects. The monitors need a majority, and each placement group needs its replicas.
 runbook: >-

@@ -3,6 +3,7 @@
 # A certificate whose renewal policy is Disabled (1.21 or newer) is healthy until it expires.
 panopticon: 1
 component: cert-manager
+adaptable: true
 title: cert-manager
 description: Issues the TLS certificates of a Kubernetes cluster, and renews them before they expire.
 runbook: >-

@@ -2,6 +2,7 @@
 # Where health checking is off, switch `reach` off: the metrics look the same as when the health server fails.
 panopticon: 1
 component: cilium
+adaptable: true
 title: Cilium
 description: Connects the pods of a Kubernetes cluster and enforces its network policies, with an agent on each node.
 runbook: >-

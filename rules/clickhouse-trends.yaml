@@ -1,6 +1,7 @@
 # Inserts that ClickHouse refuses, which only a Prometheus server can compute. Use it with clickhouse.yaml.
 panopticon: 1
 component: clickhouse-trends
+adaptable: true
 title: ClickHouse (trends)
 description: Inserts that fail, because their table has too many parts or a disk is full.
 runbook: >-

@@ -2,6 +2,7 @@
 # Plain selectors only. Disks are in linux-host.yaml, and refused inserts in clickhouse-trends.yaml.
 panopticon: 1
 component: clickhouse
+adaptable: true
 title: ClickHouse
 description: Columnar database. Shards hold parts of the data, each with one or more replicas.
 runbook: >-

@@ -2,6 +2,7 @@
 # default monitoring queries. Plain selectors only. With several clusters in a namespace, select one by `where`.
 panopticon: 1
 component: cloudnative-pg
+adaptable: true
 title: PostgreSQL with CloudNativePG
 description: A PostgreSQL primary and its replicas in Kubernetes. The operator replaces a lost primary.
 runbook: >-

@@ -1,6 +1,7 @@
 # The commit time and certificates of Consul, which need a Prometheus server. Use it with consul-servers.yaml.
 panopticon: 1
 component: consul-servers-trends
+adaptable: true
 title: Consul servers (trends)
 description: The time that the leader takes to commit a change, and the expiry of the servers' certificates.
 runbook: >-

@@ -6,6 +6,7 @@
 # the servers are critical.
 panopticon: 1
 component: consul-servers
+adaptable: true
 title: Consul servers
 description: Key-value store and service discovery. Raft needs a majority of the servers.
 runbook: >-

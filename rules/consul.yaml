@@ -2,6 +2,7 @@
 # clients run beside the servers, set consul_peers. Raft needs a majority of the servers.
 panopticon: 1
 component: consul
+adaptable: true
 title: Consul
 description: Key-value store and service discovery. Raft needs a majority of the servers.
 runbook: "First: `consul operator raft list-peers -stale`. Without a majority, nothing can be written."

@@ -1,6 +1,7 @@
 # Containers of Docker or Podman, through cAdvisor. In Kubernetes, use kubernetes-workloads.yaml. Plain selectors only.
 panopticon: 1
 component: containers
+adaptable: true
 title: Containers
 description: Containers that run on machines without an orchestrator.
 runbook: "First: `docker ps -a` on the machine, then `docker logs --tail 50 NAME` for one that stopped or is unhealthy."

@@ -2,6 +2,7 @@
 # coredns.yaml where the forward plugin is enabled. Newer metric names come first.
 panopticon: 1
 component: coredns-forward-trends
+adaptable: true
 title: CoreDNS (forwarding)
 description: Resolution of names outside the cluster.
 runbook: "First: `dig @UPSTREAM . NS` against the affected upstream server, then check the network to it."

@@ -1,6 +1,7 @@
 # Trends of CoreDNS 1.7 or newer that only a Prometheus server can compute. Use it with coredns.yaml.
 panopticon: 1
 component: coredns-trends
+adaptable: true
 title: CoreDNS (trends)
 description: Response times and failures of DNS queries.
 runbook: "First: `kubectl -n kube-system logs -l k8s-app=kube-dns --tail=50`, or `journalctl -u coredns` on a machine, then check the upstream servers."

@@ -3,6 +3,7 @@
 # { coredns_job: node-local-dns, coredns_plugin: forward, coredns_instances: 6, coredns_needed: 4 }`.
 panopticon: 1
 component: coredns
+adaptable: true
 title: CoreDNS
 description: Resolves the names of services. Any instance can answer all queries; a NodeLocal cache serves its node alone.
 runbook: >-

@@ -14,6 +14,7 @@
 # cAdvisor gives most samples a timestamp, so Prometheus shows a container for 5 minutes after its end.
 panopticon: 1
 component: docker-services
+adaptable: true
 title: Docker services
 description: A service of Compose or Swarm, or a container. It is found while Panopticon runs.
 runbook: >-

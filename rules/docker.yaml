@@ -1,6 +1,7 @@
 # The engine exports no metrics in this cluster: its status follows from the hosts.
 panopticon: 1
 component: docker
+adaptable: true
 title: Docker
 description: Container engine on each host.
 runbook: "First: `docker info` on the hosts that are in trouble. The containers on them are affected too."

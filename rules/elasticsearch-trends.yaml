@@ -2,6 +2,7 @@
 # newer. Use it with elasticsearch.yaml.
 panopticon: 1
 component: elasticsearch-trends
+adaptable: true
 title: Elasticsearch (trends)
 description: "Refused requests, shards that do not start, and pending tasks."
 runbook: >-

@@ -4,6 +4,7 @@
 # critical because they are silent.
 panopticon: 1
 component: elasticsearch
+adaptable: true
 title: Elasticsearch
 description: Search index whose shards are spread over its nodes. A majority of the master-eligible nodes must agree.
 runbook: >-

@@ -2,6 +2,7 @@
 # One cluster that hangs until its clients give up looks healthy while others answer on the same listener.
 panopticon: 1
 component: envoy-trends
+adaptable: true
 title: Envoy (trends)
 description: Requests to each HTTP listener that fail, and requests for clusters without a host.
 runbook: >-

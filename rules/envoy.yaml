@@ -2,6 +2,7 @@
 # The sidecars of Istio tell none of this by default: use istio.yaml there.
 panopticon: 1
 component: envoy
+adaptable: true
 title: Envoy
 description: Passes requests on to the hosts of each cluster.
 runbook: >-

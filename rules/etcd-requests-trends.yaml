@@ -2,6 +2,7 @@
 # compute. Use it with etcd.yaml.
 panopticon: 1
 component: etcd-requests-trends
+adaptable: true
 title: etcd (requests)
 description: "Failed requests, and the size and growth of the database."
 runbook: "First: `etcdctl endpoint status -w table` on the affected member, then read its log."

@@ -3,6 +3,7 @@
 # share can express "99 % within that time", and it also has a value when nothing happened.
 panopticon: 1
 component: etcd-trends
+adaptable: true
 title: etcd (trends)
 description: Disk and network latency, elections and refused writes. They get worse before etcd stops.
 runbook: >-

@@ -3,6 +3,7 @@
 # proposals) are in etcd-trends.yaml.
 panopticon: 1
 component: etcd
+adaptable: true
 title: etcd
 description: Key-value store that keeps the state of other clusters. Raft needs a majority of the members.
 runbook: >-

@@ -1,6 +1,7 @@
 # Any exporter that says with a metric such as `ldap_up` whether it reaches its system.
 panopticon: 1
 component: exporter-connection
+adaptable: true
 title: Connection of an exporter
 description: Whether an exporter reaches the system that it measures.
 runbook: "First: read the log of the system on the instance that is named, and then that of its exporter."

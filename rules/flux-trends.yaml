@@ -2,6 +2,7 @@
 # resource by itself, so reconciliations that overlap do not add up.
 panopticon: 1
 component: flux-trends
+adaptable: true
 title: Flux (trends)
 description: Resources whose reconciliation hangs, or fails at every attempt.
 runbook: "First: `flux get all -A`, then `flux events -n NAMESPACE --for KIND/NAME` for a resource that is not ready."

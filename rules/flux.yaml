@@ -5,6 +5,7 @@
 # Without hold times, as in `panopticon status`, a resource that waits for a dependency is a warning.
 panopticon: 1
 component: flux
+adaptable: true
 title: Flux
 description: Deploys applications to a Kubernetes cluster from Git and Helm. What it has deployed runs on without it.
 runbook: "First: `flux get all -A`, then `flux events -n NAMESPACE --for KIND/NAME` for a resource that is not ready."

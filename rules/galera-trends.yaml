@@ -2,6 +2,7 @@
 # mysqld_exporter. Use it with galera.yaml.
 panopticon: 1
 component: galera-trends
+adaptable: true
 title: Galera cluster (trends)
 description: Time in which no node takes writes, because one of them cannot keep up.
 runbook: >-

@@ -5,6 +5,7 @@
 # Nodes that refuse queries by `wsrep_reject_queries` are healthy: they stay ready, and the exporter omits the setting.
 panopticon: 1
 component: galera
+adaptable: true
 title: Galera cluster
 description: MySQL or MariaDB nodes that all take writes. Only the part with a majority keeps working.
 runbook: >-

@@ -2,6 +2,7 @@
 # only. To rate a group of endpoints by itself, include this file with `where: { group: [shop, ""] }`.
 panopticon: 1
 component: gatus
+adaptable: true
 title: Gatus probes
 description: Reach services from outside, as their users do.
 runbook: >-

@@ -3,6 +3,7 @@
 # selectors only.
 panopticon: 1
 component: glusterfs-space
+adaptable: true
 title: GlusterFS space
 description: Replicated file system. Free space and inodes of its bricks, and quotas of its directories.
 runbook: >-

@@ -2,6 +2,7 @@
 # gluster_exporter (ofesseler) counts configured peers and bricks, so with it `peers` and `bricks` miss lost ones.
 panopticon: 1
 component: glusterfs
+adaptable: true
 title: GlusterFS
 description: Replicated file system. Each host is a peer, and holds a copy of the data in a brick.
 runbook: >-

@@ -2,6 +2,7 @@
 # Give each public frontend a default_backend: without one, requests for unknown hosts count as failures.
 panopticon: 1
 component: haproxy-trends
+adaptable: true
 title: HAProxy (trends)
 description: Requests to each backend and frontend that fail.
 runbook: >-

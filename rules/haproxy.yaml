@@ -2,6 +2,7 @@
 # requests are in haproxy-trends.yaml: they also show dead servers without a health check, which HAProxy takes for up.
 panopticon: 1
 component: haproxy
+adaptable: true
 title: HAProxy
 description: Spreads requests over the servers of each backend.
 runbook: >-

@@ -1,6 +1,7 @@
 # Each machine runs two exporters: the node exporter (load, memory) and cAdvisor (cores).
 panopticon: 1
 component: host
+adaptable: true
 title: Hosts
 description: Machines that run the services. Their CPU load and memory.
 runbook: >-

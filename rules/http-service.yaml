@@ -3,6 +3,7 @@
 # If its metrics or the label of its routes have other names, use service.yaml. express-prom-bundle needs includePath.
 panopticon: 1
 component: http-service
+adaptable: true
 extends: service.yaml
 title: HTTP service
 description: Instances of one application that answer HTTP requests.

@@ -3,6 +3,7 @@
 # host, or with none, looks healthy whatever it answers: run the controller with --metrics-per-host=false.
 panopticon: 1
 component: ingress-nginx-trends
+adaptable: true
 title: ingress-nginx (trends)
 description: Requests to each ingress that fail.
 runbook: >-

@@ -2,6 +2,7 @@
 # ingress-nginx-trends.yaml. The project was retired in March 2026; this pack is for clusters that still run it.
 panopticon: 1
 component: ingress-nginx
+adaptable: true
 title: ingress-nginx
 description: Lets requests from outside into a Kubernetes cluster.
 runbook: "First: `kubectl -n ingress-nginx logs -l app.kubernetes.io/component=controller --tail=50`."

@@ -3,6 +3,7 @@
 # Workloads with one name in several namespaces are one component, which has the worst of their ratings.
 panopticon: 1
 component: istio-services
+adaptable: true
 title: Istio services
 description: Every workload in an Istio mesh, rated by the calls that it gets. New workloads and calls are found automatically.
 runbook: "First: `kubectl get pods -A | grep ${name}`, then read the log of a pod. Then look at its last release."

@@ -2,6 +2,7 @@
 # A rejected configuration is a warning for half an hour: the counter does not tell whether it has been mended.
 panopticon: 1
 component: istio-trends
+adaptable: true
 title: Istio (trends)
 description: Requests between services that fail, and configuration that proxies reject.
 runbook: "First: `istioctl analyze -A`, then `kubectl get pods` in the namespace of the service that is named."

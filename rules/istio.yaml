@@ -2,6 +2,7 @@
 # istio-trends.yaml. Proxies keep their last configuration while istiod is away, and their certificates last a day.
 panopticon: 1
 component: istio
+adaptable: true
 title: Istio
 description: Encrypts and routes the requests between the services of a Kubernetes cluster.
 runbook: >-

@@ -3,6 +3,7 @@
 # include it once per service, too.
 panopticon: 1
 component: jvm-service-trends
+adaptable: true
 extends: service.yaml
 title: JVM service (requests)
 description: Application on several instances, some of which are needed to carry the load. Its answers to requests.

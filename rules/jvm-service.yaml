@@ -5,6 +5,7 @@
 # jvm-service-trends.yaml, because only Prometheus can compute it.
 panopticon: 1
 component: jvm-service
+adaptable: true
 title: JVM service
 description: Application on several instances, some of which are needed to carry the load.
 runbook: >-

@@ -5,6 +5,7 @@
 # rate that of each sink connector, as the consumer group connect-NAME.
 panopticon: 1
 component: kafka-connect
+adaptable: true
 title: Kafka Connect
 description: Copies data between Kafka and other systems. Each connector splits its work into tasks.
 runbook: >-

@@ -2,6 +2,7 @@
 # Use it with kafka-exporter.yaml. It also sees the sink connectors of Kafka Connect, as the groups connect-NAME.
 panopticon: 1
 component: kafka-exporter-trends
+adaptable: true
 title: Kafka (client view, trends)
 description: Consumer groups that make no progress although messages wait.
 runbook: >-

@@ -3,6 +3,7 @@
 # With version 1.2, a dead broker is still counted: only in-sync, under-replicated and leaders notice it.
 panopticon: 1
 component: kafka-exporter
+adaptable: true
 title: Kafka (client view)
 description: "Brokers, partitions and consumer lag, as a client of the cluster sees them."
 runbook: >-

@@ -3,6 +3,7 @@
 # their own, give the job of the brokers: the check voting then rates whether there is a majority.
 panopticon: 1
 component: kafka-kraft
+adaptable: true
 title: Kafka controllers
 description: Keep Kafka's metadata with Raft. A majority of the controllers must agree.
 runbook: >-

@@ -7,6 +7,7 @@
 # and Kafka is critical. With KRaft, kafka-kraft.yaml is then only a warning, which shows that there is one.
 panopticon: 1
 component: kafka
+adaptable: true
 title: Kafka
 description: Replicated log of messages. Each partition needs its in-sync replicas.
 runbook: >-

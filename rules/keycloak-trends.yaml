@@ -1,6 +1,7 @@
 # Trends of Keycloak that only a Prometheus server can compute. Use it with keycloak.yaml.
 panopticon: 1
 component: keycloak-trends
+adaptable: true
 title: Keycloak (trends)
 description: Signs users in, and issues tokens. How reliably it answers requests.
 runbook: >-

@@ -2,6 +2,7 @@
 # in keycloak-trends.yaml. Heap and file descriptors: add jvm-service.yaml.
 panopticon: 1
 component: keycloak
+adaptable: true
 title: Keycloak
 description: Signs users in, and issues the tokens that other services check.
 runbook: >-

@@ -4,6 +4,7 @@
 # quiet minute. Where the metrics have no label `ip_family`, a sync of one IP family hides failures of the other.
 panopticon: 1
 component: kube-proxy
+adaptable: true
 title: kube-proxy
 description: "Routes service addresses to pods on each node."
 runbook: >-

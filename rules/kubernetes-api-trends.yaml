@@ -2,6 +2,7 @@
 # failed requests, aggregated APIs and dropped requests. Use it with kubernetes-trends.yaml.
 panopticon: 1
 component: kubernetes-api-trends
+adaptable: true
 title: Kubernetes (API trends)
 description: "Expiring client certificates, failed requests, aggregated APIs and dropped requests."
 runbook: "First: `kubectl get --raw='/readyz?verbose'` against each API server, then read its log."

@@ -1,6 +1,7 @@
 # For a component whose targets are the pods of daemon sets, and that expects no fixed number of them.
 panopticon: 1
 component: kubernetes-daemon-set
+adaptable: true
 title: Scrapes of a daemon set
 description: Whether Prometheus has a target for each ready pod of a daemon set.
 runbook: "First: compare `kubectl get pods -A -o wide` with the page /targets of Prometheus."

@@ -4,6 +4,7 @@
 # workload.yaml inherits the checks.
 panopticon: 1
 component: kubernetes-deployments
+adaptable: true
 extends: kubernetes-pod-reasons.yaml
 title: Kubernetes deployments
 description: Every deployment of a Kubernetes cluster, rated by its pods. New ones are found automatically, even if they never start.

@@ -2,6 +2,7 @@
 # newer, as only a Prometheus server can compute them. Use it with kubernetes.yaml.
 panopticon: 1
 component: kubernetes-nodes-trends
+adaptable: true
 title: Kubernetes (node trends)
 description: >-
   Speed of the kubelets, room for pods, and replicas of the stateful sets that kube-state-metrics reports.

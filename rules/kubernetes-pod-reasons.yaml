@@ -3,6 +3,7 @@
 # The first reason that applies is reported, so the most specific ones come first, and a present state before a past one.
 panopticon: 1
 component: kubernetes-pod-reasons
+adaptable: true
 title: Reasons of Kubernetes pods
 description: Why the pods of a workload are not available, in the words of Kubernetes.
 runbook: "First: `kubectl get pods -A`, then `kubectl describe` for a pod that is not ready."

@@ -3,6 +3,7 @@
 # kubernetes-workloads.yaml, so that it is one cause. That pack also reports it if kube-state-metrics does not answer.
 panopticon: 1
 component: kubernetes-pods
+adaptable: true
 extends: kubernetes-pod-reasons.yaml
 title: Kubernetes pods
 description: The pods that Kubernetes runs for one component. Deployments of the same name in other namespaces count too.

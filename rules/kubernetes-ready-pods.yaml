@@ -2,6 +2,7 @@
 # An exporter dies with its pod, so only Kubernetes can tell a dead store from a dead exporter.
 panopticon: 1
 component: kubernetes-ready-pods
+adaptable: true
 extends: kubernetes-pod-reasons.yaml
 title: Ready Kubernetes pods
 description: Whether the pods of one system are ready. Unlike kubernetes-pods.yaml, it leaves the expected instances to that system's pack.

@@ -3,6 +3,7 @@
 # namespace, add `where: { namespace: shop }`. kubernetes-workloads.yaml rates all workloads as a single component.
 panopticon: 1
 component: kubernetes-stateful-sets
+adaptable: true
 extends: kubernetes-pod-reasons.yaml
 title: Kubernetes stateful sets
 description: Every stateful set of a Kubernetes cluster, rated by its pods. New ones are found automatically, even if they never start.

@@ -2,6 +2,7 @@
 # with kubernetes.yaml.
 panopticon: 1
 component: kubernetes-trends
+adaptable: true
 title: Kubernetes (trends)
 description: Response times and failures of the API servers.
 runbook: >-

@@ -3,6 +3,7 @@
 # one after the other do not add up. It also returns 0 for each namespace: only a dead exporter gives no sample.
 panopticon: 1
 component: kubernetes-workloads-trends
+adaptable: true
 extends: kubernetes-pod-reasons.yaml
 title: Kubernetes workloads (trends)
 description: "Containers that crash, pods that do not start, jobs that fail, and volumes that fill up."

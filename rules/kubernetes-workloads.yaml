@@ -3,6 +3,7 @@
 # jobs are in kubernetes-workloads-trends.yaml.
 panopticon: 1
 component: kubernetes-workloads
+adaptable: true
 title: Kubernetes workloads
 description: Deployments, stateful sets, daemon sets and volumes that applications run on. Any Kubernetes, own or managed.
 runbook: >-

@@ -4,6 +4,7 @@
 # tell whether they work. For etcd, bind etcd.yaml to the role `etcd`. Plain selectors only.
 panopticon: 1
 component: kubernetes
+adaptable: true
 title: Kubernetes
 description: >-
   Runs containers on its nodes, with an own or a managed control plane. kubernetes-workloads.yaml rates what runs there.

@@ -5,6 +5,7 @@
 # Deployments with one name in several namespaces are one component, which has the worst of their ratings.
 panopticon: 1
 component: linkerd-services
+adaptable: true
 title: Linkerd services
 description: Every deployment in a Linkerd mesh, rated by the calls that it gets. New deployments and calls are found automatically.
 runbook: "First: `linkerd viz stat deploy -A | grep ${name}`, then read the log of a pod. Then look at its last release."

@@ -3,6 +3,7 @@
 # tracking) is not rated there.
 panopticon: 1
 component: linux-host-pressure-trends
+adaptable: true
 title: Linux hosts (pressure)
 description: "Machines that run the services. Their processors, disks, networks and systemd units under load."
 runbook: "First: `top`, `iostat -x`, `dmesg -T | tail` and `systemctl --failed` on the affected machine."

@@ -2,6 +2,7 @@
 # linux-host.yaml. (host.yaml also rates the load per core, with the cores that cAdvisor counts.)
 panopticon: 1
 component: linux-host-trends
+adaptable: true
 title: Linux hosts (trends)
 description: Machines that run the services. Their load, and when their file systems will be full.
 runbook: "First: `top` on the affected machine shows what runs."

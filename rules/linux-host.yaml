@@ -4,6 +4,7 @@
 # A read-only root passes as an image if it is ext2, or has up to 2 GB on /dev/dm-0 or /dev/root.
 panopticon: 1
 component: linux-host
+adaptable: true
 title: Linux hosts
 description: Memory, file systems, clock and disks of the machines that run the services.
 runbook: >-

@@ -1,6 +1,7 @@
 # Requests and storage of Loki, which only a Prometheus server can compute. Use it with loki.yaml.
 panopticon: 1
 component: loki-trends
+adaptable: true
 title: Loki (requests)
 description: "Storage for logs. How reliably it takes lines, stores them and answers queries."
 runbook: >-

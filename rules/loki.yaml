@@ -4,6 +4,7 @@
 # loki_job must include the distributors (the targets all, write or distributor): without one, Loki is critical.
 panopticon: 1
 component: loki
+adaptable: true
 title: Loki
 description: Storage for logs. Each line goes to several ingesters, of which a majority must accept it.
 runbook: >-

@@ -2,6 +2,7 @@
 # memcached.yaml.
 panopticon: 1
 component: memcached-trends
+adaptable: true
 title: Memcached (trends)
 description: Clients and values that the servers refuse.
 runbook: "First: `printf 'stats\\r\\nquit\\r\\n' | nc HOST 11211`, and look at rejected_connections and store_no_memory."

@@ -2,6 +2,7 @@
 # meant to be full. Only Prometheus can count refused clients and values: see memcached-trends.yaml.
 panopticon: 1
 component: memcached
+adaptable: true
 title: Memcached
 description: Cache in memory. Each server holds a part of the keys.
 runbook: >-

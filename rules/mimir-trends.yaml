@@ -2,6 +2,7 @@
 # compute. Use it with mimir.yaml, and include it once for each part, too.
 panopticon: 1
 component: mimir-trends
+adaptable: true
 title: Mimir (trends)
 description: Long-term storage for metrics. How reliably it takes samples and answers queries.
 runbook: >-

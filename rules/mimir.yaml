@@ -3,6 +3,7 @@
 # Plain selectors only. Failed requests and waiting queries are in mimir-trends.yaml.
 panopticon: 1
 component: mimir
+adaptable: true
 title: Mimir
 description: Long-term storage for metrics. It takes samples from many Prometheus servers, and answers queries over all.
 runbook: >-

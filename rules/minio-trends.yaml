@@ -3,6 +3,7 @@
 # not seen, unless something calls /minio/health/ready. Before release 2024-05-10, `keys` in minio.yaml sees it.
 panopticon: 1
 component: minio-trends
+adaptable: true
 title: MinIO (trends)
 description: Object store. Each read or write of an encrypted object needs the key server.
 runbook: >-

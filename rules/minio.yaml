@@ -3,6 +3,7 @@
 # sees one. Plain selectors only.
 panopticon: 1
 component: minio
+adaptable: true
 title: MinIO
 description: Object store. Each erasure set needs its write quorum of drives.
 runbook: >-

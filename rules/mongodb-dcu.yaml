@@ -4,6 +4,7 @@
 # such as Debian's, have no label state, so `panopticon init` does not find them: include this file by hand.
 panopticon: 1
 component: mongodb-dcu
+adaptable: true
 title: MongoDB replica set
 description: Document store. A majority of the members elects the primary.
 runbook: >-

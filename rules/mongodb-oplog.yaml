@@ -2,6 +2,7 @@
 # with --compatible-mode: without it, they do not expose the ends of the oplog. Plain selectors only.
 panopticon: 1
 component: mongodb-oplog
+adaptable: true
 title: Oplog of MongoDB
 description: Time that slow secondaries have left to catch up from the oplog.
 runbook: >-

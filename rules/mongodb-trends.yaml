@@ -2,6 +2,7 @@
 # mongodb.yaml.
 panopticon: 1
 component: mongodb-trends
+adaptable: true
 title: MongoDB replica set (trends)
 description: Changes of the primary within the last minutes, which a planned restart causes as well.
 runbook: >-

@@ -5,6 +5,7 @@
 # writes with `w: majority` wait for it.
 panopticon: 1
 component: mongodb
+adaptable: true
 title: MongoDB replica set
 description: Document store. A majority of the members elects the primary.
 runbook: >-

@@ -1,6 +1,7 @@
 # Statements of MySQL or MariaDB that do not finish, which only a Prometheus server can compute. Use it with mysql.yaml.
 panopticon: 1
 component: mysql-trends
+adaptable: true
 title: MySQL (trends)
 description: Statements that pile up, as they do behind a locked table or on a stalled disk.
 runbook: >-

@@ -7,6 +7,7 @@
 # down for maintenance remains a warning of one-primary.
 panopticon: 1
 component: mysql
+adaptable: true
 title: MySQL
 description: "MySQL or MariaDB: one server takes the writes, and its replicas follow."
 runbook: >-

@@ -2,6 +2,7 @@
 # the flag -jsz=all. Use it with nats-jetstream.yaml.
 panopticon: 1
 component: nats-jetstream-trends
+adaptable: true
 title: JetStream (trends)
 description: Consumers that make no progress although messages wait.
 runbook: >-

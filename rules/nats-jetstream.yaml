@@ -4,6 +4,7 @@
 # nats.yaml notices that server.
 panopticon: 1
 component: nats-jetstream
+adaptable: true
 title: JetStream
 description: "Storage of NATS for messages. Each stream, and the cluster itself, needs a majority of its replicas."
 runbook: >-

@@ -2,6 +2,7 @@
 # -varz. Use it with nats.yaml.
 panopticon: 1
 component: nats-trends
+adaptable: true
 title: NATS (trends)
 description: Passes messages between services. Clients that do not keep up with them.
 runbook: >-

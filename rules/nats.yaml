@@ -5,6 +5,7 @@
 # A split cluster is only a warning unless most of its servers run without any peer.
 panopticon: 1
 component: nats
+adaptable: true
 title: NATS
 description: Passes messages between services. Clients of a lost server connect to another one.
 runbook: >-

@@ -2,6 +2,7 @@
 # A proxy that accepts a client, and then has no connection left for the upstream, fails the request unnoticed.
 panopticon: 1
 component: nginx-trends
+adaptable: true
 title: nginx (trends)
 description: Connections that nginx accepted and had to drop.
 runbook: "First: `grep -c 'worker_connections are not enough' /var/log/nginx/error.log` on the server that is named."

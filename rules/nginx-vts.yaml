@@ -4,6 +4,7 @@
 # A service that hangs until its clients give up looks healthy: VTS counts their 499 among all other 4xx.
 panopticon: 1
 component: nginx-vts
+adaptable: true
 title: nginx sites
 description: Answers the requests to each virtual host, itself or through an upstream.
 runbook: "First: `nginx -t`, then `tail -n 50 /var/log/nginx/error.log`."

@@ -3,6 +3,7 @@
 # blackbox.yaml, or nginx-vts.yaml where that module is built in. Refused connections are in nginx-trends.yaml.
 panopticon: 1
 component: nginx
+adaptable: true
 title: nginx
 description: Serves web pages, or passes requests on to the services behind it.
 runbook: >-

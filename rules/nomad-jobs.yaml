@@ -4,6 +4,7 @@
 # A job that was stopped after an earlier failure looks like one that keeps failing: purge it, or name it as idle.
 panopticon: 1
 component: nomad-jobs
+adaptable: true
 title: Nomad jobs
 description: "Allocations of the jobs that should run."
 runbook: "First: `nomad job status`, then `nomad alloc status ALLOCATION` for the job that lacks allocations."

@@ -4,6 +4,7 @@
 # lost while all else is well, this looks like no leader, and Nomad is critical.
 panopticon: 1
 component: nomad
+adaptable: true
 title: Nomad
 description: Places work on machines and replaces what fails. Raft needs a majority of the servers.
 runbook: >-

@@ -2,6 +2,7 @@
 # prometheus-exporter plugin. Use it with opensearch.yaml.
 panopticon: 1
 component: opensearch-trends
+adaptable: true
 title: OpenSearch (trends)
 description: "Refused requests, pending tasks and inactive shards."
 runbook: >-

@@ -3,6 +3,7 @@
 # selectors only.
 panopticon: 1
 component: opensearch
+adaptable: true
 title: OpenSearch
 description: Search index whose shards are spread over its nodes. A majority of the master-eligible nodes must agree.
 runbook: >-

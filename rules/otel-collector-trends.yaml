@@ -2,6 +2,7 @@
 # otel-collector.yaml.
 panopticon: 1
 component: otel-collector-trends
+adaptable: true
 title: OpenTelemetry Collector (trends)
 description: Receives traces, metrics and logs, and forwards them to the systems that store them. How much it loses.
 runbook: >-

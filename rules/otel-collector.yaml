@@ -2,6 +2,7 @@
 # in otel-collector-trends.yaml, because only Prometheus can compute it.
 panopticon: 1
 component: otel-collector
+adaptable: true
 title: OpenTelemetry Collector
 description: Receives traces, metrics and logs, and forwards them to the systems that store them.
 runbook: >-

@@ -1,6 +1,7 @@
 # Trends of Patroni that only a Prometheus server can compute. Use it with patroni.yaml.
 panopticon: 1
 component: patroni-trends
+adaptable: true
 title: PostgreSQL with Patroni (trends)
 description: Connection of the members to their configuration store, their timelines and their lag.
 runbook: "First: `patronictl list`, then read Patroni's log on the affected member."

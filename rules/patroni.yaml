@@ -5,6 +5,7 @@
 # Limit: A standby cluster has no primary to compare with, so its lag is not rated.
 panopticon: 1
 component: patroni
+adaptable: true
 title: PostgreSQL with Patroni
 description: A PostgreSQL primary and its replicas. Patroni promotes a replica when the primary is lost.
 runbook: >-

@@ -2,6 +2,7 @@
 # (prometheus-community). Use it with pgbouncer.yaml.
 panopticon: 1
 component: pgbouncer-trends
+adaptable: true
 title: PgBouncer (trends)
 description: Whether the transactions of the clients complete.
 runbook: >-

@@ -3,6 +3,7 @@
 # add pgbouncer-trends.yaml, which rates whether transactions complete.
 panopticon: 1
 component: pgbouncer
+adaptable: true
 title: PgBouncer
 description: Connection pool in front of PostgreSQL. Many clients share few connections to the database.
 runbook: >-

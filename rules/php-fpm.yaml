@@ -3,6 +3,7 @@
 # Set pm.status_listen. Without it, the status page waits for a worker too, and a full pool only shows as failed scrapes.
 panopticon: 1
 component: php-fpm
+adaptable: true
 title: PHP-FPM
 description: Runs PHP applications in pools of workers.
 runbook: >-

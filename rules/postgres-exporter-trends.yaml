@@ -1,6 +1,7 @@
 # Statements of PostgreSQL that do not finish, which only a Prometheus server can compute. Use it with postgres-exporter.yaml.
 panopticon: 1
 component: postgres-exporter-trends
+adaptable: true
 title: PostgreSQL (trends)
 description: Statements that pile up, as they do behind a locked table, without an index or on a stalled disk.
 runbook: >-

@@ -3,6 +3,7 @@
 # Limit: The replicas show a primary without its exporter only while it takes writes.
 panopticon: 1
 component: postgres-exporter
+adaptable: true
 title: PostgreSQL
 description: "A primary and its replicas: replication lag, connections and replication slots."
 runbook: >-

@@ -3,6 +3,7 @@
 # there are no series for them, and their checks are healthy.
 panopticon: 1
 component: prometheus-flow-trends
+adaptable: true
 title: Prometheus (data flow)
 description: "Monitoring server. Its service discovery, storage blocks and remote write."
 runbook: "First: read the log of the affected server. It shows what fails, and why."

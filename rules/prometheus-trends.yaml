@@ -2,6 +2,7 @@
 # but not for agents: they evaluate nothing.
 panopticon: 1
 component: prometheus-trends
+adaptable: true
 title: Prometheus (trends)
 description: Monitoring server. How it takes in samples, evaluates rules and delivers alerts.
 runbook: "First: open /targets and /rules of the affected server. They show the last error of each target and rule."

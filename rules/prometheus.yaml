@@ -3,6 +3,7 @@
 # Prometheus: without an answer from it, checks are unknown, not healthy.
 panopticon: 1
 component: prometheus
+adaptable: true
 title: Prometheus
 description: Monitoring server. It collects the metrics that these ratings are based on, and sends alerts.
 runbook: >-

@@ -2,6 +2,7 @@
 # is not `backend`, set `by` on the check.
 panopticon: 1
 component: proxy-backends
+adaptable: true
 title: Backends of any proxy
 description: Whether a proxy that has no pack of its own can reach its backends.
 runbook: "First: read the log of the backend that is named, and call it from the machine of the proxy."

@@ -1,6 +1,7 @@
 # A job that pushes by OTLP or remote write, and has neither `up` nor a `target_info` for each instance.
 panopticon: 1
 component: pushed-job
+adaptable: true
 title: Job that pushes
 description: Whether the instances of a job still push one of their metrics.
 runbook: "First: read the log of ${pushed_job} on the instance that is named."

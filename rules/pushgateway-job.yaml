@@ -1,6 +1,7 @@
 # A job that pushes to a Pushgateway. The gateway keeps serving the last values of a job that has stopped.
 panopticon: 1
 component: pushgateway-job
+adaptable: true
 title: Job on a Pushgateway
 description: Whether a job still pushes to its Pushgateway.
 runbook: "First: read the log of the last run of ${push_job}, and check that it can reach the Pushgateway."

@@ -2,6 +2,7 @@
 # kbudde. Use it with rabbitmq-exporter.yaml.
 panopticon: 1
 component: rabbitmq-exporter-trends
+adaptable: true
 title: RabbitMQ (trends)
 description: Consumers that take messages and do not finish them.
 runbook: "First: `rabbitmqctl list_queues -p VHOST name messages_unacknowledged consumers`."

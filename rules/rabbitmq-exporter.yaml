@@ -3,6 +3,7 @@
 # exposes more itself: see rabbitmq.yaml.
 panopticon: 1
 component: rabbitmq-exporter
+adaptable: true
 title: RabbitMQ
 description: Message broker. Quorum queues and the cluster's metadata need a majority of the nodes.
 runbook: >-

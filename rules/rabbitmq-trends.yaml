@@ -2,6 +2,7 @@
 # rabbitmq_prometheus. Use it with rabbitmq.yaml.
 panopticon: 1
 component: rabbitmq-trends
+adaptable: true
 title: RabbitMQ (trends)
 description: "Disks that are filling up, consumers that make no progress, and nodes with different versions."
 runbook: "First: `rabbitmq-diagnostics status` on the affected node."

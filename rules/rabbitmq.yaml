@@ -4,6 +4,7 @@
 # prometheus.return_per_object_metrics = true.
 panopticon: 1
 component: rabbitmq
+adaptable: true
 title: RabbitMQ
 description: Message broker. Quorum queues and the cluster's metadata need a majority of the nodes.
 runbook: >-

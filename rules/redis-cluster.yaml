@@ -3,6 +3,7 @@
 # Limit: A master at maxclients is only a warning, because it refuses its exporter and so hides its role.
 panopticon: 1
 component: redis-cluster
+adaptable: true
 title: Redis Cluster
 description: Data spread over several masters, each with replicas. A majority of the masters must agree.
 runbook: >-

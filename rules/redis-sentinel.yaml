@@ -5,6 +5,7 @@
 # Redis is down.
 panopticon: 1
 component: redis-sentinel
+adaptable: true
 title: Redis Sentinel
 description: Watches Redis and promotes a replica when the master is lost. A majority must agree.
 runbook: >-

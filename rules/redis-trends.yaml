@@ -2,6 +2,7 @@
 # cache without them is a warning here. Only the checks rejected and writes need Prometheus.
 panopticon: 1
 component: redis-trends
+adaptable: true
 title: Redis (trends)
 description: "Age of the snapshots, connected and rejected clients, and refused writes."
 runbook: "First: `redis-cli info persistence` and `redis-cli info clients` on the affected server."

@@ -3,6 +3,7 @@
 # for Redis Cluster, which has several masters, use redis-cluster.yaml.
 panopticon: 1
 component: redis
+adaptable: true
 title: Redis
 description: In-memory data store with one master and its replicas.
 runbook: >-

@@ -1,6 +1,7 @@
 # A second counter of a service, such as that of gRPC beside HTTP: `extends: [classpath:service.yaml, classpath:second-protocol.yaml]`.
 panopticon: 1
 component: second-protocol
+adaptable: true
 title: Second protocol of a service
 description: The failed requests of a service in a counter that its first pack does not read.
 runbook: "First: read the log of ${second_job}, and then look at its last release."

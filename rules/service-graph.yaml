@@ -6,6 +6,7 @@
 # http.response.status_code or http.status_code; without it, a 4xx counts as a failure.
 panopticon: 1
 component: service-graph
+adaptable: true
 title: Service graph
 description: Every service in a service graph, rated by the calls that it gets. New services and calls are found automatically.
 runbook: "First: search the traces for `{ resource.service.name = \"${name}\" && status = error }`. Then look at its last release."

@@ -6,6 +6,7 @@
 #     service_failed: code=~"5.."
 panopticon: 1
 component: service
+adaptable: true
 title: Service
 description: Instances of one application that answer requests or process work.
 runbook: >-

@@ -3,6 +3,7 @@
 # For heap and file descriptors, or a fixed number of instances, use jvm-service.yaml.
 panopticon: 1
 component: spring-services
+adaptable: true
 extends: service.yaml
 title: Spring services
 description: Every Spring Boot service that Prometheus scrapes. New services and calls are found automatically.

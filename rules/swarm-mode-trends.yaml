@@ -2,6 +2,7 @@
 # engines. Use it with swarm-mode.yaml. The vendor publishes no limits: all thresholds are ours.
 panopticon: 1
 component: swarm-mode-trends
+adaptable: true
 title: Docker swarm mode (trends)
 description: "Speed of Raft transactions, and tasks that fail or keep restarting."
 runbook: "First: `docker node ls` and `docker service ls` on the leading manager."

@@ -5,6 +5,7 @@
 # like no leader, and the swarm is critical.
 panopticon: 1
 component: swarm-mode
+adaptable: true
 title: Docker swarm mode
 description: Places containers on its nodes and replaces those that fail. Raft needs a majority of the managers.
 runbook: >-

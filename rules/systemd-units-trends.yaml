@@ -2,6 +2,7 @@
 # While a unit stays failed, this gives each further one a warning of its own for a day.
 panopticon: 1
 component: systemd-units-trends
+adaptable: true
 title: systemd (trends)
 description: Units of systemd that fail while another one has already failed.
 runbook: "First: `journalctl -u UNIT -n 50` on the machine, then `systemctl --failed` for the other units."

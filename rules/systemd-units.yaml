@@ -3,6 +3,7 @@
 # Of several needed units, one that no machine reports is therefore unknown, not critical.
 panopticon: 1
 component: systemd-units
+adaptable: true
 title: systemd
 description: Services, timers and sockets that systemd runs on each machine, outside of containers.
 runbook: "First: `systemctl --failed` on the machine, then `journalctl -u UNIT -n 50` for one of the units."

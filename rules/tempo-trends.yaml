@@ -2,6 +2,7 @@
 # but include it only once, with the jobs of all parts.
 panopticon: 1
 component: tempo-trends
+adaptable: true
 title: Tempo (trends)
 description: Storage for traces. How reliably it takes spans, stores them and answers queries.
 runbook: >-

@@ -4,6 +4,7 @@
 # Plain selectors only. Refused spans, failed queries and storage errors are in tempo-trends.yaml.
 panopticon: 1
 component: tempo
+adaptable: true
 title: Tempo
 description: Storage for traces. It takes spans from applications, keeps them in an object store, and searches them.
 runbook: "First: `curl -s http://localhost:3200/ready` on each instance, then read the log of one that is not ready."

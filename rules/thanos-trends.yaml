@@ -2,6 +2,7 @@
 # thanos.yaml, and include it once for each part, too.
 panopticon: 1
 component: thanos-trends
+adaptable: true
 title: Thanos (trends)
 description: Long-term storage for Prometheus. How reliably it answers queries, takes samples and reaches its object store.
 runbook: >-

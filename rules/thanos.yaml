@@ -3,6 +3,7 @@
 # Plain selectors only. Failed queries, writes and uploads are in thanos-trends.yaml.
 panopticon: 1
 component: thanos
+adaptable: true
 title: Thanos
 description: Long-term storage for Prometheus. It answers queries over several servers and an object store.
 runbook: >-

@@ -3,6 +3,7 @@
 # Switch on addRoutersLabels: without it, a small service that has no server left is lost in the sum of its entry point.
 panopticon: 1
 component: traefik-trends
+adaptable: true
 title: Traefik (trends)
 description: Requests to each service, router and entry point that fail.
 runbook: >-

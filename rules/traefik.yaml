@@ -5,6 +5,7 @@
 # health check too, or list it in `traefik_passive_services`.
 panopticon: 1
 component: traefik
+adaptable: true
 title: Traefik
 description: Passes requests from outside on to services.
 runbook: "First: `docker logs --tail 50 traefik`; on Kubernetes, `kubectl -n traefik logs -l app.kubernetes.io/name=traefik --tail=50`."

@@ -3,6 +3,7 @@
 # OpenBao and Vault before 1.20 do not count their answers by status, so their failed requests are not seen.
 panopticon: 1
 component: vault-trends
+adaptable: true
 title: Vault (trends)
 description: "Audit logging, failed requests, and changes that wait to be applied."
 runbook: "First: `journalctl -u vault -u openbao -n 50` on the affected node."

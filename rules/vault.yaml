@@ -7,6 +7,7 @@
 # what it said about itself or others does not count.
 panopticon: 1
 component: vault
+adaptable: true
 title: Vault
 description: Stores secrets. One node is active; with integrated storage, a majority must be unsealed.
 runbook: >-

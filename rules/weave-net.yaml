@@ -2,6 +2,7 @@
 # of a retired host. So failed attempts are no fault, and `nodes` must be raised when a router is added.
 panopticon: 1
 component: weave-net
+adaptable: true
 title: Weave Net
 description: Virtual network between containers on different hosts (TCP 6783, UDP 6783 and 6784).
 runbook: "First: `weave status connections`. Containers on some hosts cannot reach each other."

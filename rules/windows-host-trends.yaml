@@ -2,6 +2,7 @@
 # windows-host.yaml.
 panopticon: 1
 component: windows-host-trends
+adaptable: true
 title: Windows hosts (trends)
 description: Machines that run the services. Their processors, and when their volumes will be full.
 runbook: >-

@@ -3,6 +3,7 @@
 # windows-host-trends.yaml.
 panopticon: 1
 component: windows-host
+adaptable: true
 title: Windows hosts
 description: Machines that run the services. Their memory, volumes, clocks and system services.
 runbook: >-

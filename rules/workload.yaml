@@ -16,6 +16,7 @@
 #   removed       just removed      its callers began to fail with its removal   that of their failures
 panopticon: 1
 component: workload
+adaptable: true
 extends: kubernetes-deployments.yaml
 title: Kubernetes workload
 description: A deployment or stateful set. It is found while Panopticon runs, and forgotten after Kubernetes has removed it.

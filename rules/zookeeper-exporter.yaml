@@ -8,6 +8,7 @@
 # Servers are told apart by their address in -zk-hosts, so do not use localhost.
 panopticon: 1
 component: zookeeper-exporter
+adaptable: true
 title: ZooKeeper
 description: Coordination service for other clusters. The ensemble needs a majority of its servers.
 runbook: >-

@@ -3,6 +3,7 @@
 # warnings.
 panopticon: 1
 component: zookeeper-trends
+adaptable: true
 title: ZooKeeper (trends)
 description: "Elections, latency, memory, and the amount of stored data."
 runbook: >-

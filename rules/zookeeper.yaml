@@ -4,6 +4,7 @@
 # A standalone server has no quorum, and is critical unless you switch off `serving`, `one-leader` and `followers`.
 panopticon: 1
 component: zookeeper
+adaptable: true
 title: ZooKeeper
 description: Coordination service for other clusters. The ensemble needs a majority of its servers.
 runbook: >-

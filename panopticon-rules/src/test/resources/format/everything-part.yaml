@@ -1,6 +1,7 @@
 # A component in a file of its own, with every kind of parameter.
 panopticon: 1
 component: part
+adaptable: true
 parameters:
   count: 3
   name: web

@@ -101,6 +101,7 @@ class ProblemCasesTest {
     }
 
     assertThat(reached)
+        .as("give each code a case in src/test/resources/problems")
         .containsExactlyElementsOf(
             Stream.of(Code.values())
                 .filter(code -> code != Code.NOT_EXPORTABLE) // only an export finds it

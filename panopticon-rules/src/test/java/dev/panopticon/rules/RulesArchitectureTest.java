@@ -294,6 +294,20 @@ class RulesArchitectureTest {
   }
 
   @Test
+  void loadedRules_doNotDependOnWhetherTheirTextIsShipped() {
+    ArchRuleDefinition.noClasses()
+        .that()
+        .resideInAnyPackage(ROOT + ".internal.loader..", ROOT + ".internal.discovery")
+        .and()
+        .doNotHaveSimpleName("LoadedCheck") // its isShipped() is for advice
+        .should()
+        .dependOnClassesThat()
+        .haveSimpleName("ShippedPacks")
+        .because("a copy of a pack must rate like the pack: ask PackHeader")
+        .check(MAIN);
+  }
+
+  @Test
   void jexlParserPackage_isKnownToOneClass() {
     ArchRuleDefinition.noClasses()
         .that()

@@ -66,7 +66,10 @@ class ReleasedRuleTestsIT {
     List<TestResult> failing = results.stream().filter(result -> !result.isPassed()).toList();
 
     assertThat(failing.stream().map(result -> name + ": " + result.test().name()))
-        .as(() -> String.join("\n", failing.stream().map(TestResult::details).toList()))
+        .as(
+            () ->
+                "list each corrected verdict in released/corrected-tests.txt, with the reason:\n"
+                    + String.join("\n", failing.stream().map(TestResult::details).toList()))
         .containsExactlyInAnyOrderElementsOf(
             corrected().stream().filter(line -> line.startsWith(name + ": ")).toList());
     assertThat(failing).noneMatch(TestResult.Broken.class::isInstance);
@@ -82,7 +85,8 @@ class ReleasedRuleTestsIT {
     RECORDED.addAll(lines);
     if (!IS_RECORDING) {
       assertThat(lines)
-          .as("if the change is intended, run this test with -Doutdated.record")
+          .as(
+              "if the change is intended, run this test with -Doutdated.record; but add a query whose results mean the same to ReleasedCheck.rewritten")
           .isEqualTo(
               Files.readAllLines(PINNED).stream()
                   .filter(line -> line.startsWith(name + ": "))

@@ -20,6 +20,7 @@ class BlameRuleTest {
                 .matcher(manual)
                 .results()
                 .map(name -> name.group(1).toUpperCase(Locale.ROOT).replace(' ', '_')))
+        .as("give each a line in docs/concepts/root-causes.md; then run RecordedDaysIT")
         .containsExactlyElementsOf(
             Stream.<Enum<?>>concat(
                     Stream.of(BlameRule.values()), Stream.of(BlameRule.Veto.values()))

@@ -1,18 +1,20 @@
 package dev.panopticon.rules.trial;
 
+import dev.panopticon.core.internal.lazy.WeakCache;
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.rules.internal.loader.source.PackHistory;
+import dev.panopticon.rules.internal.loader.source.PackHistory.CheckHistory;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
-import dev.panopticon.rules.internal.resource.Resources;
+import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.problem.Place;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,18 +29,35 @@ record ReleasedCheck(boolean isOriginal, List<String> queries, List<String> orig
   static final String DISCOVERY = "-";
 
   private static final ReleasedCheck UNRELEASED = new ReleasedCheck(false, List.of(), List.of());
-  private static final String FILE = "released-queries.txt";
   private static final Pattern PARAMETER = Pattern.compile("\\$\\{([A-Za-z_]\\w*)}");
-  private static final Map<String, Map<String, ReleasedCheck>> PACKS = read();
+  private static final WeakCache<CheckHistory, ReleasedCheck> KNOWN = new WeakCache<>();
 
   /** Returns the history of a check, if it is in a shipped pack that was released before. */
   static Optional<ReleasedCheck> of(Place place, String id) {
-    String name = ShippedPacks.nameOf(place.source()).orElse("");
-    // A check whose id another file of its component has taken is named FILE-ID.
-    String prefix = name.replaceFirst("\\.yaml$", "-");
-    String own = id.startsWith(prefix) ? id.substring(prefix.length()) : id;
-    return Optional.ofNullable(PACKS.get(name))
-        .map(checks -> checks.getOrDefault(id, checks.getOrDefault(own, UNRELEASED)));
+    return ShippedPacks.nameOf(place.source())
+        .flatMap(name -> PackHistory.of(name.replace(".yaml", "")))
+        .map(
+            pack ->
+                pack.check(id)
+                    .map(check -> KNOWN.get(check, key -> across(pack.releases(), key)))
+                    .orElse(UNRELEASED));
+  }
+
+  private static ReleasedCheck across(List<Integer> releases, CheckHistory check) {
+    List<List<String>> sent = releases.stream().map(check::in).map(ReleasedCheck::sentBy).toList();
+    List<String> all = sent.stream().flatMap(List::stream).distinct().toList();
+    return new ReleasedCheck(
+        sent.stream().noneMatch(List::isEmpty),
+        all,
+        all.stream().filter(query -> sent.stream().allMatch(one -> one.contains(query))).toList());
+  }
+
+  private static List<String> sentBy(Node.Mapping check) {
+    return Stream.of("query", "queries", PackHistory.IMPLIED)
+        .flatMap(key -> check.get(key).stream())
+        .flatMap(Node::scalars)
+        .map(query -> oneLine(query.text()))
+        .toList();
   }
 
   /** Returns whether one of these queries has this text, with the values of the parameters. */
@@ -95,25 +114,5 @@ record ReleasedCheck(boolean isOriginal, List<String> queries, List<String> orig
       return text;
     }
     return value == null ? "[^}]*" : "[^\"]*";
-  }
-
-  /** A line names a check, or after a space a query of it. '=' marks what every release has. */
-  private static Map<String, Map<String, ReleasedCheck>> read() {
-    Map<String, Map<String, ReleasedCheck>> packs = new HashMap<>();
-
-    ReleasedCheck check = new ReleasedCheck(false, new ArrayList<>(), new ArrayList<>());
-    for (String line : Resources.text(ReleasedCheck.class, FILE).lines().skip(1).toList()) {
-      boolean isOriginal = line.startsWith("=");
-      String[] parts = line.substring(1).split(" ", 2);
-      if (parts[0].isEmpty()) {
-        check.queries().add(parts[1]);
-        check.original().addAll(isOriginal ? List.of(parts[1]) : List.of());
-      } else {
-        check = new ReleasedCheck(isOriginal, new ArrayList<>(), new ArrayList<>());
-        packs.computeIfAbsent(parts[0], name -> new HashMap<>()).put(parts[1], check);
-      }
-    }
-
-    return packs;
   }
 }

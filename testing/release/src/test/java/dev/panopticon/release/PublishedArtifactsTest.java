@@ -27,13 +27,16 @@ class PublishedArtifactsTest {
 
   @Test
   void modules_thatArePublished_areThoseOfTheManual() throws IOException {
-    assertThat(published(ROOT)).containsExactlyInAnyOrderElementsOf(artifacts());
+    assertThat(published(ROOT))
+        .as("list each published module in %s", MANUAL)
+        .containsExactlyInAnyOrderElementsOf(artifacts());
   }
 
   @Test
   void bom_hasEachPublishedJar() throws IOException {
     assertThat(
             Checkout.find(ROOT.resolve("config/bom/pom.xml"), "<dependency>.*?<artifactId>([^<]+)"))
+        .as("list each published jar in config/bom/pom.xml")
         .containsExactlyInAnyOrderElementsOf(jars());
   }
 

@@ -19,7 +19,7 @@ import dev.panopticon.rules.internal.loader.TestNamespaces;
 import dev.panopticon.rules.internal.loader.UpChecks;
 import dev.panopticon.rules.internal.loader.WorkloadTemplate;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
-import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.loader.source.PackHeader;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -126,14 +126,14 @@ record MemberChecks(WorkloadChoice choice, WorkloadPlaces.Placement placement) {
             .min(Comparator.naturalOrder())
             .orElse(Duration.ZERO);
     HoldTimes own = check.holdTimes();
-    boolean isAsShipped =
+    boolean isDefault =
         loaded.checks().stream()
             .filter(one -> one.check().id().equals(check.id()))
             .allMatch(
                 one ->
                     one.map().get("for").stream()
-                        .allMatch(time -> ShippedPacks.contain(time.place())));
-    return isAsShipped
+                        .allMatch(time -> PackHeader.isDefault(time.place())));
+    return isDefault
             && (check.isUp() || check.id().equals("restarts"))
             && own.worse().compareTo(ofPods) < 0
         ? Check.builder(check.id(), check.question(), check.voters(), check.bands())

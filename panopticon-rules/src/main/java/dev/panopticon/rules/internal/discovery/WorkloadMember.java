@@ -28,7 +28,7 @@ import dev.panopticon.rules.internal.loader.WorkloadStandIns;
 import dev.panopticon.rules.internal.loader.WorkloadTemplate;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
-import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.loader.source.PackHeader;
 import dev.panopticon.rules.internal.words.Ids;
 import dev.panopticon.rules.internal.words.Words;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -293,13 +293,14 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
         .withValues(WorkloadStandIns.keys(sizes, source.place()).entries());
   }
 
-  /** The runbook of a shipped pack for services starts with a command for a machine. */
+  /** Replaces a default runbook that starts with the log of a service on a machine. */
   private ComponentSource withLogCommand(WorkloadTemplate template) {
     ComponentSource source = template.loaded().source();
     if (template.kind() != Kind.SERVICE
         || choice.workloads().size() > 1
         || !choice.workloads().stream().allMatch(Owners::isCounted)
-        || source.map().get("runbook").filter(one -> ShippedPacks.contain(one.place())).isEmpty()) {
+        || !source.map().text("runbook").matches("(?s)First: (`journalctl|read the log) .*")
+        || source.map().get("runbook").filter(one -> PackHeader.isDefault(one.place())).isEmpty()) {
       return source;
     }
     Workload only = choice.workloads().iterator().next();

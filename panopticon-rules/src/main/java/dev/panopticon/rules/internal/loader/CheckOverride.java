@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.loader.source.PackHeader;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -21,7 +21,7 @@ final class CheckOverride {
   private static final String ELSE = "else";
   private static final String COMBINE = "combine";
 
-  /** The id that the shipped packs give to the check on replication lag. */
+  /** The id that adaptable packs give to the check on replication lag. */
   private static final String LAG = "lag";
 
   private CheckOverride() {}
@@ -65,7 +65,7 @@ final class CheckOverride {
     Mapping combine = old.section(COMBINE);
     if (!isCritical(changed)
         || !combine.text(WARNING).equals("any")
-        || !ShippedPacks.contain(combine.place())
+        || !PackHeader.isDefault(combine.place())
         || !old.get(COMBINE).equals(changed.get(COMBINE))) {
       return changed;
     }

@@ -15,7 +15,7 @@ import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.expression.Scope;
-import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.loader.source.PackHeader;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Choices;
 import dev.panopticon.rules.internal.schema.Level;
@@ -102,13 +102,13 @@ final class CheckReader {
   }
 
   /**
-   * A query of a shipped pack that reads hours is known to show a trend. Any other query may also
-   * show a sudden fault, so its answer must never be late.
+   * A query of an adaptable pack that reads hours is known to show a trend. Any other query may
+   * also show a sudden fault, so its answer must never be late.
    */
   private List<Query> trends(Check check) {
     return check.question().inputs().stream()
         .filter(
-            input -> written(input).filter(text -> ShippedPacks.contain(text.place())).isPresent())
+            input -> written(input).filter(text -> PackHeader.isDefault(text.place())).isPresent())
         .flatMap(input -> input.alternatives().stream())
         .filter(query -> RangeDurations.hasLongRange(query.text()))
         .toList();

@@ -5,7 +5,7 @@ import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.loader.source.ExtendedFile;
-import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.loader.source.PackHistory;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.problem.Problems;
@@ -54,7 +54,7 @@ public record ComponentKind(Kind kind, boolean isStated, boolean mayBePlatform) 
         isOfSystem
             && Stream.concat(
                     Stream.of(source.map()), source.bases().stream().map(ExtendedFile::keys))
-                .anyMatch(keys -> ShippedPacks.hasId(keys.text("component")));
+                .anyMatch(keys -> PackHistory.of(keys.text("component")).isPresent());
     if (loaded.component().representsMachines() || isOlderCopy) {
       return Kind.PLATFORM;
     }

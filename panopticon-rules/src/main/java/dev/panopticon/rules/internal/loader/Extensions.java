@@ -1,6 +1,7 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
+import dev.panopticon.rules.internal.loader.source.PackHeader;
 import dev.panopticon.rules.internal.loader.source.SourceFiles;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Level;
@@ -74,6 +75,7 @@ public record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems p
   private Optional<ComponentSource> resolve(
       ComponentSource component, String file, List<Source> chain) {
     MappingReader fields = new MappingReader(component.map(), problems);
+    checkAdaptable(fields);
     if (fields.isMissing(KEY, Level.COMPONENT)) {
       if (chain.size() > 1) { // a component of the cluster may turn out to be a member
         refuseWithoutExtends(component.map(), problems);
@@ -106,6 +108,19 @@ public record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems p
     return bases.isEmpty() || bases.size() < names.size()
         ? Optional.empty()
         : Optional.of(extend(component, bases, fields));
+  }
+
+  private static void checkAdaptable(MappingReader fields) {
+    String key = PackHeader.ADAPTABLE;
+    if (fields.has(key) && PackHeader.at(fields.keyPlace(key)).id().isEmpty()) {
+      fields.report(
+          Code.CONFLICT,
+          key,
+          "'%s' is for a component file; write it below 'component' there, or remove it"
+              .formatted(key));
+    } else {
+      fields.flag(key, false); // only reports errors
+    }
   }
 
   /** Reports the keys of a component that have no effect without {@code extends}. */

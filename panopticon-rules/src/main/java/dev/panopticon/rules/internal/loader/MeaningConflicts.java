@@ -4,7 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
-import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.loader.source.PackHeader;
 import dev.panopticon.rules.problem.Code;
 import java.util.Collections;
 import java.util.List;
@@ -20,9 +20,9 @@ final class MeaningConflicts {
 
   private MeaningConflicts() {}
 
-  /** The checks of packs are exempt, because their overrides may be older than the key. */
+  /** Adaptable packs are exempt, because their overrides may be older than the key. */
   static void report(LoadedCheck check, boolean mayBeOfWorkload, Context context) {
-    if (check.map().has(KEY) && !ShippedPacks.contain(check.map().keyPlace(KEY))) {
+    if (check.map().has(KEY) && !PackHeader.isDefault(check.map().keyPlace(KEY))) {
       conflict(check, mayBeOfWorkload)
           .map(why -> "`means: %s` %s, or remove 'means'".formatted(check.map().text(KEY), why))
           .ifPresent(message -> context.report(Code.CONFLICT, check.map().keyPlace(KEY), message));

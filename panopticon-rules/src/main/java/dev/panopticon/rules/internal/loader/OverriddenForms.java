@@ -2,7 +2,6 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.rules.internal.loader.source.AmbiguousOverride;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
-import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -56,9 +55,7 @@ final class OverriddenForms {
 
   private static ComponentSource choose(
       ComponentSource component, Scalar id, Mapping check, Mapping changes, boolean mayAdd) {
-    // A pack that extends another is always written for today's form.
-    List<Mapping> forms =
-        ShippedPacks.contain(changes.place()) ? List.of() : ReleasedChecks.earlierForms(id, check);
+    List<Mapping> forms = ReleasedChecks.earlierForms(id, check);
     OverrideFit override = new OverrideFit(changes, check, forms);
     Mapping chosen = check;
     for (Mapping form : forms) {

@@ -2,7 +2,7 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.PodNames;
-import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.loader.source.PackHeader;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Adapts the runbooks of packs to a component that runs on Kubernetes, so that the first command
- * says where. Those that a user wrote stay as they are.
+ * Adapts the runbooks of adaptable packs to a component that runs on Kubernetes, so that the first
+ * command says where. Those that a user wrote stay as they are.
  *
  * @param namespace the namespace of the component; empty if it is not known to have one
  * @param workload the name of its workload; empty if it is not known, or there are several
@@ -75,7 +75,7 @@ record PodRunbooks(
   private static Optional<Scalar> ofPack(Mapping keys) {
     return keys.get(KEY).stream()
         .flatMap(Node::scalars)
-        .filter(text -> ShippedPacks.contain(text.place()))
+        .filter(text -> PackHeader.isDefault(text.place()))
         .findFirst();
   }
 

@@ -1,7 +1,8 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.rules.internal.loader.source.ShippedPacks;
-import dev.panopticon.rules.internal.resource.Resources;
+import dev.panopticon.rules.internal.loader.source.PackHeader;
+import dev.panopticon.rules.internal.loader.source.PackHistory;
+import dev.panopticon.rules.internal.loader.source.PackHistory.CheckHistory;
 import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Layout;
 import dev.panopticon.rules.internal.yaml.Node;
@@ -9,10 +10,7 @@ import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.internal.yaml.Node.Sequence;
-import dev.panopticon.rules.internal.yaml.YamlReader;
 import dev.panopticon.rules.problem.Place;
-import dev.panopticon.rules.problem.Problems;
-import dev.panopticon.rules.problem.Source;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -34,25 +32,10 @@ final class ReleasedChecks {
   private static final Set<String> EXTENDING =
       Set.of("http-service", "jvm-service-trends", "spring-services");
 
-  /** The file is as large as many packs together, and most clusters never need it. */
-  private static final class Early {
-    static final Mapping BY_PATH = read("early-checks.yaml");
-
-    private Early() {}
-  }
-
-  private static final class Derived {
-    static final Mapping BY_PATH = read("released-checks.yaml");
-
-    private Derived() {}
-  }
+  /** Of the releases before this one, overrides only get a check's {@link CheckHistory#formula}. */
+  private static final int FIRST_COMPARED = 7;
 
   private ReleasedChecks() {}
-
-  private static Mapping read(String name) {
-    String text = Resources.text(ReleasedChecks.class, name);
-    return YamlReader.read(Source.of(name, text), text, new Problems()).orElseThrow();
-  }
 
   /**
    * Returns the keys of a pack that extends another, with the ids of all checks placed in its own
@@ -82,29 +65,40 @@ final class ReleasedChecks {
    * <p>The check is recognized by its id and a query, so copies of a pack have the same history.
    */
   static List<Mapping> earlierForms(Scalar id, Mapping check) {
-    List<Node> forms =
+    List<Mapping> forms =
         histories(id)
-            .filter(
-                one ->
-                    !Collections.disjoint(
-                        queries(check), queries((Mapping) one.value().items().get(0))))
-            .max(Comparator.comparing(one -> one.name().startsWith(pack(id.place()) + "/")))
-            .map(one -> moved(one.value(), place(check)).items())
+            .filter(one -> !Collections.disjoint(queries(check), queries(one.get(0))))
+            .findFirst()
             .orElse(List.of());
     return forms.stream()
         .skip(1)
-        .map(Mapping.class::cast)
-        .map(form -> form.keys().isEmpty() ? form : reverted(check, (Mapping) forms.get(0), form))
+        .map(form -> (Mapping) moved(form, place(check)))
+        .map(form -> form.keys().isEmpty() ? form : reverted(check, forms.get(0), form))
         .toList();
   }
 
-  /** A check whose id another file has taken is named FILE-ID. */
-  private static Stream<Entry> histories(Scalar id) {
-    return Derived.BY_PATH.stream()
-        .filter(
-            one ->
-                one.name().endsWith("/" + id.text())
-                    || one.name().replace('/', '-').equals(id.text()));
+  /** Returns the forms of each changed check with this id, first those of the file's own pack. */
+  private static Stream<List<Mapping>> histories(Scalar id) {
+    return Stream.concat(PackHistory.of(pack(id.place())).stream(), PackHistory.all().stream())
+        .flatMap(pack -> pack.check(id.text()).map(check -> forms(pack, check)).stream())
+        .filter(forms -> forms.size() > 1 && !queries(forms.get(0)).isEmpty());
+  }
+
+  /** Returns the different forms of a check, the newest first, or none if it has not changed. */
+  private static List<Mapping> forms(PackHistory pack, CheckHistory check) {
+    List<Integer> earlier =
+        pack.releases().stream()
+            .filter(release -> release >= FIRST_COMPARED && check.differsFrom(release))
+            .sorted(Comparator.reverseOrder())
+            .toList();
+    if (earlier.isEmpty()) {
+      return List.of();
+    }
+    Map<String, Mapping> forms = new LinkedHashMap<>();
+    Stream.concat(Stream.of(PackHistory.TODAY), earlier.stream())
+        .map(release -> check.in(release).without(PackHistory.IMPLIED))
+        .forEach(form -> forms.putIfAbsent(form.flow(), form));
+    return List.copyOf(forms.values());
   }
 
   private static List<String> queries(Mapping check) {
@@ -152,18 +146,18 @@ final class ReleasedChecks {
         .orElse(check.place());
   }
 
+  /** A copy that is older than the key {@code adaptable}, or has a new id, is known by its name. */
   private static String pack(Place place) {
-    return ShippedPacks.nameOf(place.source())
-        .orElse(place.source().name())
-        .replaceAll("^.*[:/\\\\]|\\.yaml$", "");
+    PackHeader header = PackHeader.at(place);
+    return header.isAdaptable() && PackHistory.of(header.id()).isPresent()
+        ? header.id()
+        : place.source().name().replaceAll("^.*[:/\\\\]|\\.yaml$", "");
   }
 
   private static Optional<Mapping> find(Scalar check, Place place) {
-    String id = check.text();
-    String pack = pack(pack(place).equals(BASE) ? check.place() : place);
-    // A check whose id another file has taken is named FILE-ID.
-    String own = id.startsWith(pack + "-") ? id.substring(pack.length() + 1) : id;
-    return Early.BY_PATH.get(pack + "/" + own).map(Mapping.class::cast);
+    return PackHistory.of(pack(pack(place).equals(BASE) ? check.place() : place))
+        .flatMap(pack -> pack.check(check.text()))
+        .flatMap(CheckHistory::formula);
   }
 
   /** Returns the form that a check had before an early release rewrote it. */

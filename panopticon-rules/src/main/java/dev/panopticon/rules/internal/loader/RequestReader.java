@@ -6,7 +6,7 @@ import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.parameter.Quantities;
-import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.loader.source.PackHeader;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Choices;
 import dev.panopticon.rules.internal.schema.Level;
@@ -93,10 +93,12 @@ public final class RequestReader {
         });
   }
 
-  /** If a team has written how slow answers are rated, a shipped pack does not rate them worse. */
+  /**
+   * If a team has written how slow answers are rated, an adaptable pack does not rate them worse.
+   */
   private boolean hasOwnLatencyLimits() {
     Predicate<String> isWritten =
-        key -> fields.has(key) && !ShippedPacks.contain(fields.keyPlace(key));
+        key -> fields.has(key) && !PackHeader.isDefault(fields.keyPlace(key));
     return kind.equals(DURATIONS)
         && !isWritten.test("critical-from")
         && Stream.of("healthy", "warning", "else").anyMatch(isWritten);

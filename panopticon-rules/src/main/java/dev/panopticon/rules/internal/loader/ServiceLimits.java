@@ -8,13 +8,14 @@ import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
-import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.loader.source.PackHeader;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Place;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +27,9 @@ record ServiceLimits(Context ofProxy) {
   private static final double HEALTHY = 0.01;
   private static final double WARNING = 0.05;
   private static final int CRITICAL_FROM = 10;
+
+  /** The limits in the packs of proxies: the default of a parameter, and a fixed one. */
+  private static final Set<Object> LOOSE = Set.of(0.05, "50%");
 
   /** The time for which plain alerts on failed requests usually wait. */
   private static final Duration MAX_HOLD = Duration.ofMinutes(1);
@@ -55,7 +59,7 @@ record ServiceLimits(Context ofProxy) {
   }
 
   /**
-   * Shipped checks wait for their short window, which slow scrapes make longer than a page may
+   * The checks of packs wait for their short window, which slow scrapes make longer than a page may
    * take.
    */
   private Mapping withMaxHold(Mapping keys) {
@@ -63,7 +67,7 @@ record ServiceLimits(Context ofProxy) {
         keys.has(RequestReader.REQUESTS)
             && keys.has("failed")
             && keys.has("for")
-            && ShippedPacks.contain(keys.keyPlace("for"))
+            && PackHeader.isDefault(keys.keyPlace("for"))
             && ofProxy.parameters(keys.keyPlace("for")).get(keys.text("for"))
                 instanceof Duration hold
             && hold.compareTo(MAX_HOLD) > 0;
@@ -135,15 +139,28 @@ record ServiceLimits(Context ofProxy) {
     return set(changed, "critical-from", CRITICAL_FROM);
   }
 
-  /** Returns whether a limit of the proxy, or the parameter that it names, is not as shipped. */
+  /** Returns whether a limit of the proxy, or the parameter that it names, is not a default. */
   private boolean isWrittenByTeam(Mapping keys) {
-    return Stream.of("healthy", "warning", "else", "critical-from")
-        .filter(keys::has)
-        .flatMap(
-            key ->
-                Stream.concat(
-                    Stream.of(keys.keyPlace(key)), ofProxy.valuePlace(keys.text(key)).stream()))
-        .anyMatch(place -> !ShippedPacks.contain(place));
+    return hasEditedLimits(keys)
+        || Stream.of("healthy", "warning", "else", "critical-from")
+            .filter(keys::has)
+            .flatMap(
+                key ->
+                    Stream.concat(
+                        Stream.of(keys.keyPlace(key)), ofProxy.valuePlace(keys.text(key)).stream()))
+            .anyMatch(place -> !PackHeader.isDefault(place));
+  }
+
+  /** Only the loose limits give way, so that a limit which was edited in a copy has its effect. */
+  private boolean hasEditedLimits(Mapping keys) {
+    return !keys.has("critical-from")
+        && (keys.has("else") || !isLoose(keys, "healthy") || !isLoose(keys, "warning"));
+  }
+
+  private boolean isLoose(Mapping keys, String key) {
+    String text = keys.text(key);
+    return text.isEmpty()
+        || LOOSE.contains(ofProxy.parameters(keys.keyPlace(key)).getOrDefault(text, text));
   }
 
   /** Sets a key. It gets the place of the limit, which shows whether a team has written that. */

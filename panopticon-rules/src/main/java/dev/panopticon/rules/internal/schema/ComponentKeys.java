@@ -23,6 +23,7 @@ final class ComponentKeys {
     keys.add(
         Key.optional(
             "component", Notation.COMPONENT, "The component's id. Required in a component file."));
+    keys.add(adaptable());
     keys.addAll(extension());
     keys.addAll(FamilyKeys.ofComponent());
     keys.addAll(SharedKeys.about());
@@ -79,6 +80,15 @@ final class ComponentKeys {
         "With `false`, its alerts are at most warnings, and so are those of its backends at the proxies and probes "
             + "that it is `behind`. No rating changes, and a component that fails because of it still pages. "
             + "Exported rules ignore this key.");
+  }
+
+  private static Key adaptable() {
+    return Key.optional(
+        "adaptable",
+        Notation.BOOLEAN,
+        "`false`",
+        "Whether the runbooks, hold times and limits in this component file are defaults, which are "
+            + "adapted to the site, such as by adding the namespace to a command. All shipped packs set it.");
   }
 
   /** The keys that build a component from other files. */

@@ -114,7 +114,7 @@ public enum Level {
 
   /** The keys that say what a file is and which files it is made of. No override changes them. */
   public static final Set<String> OF_FILES =
-      Set.of("panopticon", "component", "extends", "with", "bind");
+      Set.of("panopticon", "component", "adaptable", "extends", "with", "bind");
 
   /** The main kinds of map, from the innermost to the outermost. */
   public static final List<Level> MAIN = List.of(CHECK, COMPONENT, CLUSTER);

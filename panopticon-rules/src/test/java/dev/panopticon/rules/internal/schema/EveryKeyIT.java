@@ -71,7 +71,9 @@ class EveryKeyIT {
     for (Level level : Level.all()) {
       level.described().stream().forEach(key -> known.add(level.id() + "/" + key.name()));
     }
-    assertThat(used).isEqualTo(known);
+    assertThat(used)
+        .as("use each key in an everything*.yaml of src/test/resources/format")
+        .isEqualTo(known);
   }
 
   private static void use(Level level, JsonNode map, TreeSet<String> used) {

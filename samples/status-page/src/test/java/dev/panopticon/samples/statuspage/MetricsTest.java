@@ -69,6 +69,7 @@ class MetricsTest {
 
       assertThat(reply.headers().get("content-type").get(0)).startsWith("text/plain");
       assertThat(names(SERVED, reply.text() + OF_ALERTS))
+          .as("list each metric in docs/reference/status-page-api.md")
           .containsExactlyInAnyOrderElementsOf(
               names(
                   DOCUMENTED,

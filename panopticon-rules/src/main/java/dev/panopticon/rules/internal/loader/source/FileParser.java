@@ -58,9 +58,12 @@ final class FileParser {
       return Optional.empty();
     }
     Source source = Source.of(name, text);
-    return hasLongLine(source)
-        ? Optional.empty()
-        : YamlReader.read(source, text, problems).map(ShortForms::writtenOut);
+    Optional<Mapping> keys =
+        hasLongLine(source)
+            ? Optional.empty()
+            : YamlReader.read(source, text, problems).map(ShortForms::writtenOut);
+    keys.ifPresent(PackHeader::remember);
+    return keys;
   }
 
   /**

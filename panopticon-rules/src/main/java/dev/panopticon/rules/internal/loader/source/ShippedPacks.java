@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * <p>That text is tested with the library, and users cannot correct it, so it is spared some
  * warnings. An edited copy and a pack of a team get all of them. Do not let a rating depend on
- * this, because any edit would then change it.
+ * this, because any edit would then change it: ask {@link PackHeader}.
  */
 public final class ShippedPacks {
   private static final String ID = "component: ";
@@ -38,11 +38,6 @@ public final class ShippedPacks {
   /** Returns the name of the shipped pack that has this text, such as {@code redis.yaml}. */
   public static Optional<String> nameOf(Source source) {
     return KNOWN.get(source, ShippedPacks::find);
-  }
-
-  /** Returns whether a shipped pack has this id, which its copies keep. */
-  public static boolean hasId(String id) {
-    return NAMES.contains(id + ".yaml");
   }
 
   private static Optional<String> find(Source source) {
@@ -68,6 +63,7 @@ public final class ShippedPacks {
     return lines
         .map(String::stripTrailing)
         .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+        .filter(line -> !line.equals(PackHeader.ADAPTABLE + ": true")) // older copies lack it
         .toList();
   }
 }

@@ -24,7 +24,9 @@ class RoutesTest {
             .results()
             .map(found -> found.group(1))
             .toList();
-    assertThat(documented).containsExactlyInAnyOrderElementsOf(served());
+    assertThat(documented)
+        .as("give each route a row in docs/reference/status-page-api.md")
+        .containsExactlyInAnyOrderElementsOf(served());
   }
 
   /** Everything but the files of the page. */
