@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.internal.lazy.WeakCache;
 import dev.panopticon.rules.internal.loader.source.PackHeader;
 import dev.panopticon.rules.internal.loader.source.PackHistory;
 import dev.panopticon.rules.internal.loader.source.PackHistory.CheckHistory;
@@ -34,6 +35,8 @@ final class ReleasedChecks {
 
   /** Of the releases before this one, overrides only get a check's {@link CheckHistory#formula}. */
   private static final int FIRST_COMPARED = 7;
+
+  private static final WeakCache<CheckHistory, List<Mapping>> FORMS = new WeakCache<>();
 
   private ReleasedChecks() {}
 
@@ -80,7 +83,12 @@ final class ReleasedChecks {
   /** Returns the forms of each changed check with this id, first those of the file's own pack. */
   private static Stream<List<Mapping>> histories(Scalar id) {
     return Stream.concat(PackHistory.of(pack(id.place())).stream(), PackHistory.all().stream())
-        .flatMap(pack -> pack.check(id.text()).map(check -> forms(pack, check)).stream())
+        .flatMap(
+            pack ->
+                pack
+                    .check(id.text())
+                    .map(check -> FORMS.get(check, key -> forms(pack, key)))
+                    .stream())
         .filter(forms -> forms.size() > 1 && !queries(forms.get(0)).isEmpty());
   }
 
