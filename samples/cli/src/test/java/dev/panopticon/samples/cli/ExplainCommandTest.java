@@ -28,19 +28,19 @@ class ExplainCommandTest {
                   consul:                                                # ../../rules/consul.yaml:4, included at ../../rules/swarm-cluster.yaml:12
                     parameters:
                       nodes: 5                                           # --set
-                      consul_peers: 5 (nodes)                            # ../../rules/consul.yaml:10, default
-                      consul_exporters: 5 (consul_peers)                 # ../../rules/consul.yaml:11, default
-                      consul_exporter_job: consul                        # ../../rules/consul.yaml:12, default
+                      consul_peers: 5 (nodes)                            # ../../rules/consul.yaml:11, default
+                      consul_exporters: 5 (consul_peers)                 # ../../rules/consul.yaml:12, default
+                      consul_exporter_job: consul                        # ../../rules/consul.yaml:13, default
                     checks:
-                      raft-leader:                                       # ../../rules/consul.yaml:29
-                        title: Raft leader                               # ../../rules/consul.yaml:30
-                        runbook: First: `consul operator raft list-peers -stale`. Without a majority, nothing can be written.  # ../../rules/consul.yaml:7
-                        fault: has no leader                             # ../../rules/consul.yaml:31
-                        query: consul_raft_leader                        # ../../rules/consul.yaml:32
-                        healthy: value == 1                              # ../../rules/consul.yaml:33
+                      raft-leader:                                       # ../../rules/consul.yaml:30
+                        title: Raft leader                               # ../../rules/consul.yaml:31
+                        runbook: First: `consul operator raft list-peers -stale`. Without a majority, nothing can be written.  # ../../rules/consul.yaml:8
+                        fault: has no leader                             # ../../rules/consul.yaml:32
+                        query: consul_raft_leader                        # ../../rules/consul.yaml:33
+                        healthy: value == 1                              # ../../rules/consul.yaml:34
                         else: critical                                   # built in
                         bands: healthy at 1 · critical below 1, above 1  # computed
-                        voters: 5 (consul_exporters)                     # ../../rules/consul.yaml:13
+                        voters: 5 (consul_exporters)                     # ../../rules/consul.yaml:14
                         by: host (instance without port)                 # built in
                         silent: critical                                 # built in
                         combine: quorum                                  # built in
