@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
 class CheckReferenceTest {
 
@@ -31,8 +32,13 @@ class CheckReferenceTest {
 
     ReferenceCheck.Outcome expected = new ReferenceCheck(check, snapshot).rate();
     assertThat(new ReferenceCheck.Outcome(status.rating(), status.votes()))
-        .as("%s on %s", check.question(), snapshot)
+        .as("%s%n%s%n%s on %s", check.voters(), status.voters(), check.question(), snapshot)
         .isEqualTo(expected);
+  }
+
+  @Test
+  void rate_namelessSamplesInTwoAlternatives_agreesWithReference() {
+    rate_anyCheckAndSnapshot_agreesWithReference(-1829);
   }
 
   @Property(tries = 5_000)

@@ -310,7 +310,10 @@ final class ReferenceCheck {
     }
     return question.inputs().get(input).alternatives().stream()
         .flatMap(query -> samples(query).stream())
-        .filter(sample -> key(sample, labels).contains(""))
+        .map(sample -> key(sample, labels))
+        .filter(key -> key.contains(""))
+        .distinct()
+        .flatMap(key -> samples(input, labels, key).stream())
         .map(sample -> Sample.of(sample.labels(), Double.NaN))
         .toList();
   }
