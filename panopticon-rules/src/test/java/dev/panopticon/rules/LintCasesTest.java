@@ -82,6 +82,7 @@ class LintCasesTest {
             Stream.of(Code.values())
                 .filter(code -> code.severity() == Severity.WARNING)
                 .filter(code -> code != Code.REDUNDANT_EDGE) // no longer reported
+                .filter(code -> code != Code.UPGRADE_STEP) // tested with the command
                 .filter(code -> code != Code.RELEASED_FORMULA) // tested with the packs
                 .filter(code -> code == Code.LABEL_UNSEEN || !LiveSource.CODES.contains(code))
                 .toList());

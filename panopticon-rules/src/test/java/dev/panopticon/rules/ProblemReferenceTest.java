@@ -8,6 +8,7 @@ import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.export.ExportOptions;
 import dev.panopticon.rules.export.RuleExport;
+import dev.panopticon.rules.lint.Lint;
 import dev.panopticon.rules.live.LiveCheck;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Explanation;
@@ -131,7 +132,9 @@ class ProblemReferenceTest {
       }
       Path file =
           Files.writeString(folder.resolve("linted.yaml"), example.replace("classpath:", ""));
-      return RuleFiles.lint(file, Map.of(), LocalDate.of(2027, 1, 1));
+      return code == Code.UPGRADE_STEP
+          ? Lint.upgradeSteps(file, Map.of(), LocalDate.EPOCH)
+          : RuleFiles.lint(file, Map.of(), LocalDate.of(2027, 1, 1));
     }
     if (example.startsWith("samples:")) {
       return checkTests(example);

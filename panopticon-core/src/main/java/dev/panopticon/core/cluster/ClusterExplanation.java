@@ -4,6 +4,7 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.promql.ComputedQueries;
 import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.rating.Rating;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.StringJoiner;
 
 /**
@@ -130,10 +132,32 @@ final class ClusterExplanation {
             new ArrayList<>(
                 List.of(check.rating().word(), component.fault(check).orElse(""), check.summary()));
         way.addAll(check.troubledVoters());
+        limits(check).ifPresent(way::add);
         failures.computeIfAbsent(way, key -> new ArrayList<>()).add(check);
       }
     }
     failures.forEach((way, checks) -> failure(component.component().id(), way, checks));
+  }
+
+  /** The finding of a request check says what was measured, but not what is allowed. */
+  private static Optional<String> limits(CheckStatus status) {
+    return status
+        .check()
+        .question()
+        .value()
+        .flatMap(value -> TrafficRule.of(value.formula()))
+        .filter(
+            any ->
+                status.voters().stream()
+                    .anyMatch(one -> one.finding().isPresent() && !one.rating().isHealthy()))
+        .map(ClusterExplanation::limits);
+  }
+
+  private static String limits(TrafficRule rule) {
+    OptionalDouble warning = rule.limits().warning();
+    return "healthy needs "
+        + rule.requirement(rule.limits().healthy())
+        + (warning.isPresent() ? ", warning needs " + rule.requirement(warning.getAsDouble()) : "");
   }
 
   /** Writes checks that fail in the same way: their rating, fault, summary and voters. */

@@ -9,6 +9,7 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.loader.source.ExtendedFile;
+import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.lint.Lint.LintedCluster;
@@ -83,13 +84,30 @@ record ComponentLint(LintedCluster cluster) {
         && !cluster.isOfFamily(component) // its discovery notices a dead exporter
         && !asksUp(component)
         && !dependsOnOneThatAsksUp(component)) {
-      cluster.report(
-          component,
-          Code.NO_JOBS,
-          map.keyPlace(map.has(JOBS) ? JOBS : "checks"),
-          "'%s' does not check whether its exporters are up; add their job labels, like `jobs: %1$s`"
-              .formatted(component.component().id()));
+      findings(component, watchesPushes(component))
+          .add(
+              Code.NO_JOBS,
+              map.keyPlace(map.has(JOBS) ? JOBS : "checks"),
+              "'%s' does not check whether its exporters are up; add their job labels, like `jobs: %1$s`"
+                  .formatted(component.component().id()));
     }
+  }
+
+  /** A job that pushes has no {@code up}, so another metric must show that it runs. */
+  private static boolean watchesPushes(LoadedComponent component) {
+    return component.component().checks().stream()
+        .anyMatch(
+            check ->
+                (check.id().equals("up")
+                        && component.source().map().section("parameters").has("pushed_job"))
+                    || check.queries().stream()
+                        .flatMap(query -> ReadMetrics.names(query.text()))
+                        .anyMatch("push_time_seconds"::equals));
+  }
+
+  /** A file may suppress a harmless finding, and that suppression is not stale. */
+  private Findings findings(LoadedComponent component, boolean isHarmless) {
+    return isHarmless ? cluster.findings(component).muted() : cluster.findings(component);
   }
 
   /** An override of {@code jobs} does not reach the queries that take the job from a parameter. */
@@ -208,18 +226,17 @@ record ComponentLint(LintedCluster cluster) {
       }
     }
     // Any component may turn out to be a member, or to take part in calls.
-    if (cluster.components().size() == 1 || cluster.cluster().discovery().isPresent()) {
-      return;
-    }
+    boolean isHarmless =
+        cluster.components().size() == 1 || cluster.cluster().discovery().isPresent();
     for (LoadedComponent component : cluster.components()) {
       String id = component.component().id();
       if (!connected.contains(id) && !isAskedNothing(component)) {
-        cluster.report(
-            component,
-            Code.ORPHAN,
-            component.source().place(),
-            "'%s' has no dependencies and no dependents, so it cannot explain a fault elsewhere; add what it needs to 'depends-on'"
-                .formatted(id));
+        findings(component, isHarmless)
+            .add(
+                Code.ORPHAN,
+                component.source().place(),
+                "'%s' has no dependencies and no dependents, so it cannot explain a fault elsewhere; add what it needs to 'depends-on'"
+                    .formatted(id));
       }
     }
   }

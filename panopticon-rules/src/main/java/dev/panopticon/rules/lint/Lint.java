@@ -132,6 +132,25 @@ public final class Lint {
     return bands;
   }
 
+  /**
+   * Returns the steps that a cluster file needs after an upgrade; none if it has errors. They are
+   * no part of the other warnings, because those fail the builds of teams.
+   *
+   * @hidden
+   */
+  public static List<Problem> upgradeSteps(
+      Path clusterFile, Map<String, ?> parameters, LocalDate today) {
+    Problems steps = new Problems();
+    try {
+      Discoveries.loader(new Problems())
+          .load(clusterFile, parameters)
+          .ifPresent(loaded -> new UpgradeLint(LintedCluster.of(loaded, today, steps)).inspect());
+    } catch (Problems.Ended limitExceeded) {
+      // The steps up to the limit are enough.
+    }
+    return steps.sorted();
+  }
+
   private static void inspect(LintedCluster cluster, Problems problems) {
     List<LintedCheck> checks = cluster.checks();
     Suppressions suppressions = cluster.findings().suppressions();
@@ -157,6 +176,7 @@ public final class Lint {
    */
   private static boolean isLookedFor(String code) {
     return !Code.isOfSource(code)
+        && !code.equals(Code.UPGRADE_STEP.id())
         && !code.equals(Code.NOT_INCLUDED.id())
         && !code.equals(Code.REDUNDANT_EDGE.id());
   }

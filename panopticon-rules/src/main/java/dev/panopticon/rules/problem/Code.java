@@ -288,7 +288,13 @@ public enum Code {
   WRONG_QUANTITY(104, Severity.WARNING),
 
   /** A component of a stack states no kind, although that decides how much its outage counts. */
-  MISSING_KIND(105, Severity.WARNING);
+  MISSING_KIND(105, Severity.WARNING),
+
+  /**
+   * A file that was written for an earlier release misses an improvement. Only the command {@code
+   * panopticon check} reports this, without changing its exit code.
+   */
+  UPGRADE_STEP(106, Severity.WARNING);
 
   private static final Set<Code> OF_SOURCE =
       EnumSet.of(

@@ -19,16 +19,21 @@ import dev.panopticon.rules.internal.draft.print.DraftText;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
 import dev.panopticon.rules.internal.draft.steps.Steps;
 import dev.panopticon.rules.internal.draft.survey.ServerQueries;
+import dev.panopticon.rules.problem.Problem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,6 +71,23 @@ class InitFilesTest {
         .as("if this is intended, run with -Dinit.record; after a change of queries, the ITs first")
         .usingCharset(StandardCharsets.UTF_8)
         .hasContent(actual);
+  }
+
+  /** Many sites differ only in their name and in comments, so each file is checked once. */
+  @Test
+  void pinnedFiles_passTheCheck() throws IOException {
+    Set<String> seen = new HashSet<>();
+    List<Problem> warnings = new ArrayList<>();
+    for (String site : sites()) {
+      String text =
+          Files.readString(RecordedSite.FOLDER.resolve(site + ".txt")).split("(?m)^---$", 2)[0];
+      if (seen.add(text.replaceAll("(?m)^where: .*|\\s*# .*", ""))) {
+        Path file = Files.writeString(folder.resolve(site + ".yaml"), text);
+        warnings.addAll(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH));
+      }
+    }
+
+    assertThat(warnings).isEmpty();
   }
 
   @ParameterizedTest(name = "{0}")

@@ -3,6 +3,7 @@ package dev.panopticon.samples.cli.inspect;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.rules.lint.Lint;
 import dev.panopticon.rules.live.LiveCheck;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Problem;
@@ -104,6 +105,9 @@ public final class CheckCommand implements Callable<Integer> {
     if (!problems.isEmpty() && problems.stream().allMatch(CheckCommand::isWrongSetting)) {
       throw RuleProblems.toException(problems);
     }
+    if (problems.stream().noneMatch(one -> one.severity() == Severity.ERROR)) {
+      printUpgradeSteps(parameters);
+    }
     if (samples.isPresent()) {
       problems = withLive(problems, samples.get(), parameters);
     }
@@ -111,6 +115,21 @@ public final class CheckCommand implements Callable<Integer> {
     // Rules that cannot be exported work in the library, so they must not fail a team's build.
     Stream<Problem> counted = problems.stream().filter(one -> one.code() != Code.NOT_JOINABLE);
     return ExitCode.ofSeverities(counted.map(Problem::severity).toList()).number();
+  }
+
+  /** A file of an earlier release keeps its exit code and its results. */
+  private void printUpgradeSteps(Map<String, String> parameters) {
+    Stream<Problem> steps =
+        clusterFiles().stream()
+            .flatMap(file -> Lint.upgradeSteps(file, known(file, parameters), today()).stream());
+    shell.err().print(ProblemFormat.TEXT.print(distinct(steps)));
+  }
+
+  private List<Path> clusterFiles() {
+    return root.apply(paths).stream()
+        .flatMap(path -> RuleFiles.clusterFiles(path).stream())
+        .distinct()
+        .toList();
   }
 
   private static boolean isWrongSetting(Problem problem) {
@@ -124,11 +143,7 @@ public final class CheckCommand implements Callable<Integer> {
       shell.err().println("panopticon check: no query was run, because there are errors");
       return problems;
     }
-    List<Path> clusters =
-        root.apply(paths).stream()
-            .flatMap(path -> RuleFiles.clusterFiles(path).stream())
-            .distinct()
-            .toList();
+    List<Path> clusters = clusterFiles();
     if (clusters.isEmpty()) {
       throw CommandException.usage(
           "queries are only run for clusters, and no cluster file is given", "Add a cluster file.");

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -256,7 +257,11 @@ class RecordedDaysIT {
     SampleSource then = asAt(calm, source);
     ClusterDraft first = ClusterDraft.of(day, then, Map.of());
     Cluster loaded = load(first, folder);
-    return load(first.fittedTo(loaded, then.fetch(loaded.queries())), folder);
+    Cluster fitted = load(first.fittedTo(loaded, then.fetch(loaded.queries())), folder);
+    assertThat(RuleFiles.lint(folder.resolve("cluster.yaml"), Map.of(), LocalDate.EPOCH))
+        .as("the warnings about what init writes")
+        .isEmpty();
+    return fitted;
   }
 
   private static Cluster load(ClusterDraft draft, Path folder) throws IOException {

@@ -1,0 +1,134 @@
+package dev.panopticon.samples.cli;
+
+import static dev.panopticon.samples.cli.CommandRun.panopticon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that the commands read one cluster file in the same way. */
+class ToolsAgreeTest {
+  @TempDir private Path folder;
+
+  private String write(String name, String text) throws IOException {
+    return Files.writeString(folder.resolve(name), text).toString();
+  }
+
+  private String cluster(String keys) throws IOException {
+    return write("cluster.yaml", "panopticon: 1\ncluster: site\n" + keys);
+  }
+
+  @Test
+  void status_ofOneComponent_callsNoOtherJobUnrated() throws IOException {
+    String rules =
+        cluster(
+            "ignored-jobs: []\nvoters: 1\ncomponents: { web: { jobs: web }, mail: { jobs: mail } }");
+    String samples =
+        write("up.prom", "up{job=\"web\",instance=\"a\"} 1\nup{job=\"mail\",instance=\"a\"} 1\n");
+
+    assertThat(panopticon("status", rules, "--samples", samples, "--only", "web").out())
+        .contains("HEALTHY")
+        .doesNotContain("mail");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lab, healthy, 0", "lab, critical, 1", "east, critical, 0", "[lab], critical, 65"})
+  void test_selectsAClusterOfAFleet(String name, String expected, int exitCode) throws IOException {
+    cluster(
+        "fleet: site\ncomponents: { web: { jobs: web, voters: 5 } }\nclusters: { lab: { components: { web: { voters: 1 } } } }");
+    String tests =
+        """
+        panopticon-tests: 1
+        rules: cluster.yaml
+        tests:
+          one instance:
+            parameters: { cluster: %s }
+            samples: |
+              up{job="web",instance="a",site="lab"} 1
+              up{job="web",instance="a",site="east"} 1
+            expect: { web: %s }
+        """;
+
+    assertThat(panopticon("test", write("tests.yaml", tests.formatted(name, expected))).exitCode())
+        .isEqualTo(exitCode);
+  }
+
+  @Test
+  void explanation_ofARequestCheck_hasItsLimits() throws IOException {
+    cluster(
+        "components: { web: { checks: { requests: { requests: calls_total, failed: { code: 5.. }, by: [], healthy: 2%, warning: 7% } } } }");
+    String tests =
+        """
+        panopticon-tests: 1
+        rules: cluster.yaml
+        tests:
+          outage:
+            traffic: { web: "10/s, all fail" }
+            expect: { web: critical }
+            explains: ["healthy needs at most 2 % failed requests, warning needs at most 7 % failed requests"]
+        """;
+
+    assertThat(panopticon("test", write("tests.yaml", tests)).out()).contains("1 passed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 4})
+  void check_takesProbedAddressesForNoQuorum(int addresses) throws IOException {
+    String rules =
+        cluster(
+            "components: { probes: { extends: classpath:blackbox.yaml, with: { probe_targets: %d } } }"
+                .formatted(addresses));
+
+    assertThat(panopticon("check", rules)).isEqualTo(new CommandRun(0, "", ""));
+  }
+
+  @Test
+  void export_namesTheKeysThatItCannotFollow() throws IOException {
+    String rules =
+        cluster(
+            "components: { web: { jobs: web, voters: 3, pages: false, except: { instance: a } } }");
+
+    assertThat(panopticon("export", rules, "--out", folder.resolve("out").toString()).err())
+        .contains("ignore `pages: false`", "count them as silent");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"d7a2411, true", "83a17421, true", "38c291a7, true", "4c2e07f1, false"})
+  void check_ofTheFileOfARelease_advisesPaging_andPasses(String release, boolean needsStep) {
+    CommandRun ran =
+        panopticon(
+            "check", "src/test/resources/released/init/stack-tiers.%s.yaml".formatted(release));
+
+    assertThat(ran.out()).isEmpty();
+    assertThat(ran.exitCode()).isZero();
+    assertThat(ran.err().contains("`warn-unrated-jobs: paging`")).isEqualTo(needsStep);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          postgres-exporter       | with: { postgres_servers: 1 }                                 | postgres-exporter-trends
+          systemd-units           | with: { hosts: 1, systemd_needed: [a.service] }               | systemd-units-trends
+          kubernetes-workloads    | checks: { deployments: { warning: available > 1 } }           | spare > 0
+          service                 | with: { service_job: a }, checks: { errors: { healthy: 2% } } | _errors_healthy
+          kubernetes-nodes-trends | voters: 3, with: { kubernetes_nodes: 3 }, checks: { pods: { combine: worst } } | tainted nodes
+          """)
+  void check_printsTheStepForAPack_unlessItIsSuppressed(String pack, String keys, String step)
+      throws IOException {
+    String text = "components: { a: { extends: classpath:%s.yaml, %s } }\n".formatted(pack, keys);
+
+    CommandRun plain = panopticon("check", cluster(text));
+    CommandRun suppressed = panopticon("check", cluster(text + "suppress: { PAN-106: intended }"));
+
+    assertThat(plain.err()).as(plain.out()).contains(step);
+    assertThat(suppressed).isEqualTo(new CommandRun(plain.exitCode(), plain.out(), ""));
+  }
+}
