@@ -21,6 +21,7 @@ parameters:
     found-by: swarm_node_info    # an engine outside a swarm has none
 voters: swarm_nodes
 jobs: ${swarm_job}
+suppress: { PAN-045: only the managers hold elections }
 roles:
   host: { description: the machines of the nodes, optional: true, played-by: linux-host }
 depends-on:

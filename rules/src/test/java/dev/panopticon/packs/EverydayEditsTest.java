@@ -3,6 +3,7 @@ package dev.panopticon.packs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.rating.Rating;
@@ -155,6 +156,25 @@ class EverydayEditsTest {
   void except_thatCouldHideMoreThanMeant_isRefused(String except, String message) {
     assertThatThrownBy(() -> load(HOSTS.formatted("[a, b]", "except: " + except)))
         .hasMessageContaining(message);
+  }
+
+  @Test
+  void except_keepsTheTargetsThatAreComparedWithThePodsOfKubernetes() {
+    Cluster cluster =
+        load(
+            START
+                + """
+        components:
+          agents:
+            extends: classpath:kubernetes-daemon-set.yaml
+            with: { daemon_sets: [agent], daemon_set_job: agent }
+            except: { instance: db3 }
+        """);
+
+    assertThat(cluster.components().get(0).checks())
+        .filteredOn(one -> one.queries().get(0).text().contains("db3"))
+        .map(Check::id)
+        .containsExactly("up");
   }
 
   @Test

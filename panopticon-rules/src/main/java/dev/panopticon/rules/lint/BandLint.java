@@ -5,6 +5,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.rules.internal.expression.ExpressionNode;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Binary;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
+import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.lint.Conditions.Outcome;
@@ -32,6 +33,31 @@ final class BandLint implements CheckLint {
 
   @Override
   public void inspect(LintedCheck check) {
+    inspectBands(
+        isOptionalInTemplate(check)
+            ? new LintedCheck(
+                check.cluster(),
+                check.owner(),
+                check.loaded(),
+                check.findings().muted(),
+                check.terms())
+            : check);
+  }
+
+  /**
+   * A template keeps a check that {@code init} disables elsewhere, because a member may set its
+   * limit.
+   */
+  private static boolean isOptionalInTemplate(LintedCheck check) {
+    Mapping keys = check.owner().source().map();
+    return keys.has("each")
+        && ShippedPacks.contain(check.place(HEALTHY))
+        && keys.section("init").get("disable").stream()
+            .flatMap(Node::scalars)
+            .anyMatch(id -> id.text().equals(check.check().id()));
+  }
+
+  private static void inspectBands(LintedCheck check) {
     Optional<Conditions> conditions = check.conditions();
     if (conditions.isEmpty()
         || conditions.get().healthy().isConstant(check.numbers())

@@ -8,6 +8,7 @@ import dev.panopticon.rules.internal.loader.Components;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.QueryLocation;
+import dev.panopticon.rules.internal.loader.WorkloadRules;
 import dev.panopticon.rules.internal.loader.source.ExtendedFile;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node;
@@ -84,13 +85,19 @@ record ComponentLint(LintedCluster cluster) {
         && !cluster.isOfFamily(component) // its discovery notices a dead exporter
         && !asksUp(component)
         && !dependsOnOneThatAsksUp(component)) {
-      findings(component, watchesPushes(component))
+      findings(component, watchesPushes(component) || mayAddToWorkload(component))
           .add(
               Code.NO_JOBS,
               map.keyPlace(map.has(JOBS) ? JOBS : "checks"),
               "'%s' does not check whether its exporters are up; add their job labels, like `jobs: %1$s`"
                   .formatted(component.component().id()));
     }
+  }
+
+  private boolean mayAddToWorkload(LoadedComponent component) {
+    return WorkloadRules.isAddition(component)
+        && cluster.components().stream()
+            .anyMatch(one -> one.source().map().text("each").strip().equals("workload"));
   }
 
   /** A job that pushes has no {@code up}, so another metric must show that it runs. */

@@ -84,6 +84,7 @@ record UpgradeLint(LintedCluster cluster) {
           check, changed(loaded, "warning"), "a canary without pods pages; append `|| spare > 0`");
     }
     if (id.equals("errors")
+        && pack.contains("service")
         && check.owner().checks().stream()
             .anyMatch(
                 one ->

@@ -5,6 +5,8 @@ import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.internal.promql.Exclusion;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
@@ -26,7 +28,7 @@ record ExceptReader(MappingReader fields, Context context) {
   /** Returns keys that also leave out what the map around them does. */
   static Mapping inherit(Mapping keys, Mapping around) {
     Entry outer = around.entries().get(KEY);
-    if (outer == null) {
+    if (outer == null || comparesWithKubernetes(keys)) {
       return keys;
     }
     Entry own = keys.entries().get(KEY);
@@ -35,6 +37,24 @@ record ExceptReader(MappingReader fields, Context context) {
     }
     List<Node> both = Stream.of(outer, own).flatMap(one -> one.value().items().stream()).toList();
     return keys.with(own.key(), new Node.Sequence(both, own.value().place()));
+  }
+
+  /** Kubernetes still counts a pod that is left out, so its target would seem to be missing. */
+  private static boolean comparesWithKubernetes(Mapping check) {
+    boolean isOfWholeJob =
+        check
+            .get("by")
+            .filter(by -> by.scalars().allMatch(one -> one.text().equals("job")))
+            .isPresent();
+    List<String> metrics =
+        Stream.of("query", "queries")
+            .flatMap(key -> check.get(key).stream())
+            .flatMap(Node::scalars)
+            .flatMap(query -> ReadMetrics.names(query.text()))
+            .toList();
+    return isOfWholeJob
+        && metrics.contains("up")
+        && metrics.stream().anyMatch(name -> name.contains(Conventions.STATE_METRICS));
   }
 
   /** Returns the series to leave out of a query. */

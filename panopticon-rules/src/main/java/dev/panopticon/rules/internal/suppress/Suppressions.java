@@ -41,6 +41,14 @@ public final class Suppressions {
     cluster.components().stream()
         .flatMap(component -> component.checks().stream())
         .forEach(check -> suppressions.declare(check.map()));
+    // A pack does not know the number of instances that a cluster gives it.
+    suppressions
+        .declared
+        .entrySet()
+        .removeIf(
+            one ->
+                one.getValue().equals(Code.EVEN_QUORUM.id())
+                    && !one.getKey().source().equals(cluster.root().place().source()));
     return suppressions;
   }
 

@@ -20,6 +20,7 @@ import dev.panopticon.rules.internal.draft.site.RefusalException;
 import dev.panopticon.rules.internal.draft.steps.Steps;
 import dev.panopticon.rules.internal.draft.survey.ServerQueries;
 import dev.panopticon.rules.problem.Problem;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -48,6 +50,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class InitFilesTest {
   /** Reading the packs for each site would take most of the time. */
   private static final Catalogue PACKS = Catalogue.read();
+
+  private static final Pattern KEY_OR_PACK =
+      Pattern.compile("(?m)^ {4}[a-z-]+:|classpath:[\\w-]+|PAN-\\d+");
 
   @TempDir private Path folder;
 
@@ -73,7 +78,7 @@ class InitFilesTest {
         .hasContent(actual);
   }
 
-  /** Many sites differ only in their name and in comments, so each file is checked once. */
+  /** A quick run skips a file if each of its packs and keys has occurred in an earlier one. */
   @Test
   void pinnedFiles_passTheCheck() throws IOException {
     Set<String> seen = new HashSet<>();
@@ -81,7 +86,9 @@ class InitFilesTest {
     for (String site : sites()) {
       String text =
           Files.readString(RecordedSite.FOLDER.resolve(site + ".txt")).split("(?m)^---$", 2)[0];
-      if (seen.add(text.replaceAll("(?m)^where: .*|\\s*# .*", ""))) {
+      List<String> words =
+          KEY_OR_PACK.matcher(text).results().map(one -> one.group().strip()).toList();
+      if (seen.addAll(words) || !TestSize.isQuick()) {
         Path file = Files.writeString(folder.resolve(site + ".yaml"), text);
         warnings.addAll(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH));
       }

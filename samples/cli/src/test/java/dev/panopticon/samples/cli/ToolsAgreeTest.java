@@ -78,12 +78,16 @@ class ToolsAgreeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {2, 4})
-  void check_takesProbedAddressesForNoQuorum(int addresses) throws IOException {
-    String rules =
-        cluster(
-            "components: { probes: { extends: classpath:blackbox.yaml, with: { probe_targets: %d } } }"
-                .formatted(addresses));
+  @ValueSource(
+      strings = {
+        "a: { extends: classpath:blackbox.yaml, with: { probe_targets: 2 } }",
+        "a: { extends: [classpath:nginx.yaml, classpath:workload.yaml], init: { kind: service } }",
+        "a: { extends: classpath:swarm-mode.yaml, with: { swarm_managers: 3, swarm_nodes: 4 } }",
+        "a: { extends: classpath:swarm-mode.yaml, with: { swarm_managers: 3, swarm_nodes: 5 } }",
+        "a: { extends: [classpath:service.yaml, classpath:workload.yaml] }, cart: { voters: any, runbook: ask, checks: { queue: { title: Queue, query: queued, healthy: value < 9 } } }"
+      })
+  void check_ofOrdinaryComponents_passes(String components) throws IOException {
+    String rules = cluster("components: { %s }".formatted(components));
 
     assertThat(panopticon("check", rules)).isEqualTo(new CommandRun(0, "", ""));
   }
