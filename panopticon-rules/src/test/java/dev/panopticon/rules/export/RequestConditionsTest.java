@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -48,6 +49,28 @@ class RequestConditionsTest {
       }
     }
     assertThat(seen).contains(Rating.HEALTHY, Rating.WARNING, Rating.CRITICAL);
+  }
+
+  /** Failures that are computed as a difference of two counters can be below zero. */
+  @Test
+  void negativeCount_inTheLongWindow_doesNotSoftenAnOutage() {
+    Check check =
+        RequestCheck.builder("a", Voters.wholeCluster())
+            .counter("requests")
+            .failedCounter("failed")
+            .warning(0.05)
+            .failures(0.01)
+            .build();
+    Map<Query, Answer> answers = new HashMap<>();
+    for (Query query : check.queries()) {
+      String text = query.text();
+      double failed = text.contains("[30m]") || text.contains("irate") ? -1 : 300;
+      answers.put(
+          query, Answer.of(Sample.of(Labels.none(), text.contains("failed") ? failed : 1000)));
+    }
+
+    assertThat(check.rate(new Snapshot(Instant.EPOCH, answers), "instance").rating())
+        .isEqualTo(Rating.CRITICAL);
   }
 
   private Check check(String kind) {

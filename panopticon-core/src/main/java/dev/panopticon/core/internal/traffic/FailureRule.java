@@ -102,7 +102,9 @@ public record FailureRule(
     boolean isRetried =
         numbers.get(RETRIED) > 0 && succeeded(Window.recent(window), numbers) > NOTHING;
     boolean isHandful =
-        numbers.get(LONG.name(Window.FAILED)) < criticalFrom && !mayBeTotalOutage(numbers);
+        criticalFrom > 0
+            && numbers.get(LONG.name(Window.FAILED)) < criticalFrom
+            && !mayBeTotalOutage(numbers);
     return isRetried || isHandful ? Rating.best(rating, Rating.WARNING) : rating;
   }
 
