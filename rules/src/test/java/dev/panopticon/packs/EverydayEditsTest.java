@@ -241,16 +241,17 @@ class EverydayEditsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"wiki, false", "shop, true", "wiki shop, true"})
-  void probe_pagesOnlyForOtherAddresses(String down, boolean pages) {
+  @CsvSource({"wiki, docs, false", "shop, docs, true", "wiki shop, docs, true", "wiki, edge, true"})
+  void probe_pagesOnlyForOtherAddressesOrTeams(String down, String team, boolean pages) {
     Cluster cluster =
         load(
             START
                 + """
         components:
-          probes: { extends: classpath:blackbox.yaml, with: { probe_targets: 2 } }
-          wiki: { jobs: wiki, voters: 1, pages: false, behind: { probes: { instance: wiki } } }
-        """);
+          probes: { extends: classpath:blackbox.yaml, with: { probe_targets: 2 }, labels: { team: %s } }
+          wiki: { jobs: wiki, voters: 1, pages: false, behind: { probes: { instance: wiki } }, labels: { team: docs } }
+        """
+                    .formatted(team));
     String healthy =
         """
         up{job="wiki",instance="a"} 1

@@ -1,6 +1,5 @@
 package dev.panopticon.core.internal.incident;
 
-import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Kind;
@@ -148,12 +147,8 @@ record Notices(
 
   /** A team that watches an address wants to hear of its outage, whoever has caused it. */
   private boolean isProbeOfOtherTeam(TrackedFailure failure, String cause) {
-    Cluster rules = round.status.cluster();
     return failure.isCritical()
         && blame.kind(failure.place) == Kind.PROBE
-        && !rules
-            .labelsOf(cause)
-            .entrySet()
-            .containsAll(rules.labelsOf(failure.component()).entrySet());
+        && !round.hasTeamOf(cause, failure.component());
   }
 }

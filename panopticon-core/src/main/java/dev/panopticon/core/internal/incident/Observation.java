@@ -11,7 +11,6 @@ import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.Group;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Failure.Place;
@@ -43,10 +42,7 @@ final class Observation {
   private final boolean isSourceEmpty;
   private final Map<List<String>, Fault> faults = new HashMap<>();
   private final Map<CheckStatus, Map<String, VoterStatus>> targets = new HashMap<>();
-
-  /** The ids of the components that do not page. */
-  private final Set<String> quiet;
-
+  private final QuietComponents quiet;
   private @Nullable ClusterStatus measured;
 
   /**
@@ -79,11 +75,7 @@ final class Observation {
     isSourceEmpty =
         source.isPresent()
             && measuredChecks().noneMatch(one -> one.evidence() == CheckStatus.Evidence.PROVED);
-    quiet =
-        status.cluster().components().stream()
-            .filter(one -> !one.pages())
-            .map(Component::id)
-            .collect(Collectors.toSet());
+    quiet = new QuietComponents(this, status);
     status.faults().forEach(one -> faults.put(List.of(one.component(), one.check()), one));
   }
 
@@ -95,43 +87,8 @@ final class Observation {
 
   /** Returns the ratings at a place; empty if its component or check is not in the rules. */
   Optional<Reading> read(Place place) {
-    Rating limit = pages(place) ? Rating.CRITICAL : Rating.WARNING;
+    Rating limit = quiet.pages(place) ? Rating.CRITICAL : Rating.WARNING;
     return readUnlimited(place).map(one -> one.atMost(limit));
-  }
-
-  private boolean pages(Place place) {
-    return status.cluster().pages()
-        && (quiet.isEmpty() || !(quiet.contains(place.component()) || isOfQuietServices(place)));
-  }
-
-  /** Returns whether a proxy or probe only repeats the failures of services that do not page. */
-  private boolean isOfQuietServices(Place place) {
-    List<String> targets =
-        place.target().isEmpty()
-            ? check(place).stream()
-                .flatMap(check -> check.voters().stream())
-                .filter(one -> one.rating().isWorseThan(Rating.WARNING))
-                .map(VoterStatus::voter)
-                .toList()
-            : List.of(place.target());
-    return !targets.isEmpty() && targets.stream().allMatch(one -> isOfQuietServices(place, one));
-  }
-
-  private boolean isOfQuietServices(Place proxy, String target) {
-    String copy = Position.Proxy.copyId(proxy.component(), proxy.check());
-    List<Component> owners =
-        status.components().stream()
-            .filter(one -> one.component().position().isBehind(proxy.component()))
-            .filter(
-                one ->
-                    one.checks().stream()
-                        .anyMatch(
-                            check ->
-                                check.check().id().equals(copy)
-                                    && voter(check, target).isPresent()))
-            .map(ComponentStatus::component)
-            .toList();
-    return !owners.isEmpty() && owners.stream().noneMatch(Component::pages);
   }
 
   private Optional<Reading> readUnlimited(Place place) {
@@ -197,6 +154,17 @@ final class Observation {
     return inEffect == Rating.CRITICAL && measured == Rating.UNKNOWN
         ? Rating.HEALTHY
         : Rating.best(inEffect, measured);
+  }
+
+  /**
+   * Returns whether the alerts of a component have all labels by which those of another are routed.
+   */
+  boolean hasTeamOf(String component, String other) {
+    return status
+        .cluster()
+        .labelsOf(component)
+        .entrySet()
+        .containsAll(status.cluster().labelsOf(other).entrySet());
   }
 
   /** Returns the places whose rating in effect is not healthy. */
@@ -267,7 +235,7 @@ final class Observation {
     for (Dependency dependency : component.dependencies()) {
       Rating reported = ratings.reported(dependency.on(), "");
       if (!rating.isWorseThan(Rating.best(reported, dependency.impact().passes(reported)))
-          && alertsFor(dependency.on(), owner)) {
+          && quiet.alertsFor(dependency.on(), owner)) {
         return true;
       }
     }
@@ -275,15 +243,8 @@ final class Observation {
         && component.group().map(Group::members).orElse(List.of()).stream()
             .anyMatch(
                 member ->
-                    !rating.isWorseThan(ratings.reported(member, "")) && alertsFor(member, owner));
-  }
-
-  /** The warning of a component that does not page cannot stand for the outage of one that does. */
-  private boolean alertsFor(String dependency, ComponentStatus owner) {
-    return !quiet.contains(dependency)
-        || !status.cluster().pages()
-        || !owner.component().pages()
-        || !owner.rating().isWorseThan(Rating.WARNING);
+                    !rating.isWorseThan(ratings.reported(member, ""))
+                        && quiet.alertsFor(member, owner));
   }
 
   /**
