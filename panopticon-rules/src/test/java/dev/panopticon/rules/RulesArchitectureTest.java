@@ -208,6 +208,7 @@ class RulesArchitectureTest {
             "problem", "yaml", "expression", "source", "loader", "discovery", "entry")
         .whereLayer("draft")
         .mayOnlyAccessLayers(
+            "lint",
             "words",
             "inventory",
             "counter",

@@ -95,9 +95,11 @@ public final class ClusterDraft {
    */
   public ClusterDraft fittedTo(Cluster loaded, Snapshot snapshot) throws DraftException {
     try {
-      return draft.following().isPresent()
-          ? fittedToWorkloads(loaded)
-          : new ClusterDraft(cluster, server, Fitting.apply(server, draft, loaded, snapshot));
+      Draft fitted =
+          draft.following().isPresent()
+              ? fittedToWorkloads(loaded)
+              : Fitting.apply(server, draft, loaded, snapshot);
+      return new ClusterDraft(cluster, server, EvenQuorums.accept(cluster, fitted, loaded));
     } catch (RefusalException refusal) {
       throw new DraftException(refusal);
     }
@@ -141,7 +143,7 @@ public final class ClusterDraft {
    * The checks of workloads only exist after a discovery. A part that it does not rate is written
    * out instead. Only then is the file loaded again, to rate the checks of that part.
    */
-  private ClusterDraft fittedToWorkloads(Cluster loaded) throws RefusalException {
+  private Draft fittedToWorkloads(Cluster loaded) throws RefusalException {
     Cluster found = loaded.discover(server.source());
     Draft complete = FoundParts.complete(draft, found);
     if (draft.parts().stream().anyMatch(one -> draft.follows(one) && !complete.follows(one))) {
@@ -152,10 +154,7 @@ public final class ClusterDraft {
               .map(one -> one.cluster().discover(server.source()))
               .orElse(found);
     }
-    return new ClusterDraft(
-        cluster,
-        server,
-        Fitting.apply(server, complete, found, server.source().fetch(found.plan())));
+    return Fitting.apply(server, complete, found, server.source().fetch(found.plan()));
   }
 
   private DraftComparison comparison(Path clusterFile) {

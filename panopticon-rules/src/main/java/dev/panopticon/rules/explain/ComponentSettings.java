@@ -56,6 +56,7 @@ final class ComponentSettings {
     keys.add(loaded.component().about());
     keys.add(
         "group", "stack", "behind", "machines", "needs", "at-most", "pages", "jobs", "suppress");
+    map.scalar("each").ifPresent(workload -> keys.add("each"));
     origins.override(id()).ifPresent(keys::addRemoved);
     List<Setting> settings = new ArrayList<>(keys.settings());
     for (String key : List.of("each", "calls", "changes")) {
@@ -150,7 +151,12 @@ final class ComponentSettings {
       Impact impact = impacts.remove(target);
       edges.add(
           impact == null
-              ? Setting.of(name, "left out", "optional role without a binding")
+              ? Setting.of(
+                  name,
+                  "left out",
+                  cluster.cluster().isDisabled(target)
+                      ? "it is disabled"
+                      : "optional role without a binding")
               : Setting.of(
                   target,
                   impact.word() + " (" + effect(impact) + ")",

@@ -151,6 +151,29 @@ public final class Lint {
     return steps.sorted();
   }
 
+  /**
+   * Returns the warnings about quorums of an even size, by the id of their component.
+   *
+   * <p><b>Internal:</b> public only for the other packages of Panopticon.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports") // only this module calls it
+  public static Map<String, List<Problem>> evenQuorums(LoadedCluster loaded) {
+    LintedCluster cluster = LintedCluster.of(loaded, LocalDate.EPOCH, new Problems());
+    Findings all = cluster.findings();
+    Map<String, List<Problem>> warnings = new LinkedHashMap<>();
+    for (LoadedComponent component : loaded.components()) {
+      Problems own = new Problems();
+      new LintedCluster(
+              loaded, new Findings(all.suppressions(), own, all.levels()), cluster.terms())
+          .checks(component)
+          .forEach(check -> new QuorumLint().inspect(check));
+      warnings.put(component.component().id(), own.sorted());
+    }
+    return warnings;
+  }
+
   private static void inspect(LintedCluster cluster, Problems problems) {
     List<LintedCheck> checks = cluster.checks();
     Suppressions suppressions = cluster.findings().suppressions();

@@ -6,6 +6,7 @@ import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.rules.internal.loader.Components;
+import dev.panopticon.rules.internal.loader.Dependencies;
 import dev.panopticon.rules.internal.loader.Family;
 import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
@@ -78,6 +79,7 @@ final class Expansion {
                 addWritten(component);
               }
             });
+    edges.values().forEach(this::dropDisabled);
     workloads.ifPresentOrElse(this::dropMissing, this::addMissing);
     breakCycles();
     findings.forEach(this::addCalls);
@@ -200,7 +202,9 @@ final class Expansion {
       for (String target : List.copyOf(targets.keySet())) {
         if (!components.containsKey(target)) {
           targets.merge(
-              family.id(), targets.remove(target), (old, next) -> passesNothing(old) ? next : old);
+              family.id(),
+              targets.remove(target),
+              (old, next) -> Dependencies.passesNothing(old) ? next : old);
         }
       }
     }
@@ -235,8 +239,14 @@ final class Expansion {
     return unknownNames;
   }
 
-  private static boolean passesNothing(Impact impact) {
-    return impact.equals(Impact.maybe()) || impact.equals(Impact.none());
+  private void dropDisabled(Map<String, Impact> targets) {
+    targets
+        .entrySet()
+        .removeIf(
+            edge ->
+                !components.containsKey(edge.getKey())
+                    && rules.excludes(edge.getKey())
+                    && Dependencies.passesNothing(edge.getValue()));
   }
 
   /**
@@ -265,7 +275,8 @@ final class Expansion {
     components.forEach(
         (id, component) -> {
           Set<String> targets = new LinkedHashSet<>(edges(id).keySet());
-          targets.removeIf(target -> passesNothing(Objects.requireNonNull(edges(id).get(target))));
+          targets.removeIf(
+              target -> Dependencies.passesNothing(Objects.requireNonNull(edges(id).get(target))));
           component.group().ifPresent(group -> targets.addAll(group.members()));
           needs.put(id, targets);
         });

@@ -32,6 +32,7 @@ import dev.panopticon.rules.internal.loader.source.PackHeader;
 import dev.panopticon.rules.internal.words.Ids;
 import dev.panopticon.rules.internal.words.Words;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
+import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Problems;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -189,11 +190,14 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
                 new WorkloadMember(id, choice.onlyWith(sidecar), placement)
                     .checksAsSidecar(rules, written, problems));
           }
-          Optional.ofNullable(rules.written().get(id))
-              .filter(any -> !choice.isRemoved())
-              .ifPresent(own -> added.addAll(own.checks()));
+          List<LoadedCheck> own =
+              Optional.ofNullable(rules.written().get(id))
+                  .filter(any -> !choice.isRemoved())
+                  .map(LoadedComponent::checks)
+                  .orElse(List.of());
+          added.addAll(own);
           Map<String, LoadedComponent> around = new HashMap<>(rules.written());
-          around.put(id, withChecks(loaded, added));
+          around.put(id, withChecks(loaded, added, withKeysOf(own, loaded.source())));
           new BackendChecks(
                   around,
                   reader.defaults(),
@@ -378,14 +382,25 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
         .withOwnScope(template.checks(WorkloadTemplate.Subject.CALLERS), ofCallers);
   }
 
-  private static LoadedComponent withChecks(LoadedComponent loaded, List<LoadedCheck> added) {
+  private static ComponentSource withKeysOf(List<LoadedCheck> checks, ComponentSource source) {
+    Mapping keys = source.map().section("checks");
+    for (LoadedCheck check : checks) {
+      keys = keys.with(check.id(), check.map());
+    }
+    return checks.isEmpty()
+        ? source
+        : source.withMap(source.map().with(Scalar.of("checks", keys.place()), keys));
+  }
+
+  private static LoadedComponent withChecks(
+      LoadedComponent loaded, List<LoadedCheck> added, ComponentSource source) {
     Map<String, LoadedCheck> checks = new LinkedHashMap<>();
     Stream.concat(loaded.checks().stream(), added.stream())
         .forEach(one -> checks.put(one.check().id(), one));
     return new LoadedComponent(
         Components.withChecks(
             checks.values().stream().map(LoadedCheck::check).toList(), loaded.component()),
-        loaded.source(),
+        source,
         loaded.parameters(),
         List.copyOf(checks.values()));
   }

@@ -99,7 +99,13 @@ final class ClusterReader {
       return Optional.empty();
     }
     if (rules.templates().isEmpty()) {
-      components = Stacks.withGuesses(components, Map.of());
+      components =
+          Stacks.withGuesses(
+              components.stream()
+                  .map(
+                      one -> one.with(Components.withoutEdgesTo(rules.disabled(), one.component())))
+                  .toList(),
+              Map.of());
     }
     List<Component> rated = components.stream().map(LoadedComponent::component).toList();
     Cluster cluster =

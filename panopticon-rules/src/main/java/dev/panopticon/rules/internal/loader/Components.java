@@ -42,6 +42,15 @@ public final class Components {
     return copy(component, checks, component.dependencies()).build();
   }
 
+  /** Returns a component without its dependencies on some others. */
+  static Component withoutEdgesTo(Set<String> ids, Component component) {
+    List<Dependency> kept =
+        component.dependencies().stream().filter(edge -> !ids.contains(edge.on())).toList();
+    return kept.equals(component.dependencies())
+        ? component
+        : copy(component, component.checks(), kept).build();
+  }
+
   /** Returns the ids of the dependencies and members of a component. */
   public static Set<String> needs(Component component) {
     Set<String> ids = new LinkedHashSet<>();

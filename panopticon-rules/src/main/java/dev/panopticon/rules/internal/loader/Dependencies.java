@@ -38,7 +38,6 @@ public final class Dependencies {
   private static final String KEY = "depends-on";
   private static final Map<String, Impact> IMPACTS =
       Choices.IMPACT.stream().collect(Collectors.toMap(Impact::word, impact -> impact));
-  private static final Set<Impact> CYCLIC = Set.of(Impact.maybe(), Impact.none());
   private static final List<String> RATINGS = List.of("warning", "unknown", "critical");
 
   private static final Pattern PACK = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
@@ -49,8 +48,11 @@ public final class Dependencies {
   private final Problems problems;
   private final Map<String, Map<String, Place>> edges = new LinkedHashMap<>();
 
-  /** The edges that may be part of a cycle, each as its source and its target. */
-  private final Set<List<String>> mayCloseCycle = new HashSet<>();
+  /**
+   * The edges that pass no rating, each as its source and its target. They may be part of a cycle,
+   * or lead to a disabled component.
+   */
+  private final Set<List<String>> passingNothing = new HashSet<>();
 
   /** Starts without any dependency. */
   public Dependencies(Problems problems) {
@@ -97,9 +99,14 @@ public final class Dependencies {
             .isPresent();
   }
 
+  /** Returns whether an impact is {@code maybe} or {@code none}. */
+  public static boolean passesNothing(Impact impact) {
+    return impact.equals(Impact.maybe()) || impact.equals(Impact.none());
+  }
+
   void add(String from, String to, Place place) {
     edges.computeIfAbsent(from, id -> new LinkedHashMap<>()).put(to, place);
-    mayCloseCycle.remove(List.of(from, to)); // a group may also list a member as a dependency
+    passingNothing.remove(List.of(from, to)); // a group may also list a member as a dependency
   }
 
   /** Reads the dependencies of a component. */
@@ -122,8 +129,8 @@ public final class Dependencies {
         if (first == null) {
           component.dependsOn(id, impact.get());
           add(from, id, place(entry.key(), target.get()));
-          if (!id.equals(from) && CYCLIC.contains(impact.get())) {
-            mayCloseCycle.add(List.of(from, id));
+          if (!id.equals(from) && passesNothing(impact.get())) {
+            passingNothing.add(List.of(from, id));
           }
         } else {
           problems.add(Code.DUPLICATE_ID, entry.key().place(), duplicate(id, first, name));
@@ -230,6 +237,12 @@ public final class Dependencies {
   void check(Set<String> components, Set<String> disabled, boolean isComplete) {
     edges.forEach(
         (from, targets) ->
+            targets
+                .keySet()
+                .removeIf(
+                    to -> disabled.contains(to) && passingNothing.contains(List.of(from, to))));
+    edges.forEach(
+        (from, targets) ->
             targets.forEach(
                 (to, place) -> {
                   if (disabled.contains(to)) {
@@ -248,7 +261,7 @@ public final class Dependencies {
                 }));
     Map<String, Set<String>> needs = new LinkedHashMap<>();
     edges.forEach((from, targets) -> needs.put(from, new LinkedHashSet<>(targets.keySet())));
-    needs.forEach((from, all) -> all.removeIf(to -> mayCloseCycle.contains(List.of(from, to))));
+    needs.forEach((from, all) -> all.removeIf(to -> passingNothing.contains(List.of(from, to))));
     List<List<String>> cycles = Cycles.find(needs);
     for (int round = 1; !cycles.isEmpty() && round <= MAX_ROUNDS; round++) {
       for (List<String> cycle : cycles) {

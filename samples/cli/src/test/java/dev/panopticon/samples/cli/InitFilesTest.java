@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +96,30 @@ class InitFilesTest {
     }
 
     assertThat(warnings).isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0} servers")
+  @CsvSource({"2, the loss of either is critical", "6, use an odd number"})
+  void evenQuorum_passesTheCheck_withTheAdviceInTheFile(int servers, String advice)
+      throws IOException, DraftException {
+    RecordedSite site = RecordedSite.read("packs-ensembles");
+    Map<String, List<Sample>> answers = new HashMap<>(site.answers());
+    answers.replaceAll(
+        (query, samples) ->
+            samples.stream()
+                .map(one -> one.value() == 3 ? Sample.of(one.labels(), servers) : one)
+                .toList());
+    RecordedSite resized = new RecordedSite(site.where(), answers);
+    ClusterDraft draft = resized.draft();
+    Cluster loaded = RuleFiles.parse("cluster.yaml", draft.text(), Map.of());
+
+    String text = draft.fittedTo(loaded, resized.fetch(loaded.plan())).text();
+
+    assertThat(text).contains("zookeeper_servers: " + servers, advice);
+    assertThat(
+            RuleFiles.lint(
+                Files.writeString(folder.resolve("cluster.yaml"), text), Map.of(), LocalDate.EPOCH))
+        .isEmpty();
   }
 
   @ParameterizedTest(name = "{0}")

@@ -14,6 +14,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the commands read one cluster file in the same way. */
 class ToolsAgreeTest {
+  private static final String WORKLOADS =
+      "all: { extends: [classpath:service.yaml, classpath:workload.yaml] }";
+
   @TempDir private Path folder;
 
   private String write(String name, String text) throws IOException {
@@ -90,6 +93,130 @@ class ToolsAgreeTest {
     String rules = cluster("components: { %s }".formatted(components));
 
     assertThat(panopticon("check", rules)).isEqualTo(new CommandRun(0, "", ""));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"100", "limit"})
+  void explain_ofAWorkload_listsTheCheckOfItsEntry(String limit) throws IOException {
+    String rules =
+        cluster(
+            "components: { %s, cart: { parameters: { limit: 100 }, checks: { queue: { query: queued, voters: any, healthy: value < %s } } } }"
+                .formatted(WORKLOADS, limit));
+    String samples =
+        write(
+            "now.prom",
+            "kube_deployment_spec_replicas{job=\"kube-state-metrics\",namespace=\"shop\",deployment=\"cart\"} 2\n");
+
+    assertThat(panopticon("explain", rules, "--samples", samples, "--only", "cart").out())
+        .contains("queue:", "query: queued", "kube_deployment_spec_replicas");
+  }
+
+  /** A workload may have no pods, so with its voters a misspelt metric would be healthy. */
+  @Test
+  void check_ofANewCheckOfAWorkload_asksForItsVoters() throws IOException {
+    String rules =
+        cluster(
+            "components: { %s, cart: { checks: { queue: { query: queued, healthy: value < 100 } } } }"
+                .formatted(WORKLOADS));
+
+    assertThat(panopticon("check", rules).out()).contains("add 'voters: N'", "PAN-016");
+  }
+
+  @Test
+  void explain_ofAWorkloadWithoutASource_suggestsTheClientFile() throws IOException {
+    String rules = cluster("components: { %s }".formatted(WORKLOADS));
+
+    assertThat(panopticon("explain", rules, "--only", "cart").err())
+        .contains("--client client.yaml");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "maybe | ''",
+        "none | ''",
+        "maybe | " + WORKLOADS,
+        "maybe | all: { each: { query: up, label: job }, jobs: web }"
+      })
+  void disabledComponent_losesTheEdgesThatPassNoRating(String impact, String family)
+      throws IOException {
+    String rules =
+        cluster(
+            "voters: 1\ncomponents: { web: { jobs: web, stack: main, depends-on: { redis: %s } }, redis: { jobs: redis, enabled: false }, %s }"
+                .formatted(impact, family));
+    String samples = write("up.prom", "up{job=\"web\",instance=\"a\"} 1\n");
+
+    assertThat(panopticon("status", rules, "--samples", samples, "-v").out())
+        .contains("web")
+        .doesNotContain("redis");
+    assertThat(panopticon("explain", rules, "--samples", samples, "--only", "web").out())
+        .containsPattern("redis: left out +# it is disabled");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "jobs: web, depends-on: { redis: soft }",
+        "jobs: web, depends-on: { redis: hard }",
+        "members: [redis], depends-on: { redis: maybe }"
+      })
+  void disabledComponent_whoseRatingCounts_isAnError(String keys) throws IOException {
+    String rules =
+        cluster(
+            "voters: 1\ncomponents: { web: { %s }, redis: { jobs: redis, enabled: false } }"
+                .formatted(keys));
+
+    assertThat(panopticon("check", rules).out()).contains("'redis', which is disabled");
+  }
+
+  @ParameterizedTest(name = "{0}, silent: {2}, samples of {3}")
+  @CsvSource({
+    "db/queue, queued: 1000, unknown, other, healthy",
+    "db/queue, queued: 1000, critical, other, healthy",
+    "db/queue, queued: 1000, unknown, failed, critical",
+    "db/up, 'up{job=\"db\"}: 0', unknown, other, healthy",
+    "db/up, 'up{job=\"db\"}: 0', unknown, failed, critical"
+  })
+  void holdTime_isEndedOnlyByASymptomWithSamples(
+      String check, String fault, String silent, String metric, String expected)
+      throws IOException {
+    cluster(
+        """
+        voters: 1
+        components:
+          db: { jobs: db, for: 2m, checks: { queue: { query: queued, healthy: value < 100 } } }
+          web:
+            jobs: web
+            depends-on: { db: hard }
+            checks:
+              other: { query: other, healthy: value < 100, voters: 0 }
+              errors: { query: failed, healthy: value == 0, symptom: true, silent: %s }
+        """
+            .formatted(silent));
+    String tests =
+        """
+        panopticon-tests: 1
+        rules: cluster.yaml
+        samples: |
+          up{job="web",instance="a"} 1
+          up{job="db",instance="b"} 1
+          queued{instance="b"} 7
+          %3$s{instance="a"} 0
+        tests:
+          a fault:
+            steps:
+              - { at: 0m, expect: { %1$s: healthy } }
+              - at: 1m
+                set:
+                  %2$s
+                  %3$s: 1
+                expect: { %1$s: %4$s }
+              - { at: 3m, expect: { %1$s: critical } }
+        """
+            .formatted(check, fault, metric, expected);
+
+    assertThat(panopticon("test", write("tests.yaml", tests)).out()).contains("1 passed");
   }
 
   @Test

@@ -101,7 +101,7 @@ final class BatchLimits {
                 Map.of(),
                 Map.of(owner.id(), new Edge(Impact.maybe(), "runs it")),
                 Optional.empty()))
-        .withKey("suppress", Value.field("PAN-048", Value.text(owner.id() + " rates the scrapes")));
+        .suppressing("PAN-048", Value.text(owner.id() + " rates the scrapes"));
   }
 
   private static Part withLimit(Part part, String metric, Optional<Duration> pause) {

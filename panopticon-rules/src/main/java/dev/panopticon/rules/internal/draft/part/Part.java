@@ -217,6 +217,13 @@ public record Part(
     return withSettings(settings.withKeys(put(settings.keys(), key, value)));
   }
 
+  /** Returns a copy that also suppresses the problem with this code. */
+  public Part suppressing(String code, Value reason) {
+    Map<String, Value> before =
+        settings.keys().get("suppress") instanceof Value.Fields codes ? codes.values() : Map.of();
+    return withKey("suppress", new Value.Fields(put(before, code, reason)));
+  }
+
   /** Returns a copy with these keys for a check, and no others. */
   public Part withCheck(String check, Map<String, Value> keys) {
     return withSettings(settings.withChecks(put(settings.checks(), check, keys)));

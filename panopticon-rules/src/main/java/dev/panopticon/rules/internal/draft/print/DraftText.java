@@ -259,12 +259,11 @@ public final class DraftText {
 
     Map<String, Value> with = PartKeys.parameters(part, site);
     with.keySet().removeAll(shared);
-    Map<String, Value> keys = PartKeys.keys(part);
-    if (part.wasNeverUp(site)
-        && part.links().stacks().isEmpty()
-        && part.links().edges().isEmpty()) {
-      keys.putIfAbsent("suppress", Value.field("PAN-049", Value.text("it has no stack yet")));
-    }
+    boolean isUnplaced =
+        part.wasNeverUp(site) && part.links().stacks().isEmpty() && part.links().edges().isEmpty();
+    Map<String, Value> keys =
+        PartKeys.keys(
+            isUnplaced ? part.suppressing("PAN-049", Value.text("it has no stack yet")) : part);
     if (isCompact && part.has(Shapes.PACK)) {
       part.packs()
           .get(0)

@@ -129,7 +129,7 @@ public final class ExplainCommand implements Callable<Integer> {
                 isKnown ? " in " + component : "",
                 Suggestion.of(name, names)),
         lacksMembers && !isKnown
-            ? "For a member of a family, name a source with --prometheus, --client or --samples."
+            ? "For a workload or a member of a family, add --client client.yaml, --prometheus or --samples."
             : "For example: --only " + known.get(0));
   }
 }

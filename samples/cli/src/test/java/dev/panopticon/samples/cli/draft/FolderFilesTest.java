@@ -45,7 +45,7 @@ class FolderFilesTest {
     CommandRun ran = run("explain", "--only", "web");
 
     assertThat(ran.err())
-        .contains("there is no component 'web'", "For a member of a family, name a source");
+        .contains("there is no component 'web'", "member of a family, add --client client.yaml");
     assertThat(ran.exitCode()).isEqualTo(64);
   }
 
