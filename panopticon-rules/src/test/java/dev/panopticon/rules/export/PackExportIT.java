@@ -76,7 +76,7 @@ class PackExportIT {
         .forEach(
             (name, declared) -> {
               if (declared instanceof Map<?, ?> about && !about.containsKey("default")) {
-                values.put(name, "3");
+                values.put(name, name.endsWith("_requests") ? "requests_total" : "3");
               }
             });
     return values;
