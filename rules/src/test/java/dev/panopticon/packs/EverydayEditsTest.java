@@ -149,6 +149,8 @@ class EverydayEditsTest {
       delimiter = '|',
       textBlock =
           """
+          [{}]                                 | takes a label and its values
+          {}                                   | takes a label and its values
           /data                                | takes a label and its values
           { instance: db1, mountpoint: /data } | a combination of labels
           { mountpoint: "" }                   | every series without the label
@@ -156,6 +158,48 @@ class EverydayEditsTest {
   void except_thatCouldHideMoreThanMeant_isRefused(String except, String message) {
     assertThatThrownBy(() -> load(HOSTS.formatted("[a, b]", "except: " + except)))
         .hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          except: { code: "500" }                                        | which requests failed
+          except: [{ handler: /a }, { status: [502, 503] }]              | which requests failed
+          checks: { errors: { except: { code: "500" } } }                | which requests failed
+          except: { job: [shop, other] }                                 | own job
+          checks: { latency: { pages: false } }                          | at-most: warning
+          checks: { latency: { healthy: 2s } }                           |
+          checks: { requests: { for: 10m } }                             |
+          except: [{ job: load-test }, { handler: /a }, { instance: a }] |
+          """)
+  void editOfAService_hasAtMostOneProblem_atItsOwnLine(String edit, String message)
+      throws IOException {
+    String rules =
+        """
+        parameters: { requests_hold: 30s }
+        components:
+          shop:
+            extends: classpath:http-service.yaml
+            with: { http_job: shop, http_instances: 2 }
+        """;
+    Path file = Files.writeString(folder.resolve("site.yaml"), START + rules + edit.indent(4));
+
+    assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH))
+        .hasSize(message == null ? 0 : 1)
+        .allSatisfy(one -> assertThat(one).asString().contains("site.yaml:8:", message));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"any", "2", "'[db1, db10]'"})
+  void except_ofAllInstances_countsEachAsLostOnce(String voters) {
+    ClusterStatus status =
+        load(HOSTS.formatted(voters, "except: { instance: [db1, db10] }"))
+            .evaluate(samples(DISKS, 0));
+
+    assertThat(rating(status, "up")).isEqualTo(Rating.CRITICAL);
+    assertThat(status.explain()).contains("0 of 2").doesNotContain("of 3");
   }
 
   @Test

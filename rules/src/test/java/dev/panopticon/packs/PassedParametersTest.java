@@ -119,7 +119,10 @@ class PassedParametersTest {
     """);
 
     assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH))
-        .anyMatch(problem -> problem.message().contains("'http_latency' is not used"));
+        .filteredOn(problem -> problem.message().contains("'http_latency' is not used"))
+        .singleElement()
+        .asString()
+        .contains("cluster.yaml:6:");
   }
 
   private List<Check> load(String top, String packs, String with, String rest) throws IOException {

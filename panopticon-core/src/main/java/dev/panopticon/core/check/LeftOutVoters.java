@@ -29,12 +29,12 @@ record LeftOutVoters(Check check, Snapshot snapshot, HostLabel hosts) {
     List<VoterStatus> others =
         all.listed().stream().filter(one -> !names.contains(one.voter())).toList();
     int known = all.known() - (all.listed().size() - others.size());
-    int count =
-        Math.max(
-            Math.max(1, others.size()), Math.max(known, check.voters().expected() - names.size()));
+    int count = Math.max(others.size(), Math.max(known, check.voters().expected() - names.size()));
     int whole = count + names.size();
-    if (lackQuorum(others, whole)) {
-      remarks.add("the instances under 'except' count as lost, because the others are no quorum");
+    if (count == 0 || lackQuorum(others, whole)) {
+      remarks.add(
+          "the instances under 'except' count as lost, because "
+              + (count == 0 ? "there is no other" : "the others are no quorum"));
       return all.with(all.listed(), whole);
     }
     return all.with(others, count);

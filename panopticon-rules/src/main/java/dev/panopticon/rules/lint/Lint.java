@@ -79,8 +79,13 @@ public final class Lint {
     return problems.sorted().stream()
         .filter(one -> HIDING_FAULTS.contains(one.code()))
         // An override may leave a parameter of a pack unused, which hides nothing.
-        .filter(one -> one.code() != Code.UNUSED_PARAMETER || !ShippedPacks.contain(one.place()))
+        .filter(one -> one.code() != Code.UNUSED_PARAMETER || !isAboutPack(one))
         .toList();
+  }
+
+  private static boolean isAboutPack(Problem problem) {
+    return ShippedPacks.contain(problem.place())
+        || problem.notes().related().filter(one -> ShippedPacks.contain(one.place())).isPresent();
   }
 
   /**

@@ -91,23 +91,37 @@ record ParameterLint(LintedCluster cluster) {
         .collect(Collectors.toSet());
   }
 
+  /**
+   * An override may leave a parameter of a shipped pack unused, unless the user has set it for this
+   * component.
+   */
+  private void reportUnused(Entry parameter, Place value, Findings findings) {
+    Place declared = parameter.key().place();
+    boolean isOfPack = ShippedPacks.contain(declared);
+    boolean isForAll =
+        cluster
+            .loaded()
+            .root()
+            .section("parameters")
+            .get(parameter.name())
+            .flatMap(ParameterValues::declaredValue)
+            .filter(shared -> shared.place().equals(value))
+            .isPresent();
+    (isOfPack && (isForAll || ShippedPacks.contain(value)) ? findings.muted() : findings)
+        .add(
+            Code.UNUSED_PARAMETER,
+            isOfPack ? value : declared,
+            "the parameter '%s' is not used; remove it, or use it in place of its value"
+                .formatted(parameter.name()),
+            isOfPack ? Notes.related(declared, "the pack declares it here") : Notes.none());
+  }
+
   private void inspect(
       Mapping parameters, Map<String, Place> values, ParameterReferences used, Findings findings) {
     for (Entry entry : parameters) {
       String name = entry.name();
       if (!used.contains(name)) {
-        // An override may leave a parameter of a shipped pack unused, but not one that the user has
-        // set.
-        Place declared = entry.key().place();
-        boolean isHarmless =
-            ShippedPacks.contain(declared)
-                && ShippedPacks.contain(values.getOrDefault(name, declared));
-        (isHarmless ? findings.muted() : findings)
-            .add(
-                Code.UNUSED_PARAMETER,
-                entry.key().place(),
-                "the parameter '%s' is not used; remove it, or use it in place of its value"
-                    .formatted(name));
+        reportUnused(entry, values.getOrDefault(name, entry.key().place()), findings);
       }
       ParameterValues.declaredValue(entry.value())
           .filter(Scalar.class::isInstance)

@@ -103,7 +103,27 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
             .ifPresent(up -> missing.put(query, up));
       }
     }
+    missing.values().removeIf(up -> isRestScraped(up, answers));
     return missing;
+  }
+
+  /**
+   * Returns whether the job has targets for the opposite of one of these matchers. A label such as
+   * {@code mountpoint} selects some series of a scraped job, but never its {@code up}.
+   */
+  private static boolean isRestScraped(List<String> up, Map<Query, Answer> answers) {
+    return up.stream()
+        .filter(matcher -> matcher.contains("=~") && !matcher.equals(job(up)))
+        .map(matcher -> matcher.replaceFirst("=~", "!~"))
+        .anyMatch(opposite -> hasTargets(job(up), opposite, answers));
+  }
+
+  private static boolean hasTargets(String job, String matcher, Map<Query, Answer> answers) {
+    return answers.entrySet().stream()
+        .filter(one -> one.getKey().text().contains(matcher))
+        .filter(one -> one.getValue() instanceof Answer.Samples found && !found.samples().isEmpty())
+        .flatMap(one -> ScrapedJobs.ofUp(one.getKey()).stream())
+        .anyMatch(up -> up.contains(job));
   }
 
   /** A job stays without {@code up} if this fails, which never makes its rating better. */

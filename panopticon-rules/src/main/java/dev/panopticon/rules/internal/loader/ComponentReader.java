@@ -189,6 +189,11 @@ final class ComponentReader {
     if (check.exclusion().values().isEmpty()) {
       return loaded;
     }
+    ExceptReader except = new ExceptReader(context.reader(loaded.map()), context);
+    except.refuseFailureLabels(loaded);
+    if (!isMember) { // the template of a family may name one member as a caller of the others
+      except.refuseOwnJobs(check);
+    }
     List<String> jobs = jobs(check).toList();
     List<Check> scrapes = all.stream().filter(Check::isUp).toList();
     List<Check> own =
@@ -199,9 +204,7 @@ final class ComponentReader {
                     up.voters().mayBeMore() || up.voters().expected() == check.voters().expected())
             .toList();
     return new LoadedCheck(
-        new ExceptReader(fields, context).withVoters(check, own, fields.flag("machines", false)),
-        loaded.id(),
-        loaded.map());
+        except.withVoters(check, own, fields.flag("machines", false)), loaded.id(), loaded.map());
   }
 
   /** A component file that is read without a cluster may become a part of any template. */

@@ -7,6 +7,7 @@ import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.MatcherInserter;
 import dev.panopticon.core.internal.promql.ReadMetrics;
 import dev.panopticon.core.internal.text.Conventions;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
@@ -24,6 +25,7 @@ record ExceptReader(MappingReader fields, Context context) {
   static final String KEY = "except";
 
   private static final String HOST = "host";
+  private static final String JOB = "job";
 
   /** Returns keys that also leave out what the map around them does. */
   static Mapping inherit(Mapping keys, Mapping around) {
@@ -44,7 +46,7 @@ record ExceptReader(MappingReader fields, Context context) {
     boolean isOfWholeJob =
         check
             .get("by")
-            .filter(by -> by.scalars().allMatch(one -> one.text().equals("job")))
+            .filter(by -> by.scalars().allMatch(one -> one.text().equals(JOB)))
             .isPresent();
     List<String> metrics =
         Stream.of("query", "queries")
@@ -64,7 +66,7 @@ record ExceptReader(MappingReader fields, Context context) {
     }
     List<Exclusion.Value> values = new ArrayList<>();
     for (Node item : fields.node(KEY).orElseThrow().items()) {
-      if (!(item instanceof Mapping labels)) {
+      if (!(item instanceof Mapping labels) || labels.keys().isEmpty()) {
         context.report(
             Code.SHAPE,
             item.place(),
@@ -124,6 +126,53 @@ record ExceptReader(MappingReader fields, Context context) {
   /** Returns a check that knows which series its queries leave out. */
   Check withValues(Check check) {
     return fields.has(KEY) ? with(check, read()) : check;
+  }
+
+  /** Refuses a label by which a request check recognizes failures. */
+  void refuseFailureLabels(LoadedCheck check) {
+    for (Entry label : labels().toList()) {
+      if (check.guard().stream()
+          .flatMap(guard -> guard.series().conditions())
+          .anyMatch(one -> one.label().equals(label.name()))) {
+        context.report(
+            Code.CONFLICT,
+            label.key().place(),
+            "'except' cannot use the label '%s', because it tells which requests failed; leave out a route or an instance, or allow a larger share of errors"
+                .formatted(label.name()));
+      }
+    }
+  }
+
+  /** Refuses to leave out all jobs that a check of {@code up} selects. */
+  void refuseOwnJobs(Check check) {
+    List<String> jobs =
+        check.exclusion().values().stream()
+            .filter(one -> one.label().equals(JOB))
+            .flatMap(one -> Stream.of(one.text(), one.pattern()))
+            .toList();
+    if (jobs.isEmpty() || !check.isUp()) {
+      return;
+    }
+    if (Queries.selectors(check.queries().get(0).text()).stream()
+        .limit(1)
+        .flatMap(selector -> selector.matchers().stream())
+        .filter(one -> one.selectsBy(JOB))
+        .anyMatch(one -> jobs.containsAll(List.of(one.unquotedValue().split("[|]", -1))))) {
+      context.report(
+          Code.CONFLICT,
+          labels()
+              .filter(one -> one.name().equals(JOB))
+              .findFirst()
+              .map(one -> one.key().place())
+              .orElseGet(() -> fields.node(KEY).orElseThrow().place()),
+          "'except' leaves out the component's own job, so no instance is left; to stop rating it, write `enabled: false`");
+    }
+  }
+
+  private Stream<Entry> labels() {
+    return fields.node(KEY).stream()
+        .flatMap(node -> node.items().stream())
+        .flatMap(item -> item instanceof Mapping labels ? labels.stream() : Stream.empty());
   }
 
   private static Check with(Check check, Exclusion exclusion) {

@@ -100,6 +100,11 @@ public final class MappingReader {
             "merge keys are not supported: put what is shared into a file of its own, and include it with 'as'");
       } else if (AlarmKeyHint.isOne(key)) {
         AlarmKeyHint.refuse(entry, map, level, problems);
+      } else if (level == Level.CHECK && key.equals("pages") && !isCheck(entry.value())) {
+        problems.add(
+            Code.UNKNOWN_KEY,
+            entry.key().place(),
+            "a check has no key 'pages'; to keep it from paging, write `at-most: warning`");
       } else if (!empty.isEmpty()) {
         refuseBehindEmpty(entry, level, empty);
       } else if (level == Level.CHECK && Ids.isId(key) && isCheck(entry.value())) {
