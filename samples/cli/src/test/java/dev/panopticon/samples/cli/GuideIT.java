@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
@@ -43,6 +48,7 @@ class GuideIT {
   private static final Path ROOT = Path.of("../..");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(?:text|yaml)\\n(.*?)^```$");
   private static final Pattern EDIT = Pattern.compile("(?m)^(components|parameters):");
+  private static final Pattern COPY = Pattern.compile("(\\w+): +# the copy");
 
   @TempDir Path folder;
 
@@ -52,7 +58,7 @@ class GuideIT {
           """
           prod,  cluster/shop,   2026-12-30T23:08:30Z, 2026-12-30T23:24:00Z, kubernetes
           shop,  docker/compose, 2027-01-01T09:16:30Z, 2027-01-01T09:26:15Z, docker
-          hotel, hotel/lane1,    2026-12-28T17:49:46Z, 2026-12-28T18:18:00Z, machines read-an-alert correct-an-alert write-a-check
+          hotel, hotel/lane1,    2026-12-28T17:49:46Z, 2026-12-28T18:18:00Z, machines read-an-alert one-machine correct-an-alert write-a-check
           """)
   void pages_onARecordedDay_haveRealOutputAndValidEdits(
       String cluster, String recording, Instant calm, Instant outage, String pages)
@@ -79,7 +85,8 @@ class GuideIT {
       ClusterStatus status = during.lookBack(load(draft.text()).evaluate(during));
 
       for (String name : pages.split(" ", -1)) {
-        List<String> blocks = BLOCK.matcher(page(name)).results().map(one -> one.group(1)).toList();
+        load(draft.text());
+        List<String> blocks = blocks(name);
         assertThat(blocks).anyMatch(block -> block.startsWith("$ "));
         for (String block : blocks) {
           if (block.startsWith("$ ")) {
@@ -92,7 +99,68 @@ class GuideIT {
           }
         }
       }
+      if (pages.contains("one-machine")) {
+        assertExceptionsApplyToOneMachine(draft);
+        assertMachineMoves(draft, during);
+        assertLeftOutMountIsNoTarget(draft, during);
+      }
     }
+  }
+
+  private void assertExceptionsApplyToOneMachine(ClusterDraft draft) throws IOException {
+    Cluster disk = edited(draft, blocks("one-machine").get(1));
+    assertThat(isHealthy(disk, "space-low", "db1", "/srv", 0.08, "12:00")).isTrue();
+    assertThat(isHealthy(disk, "space-low", "db1", "/srv", 0.04, "12:00")).isFalse();
+    assertThat(isHealthy(disk, "space-low", "db1", "/", 0.08, "12:00")).isFalse();
+    assertThat(isHealthy(disk, "space-low", "db2", "/srv", 0.08, "12:00")).isFalse();
+
+    // The recording has no metrics of processors, so init has switched this check off.
+    Cluster night = edited(draft, blocks("one-machine").get(2) + "enabled: true".indent(8));
+    assertThat(List.of("01:59", "02:00", "03:59", "04:00"))
+        .filteredOn(time -> isHealthy(night, "busy", "jobs1", "/", 0.99, time))
+        .containsExactly("02:00", "03:59");
+    assertThat(isHealthy(night, "busy", "db1", "/", 0.99, "03:00")).isFalse();
+  }
+
+  /** Rates one machine for which every query gives this value, and whose disk has the size 1. */
+  private static boolean isHealthy(
+      Cluster cluster, String check, String host, String mount, double value, String time) {
+    Map<Query, Answer> answers = new LinkedHashMap<>();
+    for (Query query : cluster.queries()) {
+      String sample =
+          "m{instance=\"%s:9100\",device=\"a\",mountpoint=\"%s\"} %s"
+              .formatted(host, mount, query.text().contains("size_bytes") ? 1 : value);
+      answers.put(query, Answer.of(SampleText.parse(sample)));
+    }
+    Snapshot snapshot = new Snapshot(Instant.parse("2026-12-28T" + time + ":00Z"), answers);
+    return cluster.evaluate(snapshot).component("linux-host").orElseThrow().checks().stream()
+        .filter(one -> one.check().id().equals(check))
+        .anyMatch(one -> one.votes().orElseThrow().healthy() == 1);
+  }
+
+  /** The disk of db1 is full, and jobs1 has no fault. */
+  private void assertMachineMoves(ClusterDraft draft, SampleSource during) throws IOException {
+    String block = blocks("one-machine").get(3);
+    assertThat(edited(draft, block).evaluate(during).ratingOf("jobs1")).isEqualTo(Rating.HEALTHY);
+
+    ClusterStatus status =
+        edited(draft, block.replace("jobs1", "db1").replace("notifier", "mysql")).evaluate(during);
+    assertThat(status.ratingOf("linux-host")).isEqualTo(Rating.HEALTHY);
+    assertThat(StatusText.brief(status, Colours.OFF))
+        .containsPattern("db1 +critical +root cause")
+        .containsPattern("mysql +critical +affected");
+  }
+
+  /** The source must not compute {@code up} from a mount's series, as it does for a pushed job. */
+  private void assertLeftOutMountIsNoTarget(ClusterDraft draft, SampleSource source)
+      throws IOException {
+    Cluster cluster = edited(draft, "components: { linux-host: { except: { mountpoint: /srv } } }");
+
+    assertThat(source.fetch(cluster.queries()).answers().entrySet())
+        .filteredOn(one -> one.getKey().text().matches("up\\{.*mountpoint=~.*"))
+        .isNotEmpty()
+        .allMatch(
+            one -> one.getValue() instanceof Answer.Samples found && found.samples().isEmpty());
   }
 
   @Test
@@ -129,6 +197,8 @@ class GuideIT {
       case "panopticon status -v" -> StatusText.whole(status, Colours.OFF);
       case "panopticon explain --only storefront --client client.yaml" ->
           CommandRun.panopticon("explain", file().toString(), "--only", "storefront").out();
+      case "panopticon explain --only linux-host" ->
+          CommandRun.panopticon("explain", file().toString(), "--only", "linux-host").out();
       case "panopticon test tests.yaml" ->
           CommandRun.panopticon("test", folder.resolve("tests.yaml").toString()).out();
       default -> throw new AssertionError("add this command to the test: " + command);
@@ -146,23 +216,46 @@ class GuideIT {
         .collect(Collectors.joining());
   }
 
-  /** An edit must name existing components, and cause no problem before or in a discovery. */
+  /**
+   * An edit must name existing components or a copy, and cause no problem before or in a discovery.
+   */
   private void assertFits(String block, ClusterDraft draft, Cluster unedited, SampleSource source)
       throws IOException {
-    Yaml yaml = new Yaml();
-    Map<?, ?> edit = yaml.load(block);
-    Cluster found = load(yaml.dump(merged(yaml.load(draft.text()), edit))).discover(source);
+    Map<?, ?> edit = new Yaml().load(block);
+    Cluster found = edited(draft, block).discover(source);
 
     assertThat(RuleFiles.lint(file(), Map.of(), LocalDate.EPOCH)).as(block).isEmpty();
     if (edit.get("components") instanceof Map<?, ?> components) {
       components.forEach(
           (id, keys) -> {
-            assertThat(unedited.component(id.toString())).as(block).isPresent();
+            assertThat(
+                    unedited.component(id.toString()).isPresent()
+                        || COPY.matcher(block).results().anyMatch(one -> one.group(1).equals(id)))
+                .as(block)
+                .isTrue();
             assertThat(found.component(id.toString()).isEmpty())
                 .as(block)
                 .isEqualTo(keys.equals(Map.of("enabled", false)));
           });
     }
+  }
+
+  private Cluster edited(ClusterDraft draft, String block) throws IOException {
+    Yaml yaml = new Yaml();
+    Map<String, Map<String, Object>> rules = yaml.load(draft.text());
+    Map<String, Map<String, Object>> copy = yaml.load(draft.text());
+    COPY.matcher(block)
+        .results()
+        .forEach(
+            one ->
+                rules
+                    .get("components")
+                    .put(one.group(1), copy.get("components").get("linux-host")));
+    return load(yaml.dump(merged(rules, yaml.load(block))));
+  }
+
+  private static List<String> blocks(String name) throws IOException {
+    return BLOCK.matcher(page(name)).results().map(one -> one.group(1)).toList();
   }
 
   private static Object merged(Object written, Object edit) {

@@ -281,6 +281,37 @@ class ReceiversIT {
     }
   }
 
+  @Test
+  void chatRouteOfTheGuide_mutesTheWarningsOfOneComponent() throws IOException {
+    rules =
+        RuleFiles.parse(
+            "shop",
+            """
+            panopticon: 1
+            cluster: shop
+            voters: 1
+            components:
+              mysql: { jobs: mysql, pages: false }
+              web: { jobs: web, pages: false }
+              redis: { jobs: redis }
+            """,
+            Map.of());
+    String config =
+        withRoutesOfTheGuide(0, 24)
+            .replaceFirst(
+                " +- \\{ receiver: chat, continue: true }\n",
+                guide("read-an-alert.md", "- receiver: chat").indent(8));
+    try (ServerProcess server = start(Generation.CURRENT, config);
+        AlertDelivery alerts = Alertmanager.at(server.uri()).start()) {
+      play(alerts, 2, down("mysql", "web"));
+      await("slack", "[WARNING] shop/web");
+      play(alerts, 2, down("mysql", "web", "redis"));
+      await("pagerduty", "redis");
+
+      assertThat(receivers.accepted).noneMatch(one -> one.title().contains("mysql"));
+    }
+  }
+
   private static String withRoutesOfTheGuide(int fromHour, int toHour) throws IOException {
     String routes = guide("read-an-alert.md", "- {") + guide("machines.md", "- {");
     return Files.readString(SHIPPED.resolve("alertmanager.yml"))
