@@ -12,6 +12,7 @@ samples: |
   apache_workers{job="apache",instance="w2:9117",state="idle"} 2
   apache_scoreboard{job="apache",instance="w1:9117",state="open_slot"} 47
   apache_scoreboard{job="apache",instance="w2:9117",state="open_slot"} 47
+  apache_scoreboard{job="apache",instance="w1:9117",state="dns"} 0
 tests:
   both servers work:
     parameters: &p { apache_servers: 2 }
@@ -90,3 +91,15 @@ tests:
     parameters: { apache_servers: 2 }
     remove: [apache_workers, apache_scoreboard]
     expect: { apache/server: healthy, apache/workers: unknown }
+  idle workers do not count as busy under a low limit:
+    parameters: { apache_servers: 2, apache_workers: 0.4 }
+    set: { 'apache_workers{state="busy"}': 10, 'apache_workers{state="idle"}': 40, 'apache_scoreboard{state="open_slot"}': 0 }
+    expect: { apache/workers: healthy }
+  outage, the only worker is busy:
+    parameters: *p
+    set: { 'apache_workers{state="idle"}': 0, 'apache_scoreboard{state="open_slot"}': 0 }
+    expect: { apache/workers: critical }
+  a status page without any worker is ignored:
+    parameters: *p
+    set: { apache_workers: 0, apache_scoreboard: 0 }
+    expect: { apache/workers: unknown, apache/workers/w1: silent }

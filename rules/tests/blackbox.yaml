@@ -141,3 +141,7 @@ tests:
       'probe_success{job="blackbox",instance="ns1:53",module="dns_ipv6"}': 0
       'probe_duration_seconds{job="blackbox",instance="ns1:53",module="dns_ipv6"}': 9.5
     expect: { blackbox/duration: healthy }
+  two fast probes do not make up for one without a duration:
+    parameters: { probe_targets: 3 }
+    remove: 'probe_duration_seconds{instance="ns1:53"}'
+    expect: { blackbox/duration: unknown }

@@ -192,3 +192,9 @@ tests:
     parameters: *usual
     set: { refused: 0 }
     expect: { coredns-trends/reload: healthy }
+  probed names that are denied count after a minute:
+    parameters: { coredns_instances: 3 }
+    steps:
+      - { at: 1m, answer: { coredns-trends/names/unresolved: probes 2, coredns-trends/names/denied: now 0.9 } }
+      - { at: 1m59s, expect: { coredns-trends/names: healthy } }
+      - { at: 2m, expect: { coredns-trends/names: critical } }

@@ -128,3 +128,36 @@ tests:
   everyday event, a container without a limit uses much memory:
     set: { container_spec_memory_limit_bytes: 0 }
     expect: { web/container-memory: healthy, mail/container-memory: healthy }
+  one of three containers passes its health check:
+    answer:
+      web/container-health: |
+        n{instance="a:8080",name="shop-web-1"} 1
+        n{instance="a:8080",name="shop-web-2"} 0
+        n{instance="a:8080",name="shop-web-3"} 0
+      mail/container-health: |
+        n{instance="b:8080",name="mail.1.x1"} 1
+        n{instance="b:8080",name="mail.2.x2"} 0
+        n{instance="b:8080",name="mail.3.x3"} 0
+    expect: { web/container-health: warning, mail/container-health: warning }
+  everyday event, a healthy container replaces an unhealthy one of the same name:
+    answer:
+      web/container-health: |
+        n{instance="a:8080",name="shop-web-1",id="/9"} 0
+        n{instance="a:8080",name="shop-web-1",id="/11"} 1
+      mail/container-health: |
+        n{instance="b:8080",name="mail.1.x1",id="/10"} 0
+        n{instance="b:8080",name="mail.1.x1",id="/12"} 1
+    expect: { web/container-health: healthy, mail/container-health: healthy }
+  outage, one of three machines has lost its container:
+    answer:
+      web/containers/seen: |
+        n{instance="a:8080"} 1
+        n{instance="b:8080"} 1
+        n{instance="c:8080"} 1
+    expect: { web/containers: warning }
+  an unusable memory limit of web does not affect mail:
+    set: { 'container_spec_memory_limit_bytes{name="shop-web-1"}': NaN }
+    expect: { web/container-memory: unknown, mail/container-memory: healthy }
+  an unusable memory limit of mail does not affect web:
+    set: { 'container_spec_memory_limit_bytes{name="mail.1.x1"}': NaN }
+    expect: { web/container-memory: healthy, mail/container-memory: unknown }

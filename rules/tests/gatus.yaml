@@ -57,3 +57,6 @@ tests:
   Gatus is gone:
     without: g
     expect: { gatus: unknown, gatus/reachable: unknown }
+  outage, users notice endpoints that fail:
+    set: { gatus_results_endpoint_success: 0 }
+    service: { gatus: failing }

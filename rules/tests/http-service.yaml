@@ -202,3 +202,27 @@ tests:
     parameters: *shop
     traffic: { http-service: "1 a minute, 25 % fail" }
     expect: { http-service/requests: warning }
+  outage, two stopped instances do not outvote the last one, which keeps crashing:
+    parameters: *shop
+    answer:
+      http-service/restarts: |
+        restarts{instance="s1:8080",crashing="all"} 3
+        restarts{instance="s2:8080"} 0
+        restarts{instance="s3:8080"} 0
+    expect: { http-service/restarts: critical }
+  just under 1 % of many requests fail:
+    parameters: *shop
+    traffic: { http-service: '100000 a second, 0.95 % fail' }
+    expect: { http-service/requests: healthy }
+  just over 1 % of many requests fail:
+    parameters: *shop
+    traffic: { http-service: '100000 a second, 1.08 % fail' }
+    expect: { http-service/requests: warning }
+  just under 5 % of many requests fail:
+    parameters: *shop
+    traffic: { http-service: '100000 a second, 4.8 % fail' }
+    expect: { http-service/requests: warning }
+  just over 5 % of many requests fail:
+    parameters: *shop
+    traffic: { http-service: '100000 a second, 5.3 % fail' }
+    expect: { http-service/requests: critical }

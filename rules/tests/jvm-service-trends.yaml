@@ -179,3 +179,11 @@ tests:
     parameters: *shop
     traffic: { jvm-service-trends: "1 a minute, 25 % fail" }
     expect: { jvm-service-trends/requests: warning }
+  outage, two stopped instances do not outvote the last one, which keeps crashing:
+    parameters: *shop
+    answer:
+      jvm-service-trends/restarts: |
+        restarts{instance="s1:8080",crashing="all"} 3
+        restarts{instance="s2:8080"} 0
+        restarts{instance="s3:8080"} 0
+    expect: { jvm-service-trends/restarts: critical }

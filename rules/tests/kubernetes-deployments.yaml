@@ -137,3 +137,47 @@ tests:
       kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="mail",condition="Available",status="false"} 1
       kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="mail",condition="Progressing",status="false"} 0
     expect: { cart: healthy, mail: critical }
+  outage, the canary of a neighbour is no excuse for having no pod:
+    samples: |
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="cart"} 2
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="cart"} 0
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="mail-canary"} 1
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="mail-canary"} 0
+    expect: { cart/pods: critical, mail-canary/pods: warning }
+  a stuck rollout does not make its pods unavailable:
+    samples: |
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="cart"} 4
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="cart"} 3
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="true"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="false"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="false"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="true"} 0
+    expect: { cart/pods: healthy, cart/rollout: warning }
+  everyday event, a rolling update beside a smaller deployment:
+    samples: &neighbours |
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="cart"} 4
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="cart"} 3
+      kube_deployment_status_replicas{instance="state:8080",namespace="shop",deployment="cart"} 4
+      kube_deployment_status_replicas_updated{instance="state:8080",namespace="shop",deployment="cart"} 4
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="true"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="false"} 0
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="mail"} 1
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="mail"} 1
+      kube_deployment_status_replicas{instance="state:8080",namespace="shop",deployment="mail"} 1
+      kube_deployment_status_replicas_updated{instance="state:8080",namespace="shop",deployment="mail"} 1
+    set: { 'kube_deployment_status_replicas_updated{deployment="cart"}': 2 }
+    expect: { cart: healthy }
+  the series of a neighbour do not stand in for its own:
+    samples: *neighbours
+    remove: '{deployment="cart"}'
+    expect: { cart/pods: unknown, cart/missing-pods: unknown, cart/rollout: unknown }
+  two healthy namespaces do not make up for unusable numbers in the third:
+    samples: |
+      kube_deployment_spec_replicas{instance="state:8080",namespace="a",deployment="cart"} 2
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="a",deployment="cart"} 2
+      kube_deployment_spec_replicas{instance="state:8080",namespace="b",deployment="cart"} 2
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="b",deployment="cart"} 2
+      kube_deployment_spec_replicas{instance="state:8080",namespace="c",deployment="cart"} 2
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="c",deployment="cart"} NaN
+      kube_deployment_status_condition{instance="state:8080",namespace="c",deployment="cart",condition="Progressing",status="false"} NaN
+    expect: { cart/missing-pods: unknown, cart/rollout: unknown }

@@ -262,3 +262,11 @@ tests:
     parameters: { kubernetes_rated_apart: [web] }
     set: { 'kube_deployment_status_condition{condition="Progressing"}': 1 }
     expect: { cluster: healthy }
+  users can do without the only pod of a canary:
+    add: { 'kube_deployment_spec_replicas{job="kube-state-metrics",instance="10.4.0.9:8080",namespace="shop",deployment="web-canary"}': 1 }
+    expect: { kubernetes-workloads/deployments: warning }
+  outage, one of two nodes that mount a volume already reports it full:
+    add:
+      'kubelet_volume_stats_available_bytes{job="kubelet",instance="n2:10250",namespace="shop",persistentvolumeclaim="data-db-0"}': 0
+      'kubelet_volume_stats_inodes_free{job="kubelet",instance="n2:10250",namespace="shop",persistentvolumeclaim="data-db-0"}': 0
+    expect: { kubernetes-workloads/volumes: critical, kubernetes-workloads/inodes: critical }

@@ -499,3 +499,58 @@ tests:
       'node_bonding_slaves{job="node",instance="h2:9100",master="bond0"}': 2
       'node_bonding_active{job="node",instance="h2:9100",master="bond0"}': 2
     expect: { linux-host/bonds/h1: warning, linux-host/bonds/h2: healthy }
+  outage, the smaller of two bonds loses a link:
+    parameters: { hosts: 1 }
+    samples: |
+      node_boot_time_seconds{job="node",instance="h1:9100"} 1.7e9
+      node_bonding_slaves{job="node",instance="h1:9100",master="bond0"} 4
+      node_bonding_active{job="node",instance="h1:9100",master="bond0"} 4
+      node_bonding_slaves{job="node",instance="h1:9100",master="bond1"} 2
+      node_bonding_active{job="node",instance="h1:9100",master="bond1"} 2
+    steps:
+      - { at: 1m, set: { 'node_bonding_active{master="bond1"}': 1 } }
+      - { at: 5m59s, expect: { linux-host/bonds: healthy } }
+      - { at: 6m, expect: { linux-host/bonds: warning } }
+  outage, a small ext2 boot partition does not make a read-only root an image:
+    parameters: { hosts: 1 }
+    samples: |
+      node_filesystem_readonly{job="node",instance="h1:9100",device="/dev/dm-1",fstype="ext4",mountpoint="/"} 1
+      node_filesystem_readonly{job="node",instance="h1:9100",device="/dev/dm-0",fstype="ext2",mountpoint="/boot"} 1
+      node_filesystem_size_bytes{job="node",instance="h1:9100",device="/dev/dm-0",fstype="ext2",mountpoint="/boot"} 5e8
+    expect: { linux-host/writable: critical }
+  outage, a read-only root without a size is no image:
+    parameters: { hosts: 1 }
+    samples: |
+      node_filesystem_readonly{job="node",instance="h1:9100",device="/dev/root",fstype="ext4",mountpoint="/"} 1
+      node_filesystem_size_bytes{job="node",instance="h1:9100",device="/dev/root",fstype="ext4",mountpoint="/"} 0
+    expect: { linux-host/writable: critical }
+  outage, a read-only disk also holds /run:
+    parameters: { hosts: 1 }
+    samples: |
+      node_filesystem_readonly{job="node",instance="h1:9100",device="/dev/sda1",fstype="ext4",mountpoint="/"} 1
+      node_filesystem_readonly{job="node",instance="h1:9100",device="/dev/sda1",fstype="ext4",mountpoint="/run"} 1
+    expect: { linux-host/writable: critical }
+  outage, a new exporter in a pod sees a read-only root and a writable /run:
+    parameters: { hosts: 1 }
+    samples: &new-exporter |
+      node_exporter_build_info{job="node",instance="h1:9100",pod="node-x2x4b",version="1.12.0"} 1
+      node_filesystem_readonly{job="node",instance="h1:9100",pod="node-x2x4b",device="/dev/sda1",fstype="ext4",mountpoint="/"} 1
+      node_filesystem_readonly{job="node",instance="h1:9100",pod="node-x2x4b",device="tmpfs",fstype="tmpfs",mountpoint="/run"} 0
+    expect: { linux-host/writable: critical }
+  a new exporter in a pod without /run may report its own read-only mounts:
+    parameters: { hosts: 1 }
+    samples: *new-exporter
+    remove: '{mountpoint="/run"}'
+    expect: { linux-host/writable: warning }
+  a mount that is declared unreadable need not answer:
+    parameters: { hosts: 1, unreadable_mounts: [/backup] }
+    samples: |
+      node_filesystem_device_error{job="node",instance="h1:9100",device="/dev/sda1",fstype="ext4",mountpoint="/"} 0
+      node_filesystem_device_error{job="node",instance="h1:9100",device="nas:/backup",fstype="nfs4",mountpoint="/backup"} 1
+    expect: { linux-host/answering: healthy }
+  a small file system with just over 0.05 % free is not yet full:
+    parameters: { hosts: 1 }
+    samples: |
+      node_filesystem_avail_bytes{job="node",instance="h1:9100",device="/dev/sda1",fstype="ext4",mountpoint="/"} 500001
+      node_filesystem_size_bytes{job="node",instance="h1:9100",device="/dev/sda1",fstype="ext4",mountpoint="/"} 1e9
+    expect: { linux-host/space-left: healthy }

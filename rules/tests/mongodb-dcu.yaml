@@ -301,3 +301,6 @@ tests:
       'mongodb_replset_member_election_date{job="mongodb-dcu",instance="m2:9001",set="rs0",name="m2:27017"}': 1795872500
       'mongodb_replset_member_election_date{job="mongodb-dcu",instance="m3:9001",set="rs0",name="m2:27017"}': 1795872500
     expect: { mongodb-dcu/same-primary: critical, mongodb-dcu/sees-primary: healthy }
+  available connections do not count as used under a low limit:
+    parameters: { mongodb_members: 3, mongodb_connections: 0.4 }
+    expect: { mongodb-dcu/connections: healthy }

@@ -369,3 +369,6 @@ tests:
     add:
       'mongodb_rs_members_health{job="mongodb",instance="m1:9216",member_idx="m4:27017",member_state="RECOVERING"}': NaN
     expect: { cluster: warning, mongodb/majority: warning }
+  available connections do not count as used under a low limit:
+    parameters: { mongodb_members: 3, mongodb_connections: 0.4 }
+    expect: { mongodb/connections: healthy }

@@ -269,3 +269,8 @@ tests:
       'nats_consumer_num_waiting{job="nats",instance="n2:7777",account="$G",stream_name="orders",consumer_name="mail",is_consumer_leader="true"}': 0
       'nats_consumer_num_pending{job="nats",instance="n2:7777",account="$G",stream_name="orders",consumer_name="mail",is_consumer_leader="true"}': 1
     expect: { nats-jetstream/unconsumed: warning }
+  the former leader of a consumer does not hide its pending messages:
+    parameters: { nats_jetstream_servers: 3 }
+    add:
+      'jetstream_consumer_num_pending{job="nats",instance="n1:7777",account="$G",stream_name="orders",consumer_name="nightly",is_consumer_leader="true"}': 5
+    expect: { nats-jetstream/unconsumed: warning }

@@ -79,3 +79,10 @@ tests:
     parameters: *p
     set: { nginx_connections_active: 90 }
     expect: { nginx: warning }
+  scrapes must succeed for 30 seconds to end an outage:
+    parameters: *p
+    steps:
+      - { at: 0s, set: { up: 0 }, expect: { nginx/up: critical } }
+      - { at: 5m, set: { up: 1 } }
+      - { at: 5m29s, expect: { nginx/up: critical } }
+      - { at: 5m30s, expect: { nginx/up: healthy } }

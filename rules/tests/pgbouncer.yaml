@@ -173,3 +173,8 @@ tests:
       - { at: 3m, set: *nobody, expect: *waiting }
       - { at: 3m59s, expect: *waiting }
       - { at: 4m, expect: { cluster: healthy } }
+  one instance is paused, and the other does not report:
+    parameters: { pgbouncer_instances: 2 }
+    remove: 'pgbouncer_databases_paused{instance="b2:9127"}'
+    set: { pgbouncer_databases_paused: 1 }
+    expect: { pgbouncer/paused: warning }

@@ -112,3 +112,17 @@ tests:
     parameters: *p
     remove: 'phpfpm_idle_processes{instance="w1:9253"}'
     expect: { php-fpm/queue/w1: silent }
+  outage, two working pools do not outvote one that answers nowhere:
+    parameters: { phpfpm_servers: 2 }
+    add:
+      'phpfpm_up{job="php-fpm",instance="w1:9253",pool="api",scrape_uri="tcp://127.0.0.1:9001/status"}': 1
+      'phpfpm_up{job="php-fpm",instance="w1:9253",pool="admin",scrape_uri="tcp://127.0.0.1:9002/status"}': 0
+    expect: { php-fpm/pools: critical }
+  everyday event, a pool that starts workers on demand has none:
+    parameters: { phpfpm_servers: 2 }
+    set: { phpfpm_total_processes: 0, phpfpm_idle_processes: 0 }
+    expect: { php-fpm/queue: healthy }
+  an empty queue is not healthy without the number of workers:
+    parameters: { phpfpm_servers: 2 }
+    remove: 'phpfpm_total_processes{instance="w1:9253"}'
+    expect: { php-fpm/queue: warning, php-fpm/queue/w1: silent }

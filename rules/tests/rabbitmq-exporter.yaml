@@ -243,3 +243,20 @@ tests:
     parameters: *usual
     add: { 'rabbitmq_queue_messages_ready{job="rabbitmq-exporter",instance="e1:9419",vhost="shop",queue="orders.DLQ"}': 7 }
     expect: { cluster: healthy }
+  one of three exporters misses a node:
+    parameters: { rabbitmq_nodes: 3 }
+    samples: |
+      rabbitmq_running{job="rabbitmq-exporter",instance="e1:9419",cluster="shop",node="rabbit@r1"} 1
+      rabbitmq_running{job="rabbitmq-exporter",instance="e1:9419",cluster="shop",node="rabbit@r2"} 1
+      rabbitmq_running{job="rabbitmq-exporter",instance="e1:9419",cluster="shop",node="rabbit@r3"} 0
+      rabbitmq_running{job="rabbitmq-exporter",instance="e2:9419",cluster="shop",node="rabbit@r1"} 1
+      rabbitmq_running{job="rabbitmq-exporter",instance="e2:9419",cluster="shop",node="rabbit@r2"} 1
+      rabbitmq_running{job="rabbitmq-exporter",instance="e2:9419",cluster="shop",node="rabbit@r3"} 1
+      rabbitmq_running{job="rabbitmq-exporter",instance="e3:9419",cluster="shop",node="rabbit@r1"} 1
+      rabbitmq_running{job="rabbitmq-exporter",instance="e3:9419",cluster="shop",node="rabbit@r2"} 1
+      rabbitmq_running{job="rabbitmq-exporter",instance="e3:9419",cluster="shop",node="rabbit@r3"} 1
+    expect: { rabbitmq-exporter/seen: warning }
+  only one of two exporters sees the messages of a queue without consumers:
+    parameters: { rabbitmq_nodes: 3 }
+    add: { 'rabbitmq_queue_messages_ready{job="rabbitmq-exporter",instance="e2:9419",vhost="shop",queue="nightly"}': 5 }
+    expect: { rabbitmq-exporter/unconsumed: warning }

@@ -275,3 +275,7 @@ tests:
     set: { rabbitmq_queue_consumers: NaN }
     add: { 'rabbitmq_queue_consumers{job="rabbitmq",instance="r1:15692"}': NaN }
     expect: { rabbitmq/unconsumed/r1: silent, rabbitmq/consumers: unknown }
+  open files are not rated without their limit:
+    parameters: { rabbitmq_nodes: 3 }
+    remove: rabbitmq_process_max_fds
+    expect: { rabbitmq/descriptors: healthy }

@@ -214,3 +214,11 @@ tests:
     parameters: *shop
     traffic: { service: "1 a minute, 25 % fail" }
     expect: { service/requests: warning }
+  outage, two stopped instances do not outvote the last one, which keeps crashing:
+    parameters: *shop
+    answer:
+      service/restarts: |
+        restarts{instance="s1:8080",crashing="all"} 3
+        restarts{instance="s2:8080"} 0
+        restarts{instance="s3:8080"} 0
+    expect: { service/restarts: critical }

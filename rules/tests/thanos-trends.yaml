@@ -150,3 +150,17 @@ tests:
       - { at: 1m, traffic: { thanos-trends/read-latency: 200 s each } }
       - { at: 3m14s, expect: { thanos-trends/read-latency: healthy } }
       - { at: 3m15s, expect: { thanos-trends/read-latency: warning } }
+  outage, two of three instances fail their requests:
+    parameters: *usual
+    traffic:
+      thanos-trends/requests/t1: all fail
+      thanos-trends/requests/t2: all fail
+      thanos-trends/reads/t1: all fail
+      thanos-trends/reads/t2: all fail
+      thanos-trends/object-store/t1: all fail
+      thanos-trends/object-store/t2: all fail
+    expect: { thanos-trends/requests: critical, thanos-trends/reads: critical, thanos-trends/object-store: critical }
+  outage, two of three rulers drop alerts and fail to evaluate rules:
+    parameters: *usual
+    set: { 'queue{instance!="t3:10902"}': 5, 'share{instance!="t3:10902"}': 1 }
+    expect: { thanos-trends/alerts: critical, thanos-trends/rules: critical }

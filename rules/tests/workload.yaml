@@ -126,3 +126,132 @@ tests:
       cart/scraped: unknown
       db/ready-pods: unknown
       db/unready-pods: unknown
+  half of the pods are enough, although Kubernetes wants more:
+    set: { kube_deployment_status_replicas_available: 2, '{condition="Available"}': 0 }
+    expect: { cart/pods: healthy }
+  outage, two of five pods are too few:
+    set: { kube_deployment_spec_replicas: 5, kube_deployment_status_replicas_available: 2, '{condition="Available"}': 0 }
+    expect: { cart/pods: warning }
+  its strategy allows all pods but one to be away:
+    set: { kube_deployment_status_replicas_available: 1 }
+    expect: { cart/pods: healthy }
+  exactly the needed share of the pods is left:
+    parameters: { kube_pods_needed: 0.25 }
+    set: { kube_deployment_status_replicas_available: 1, '{condition="Available"}': 0 }
+    answer: { web/owned-pods/ready: 'n{namespace="shop",owner_name="web"} 1' }
+    expect: { cart/pods: warning, web/owned-pods: warning }
+  outage, a Rollout has just under half of its pods:
+    answer:
+      web/owned-pods/wanted: n{namespace="shop",owner_name="web"} 21
+      web/owned-pods/ready: n{namespace="shop",owner_name="web"} 10
+    expect: { web/owned-pods: warning }
+  the failure of a neighbour is not its own:
+    samples: &neighbours |
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="cart"} 4
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="cart"} 4
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="true"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="false"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="false"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="true"} 1
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="mail"} 2
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="mail"} 0
+      kube_statefulset_replicas{instance="state:8080",namespace="shop",statefulset="db"} 3
+      kube_statefulset_status_replicas_ready{instance="state:8080",namespace="shop",statefulset="db"} 3
+      kube_replicaset_owner{instance="state:8080",namespace="shop",replicaset="web-7d9f8b6c5d",owner_kind="Rollout",owner_name="web"} 1
+      up{job="cart",instance="10.0.0.1:80",namespace="shop",pod="cart-7d9f8b6c5d-x2x4b"} 1
+    answer: &mail { mail/crash-loops: "# no sample" }
+    expect: { cart: healthy, mail/pods: critical }
+  outage, a healthy neighbour does not hide that no pod is available:
+    samples: *neighbours
+    answer: *mail
+    set:
+      'kube_deployment_status_replicas_available{deployment="cart"}': 0
+      'kube_deployment_status_replicas_available{deployment="mail"}': 2
+    expect: { cart/pods: critical, cart/missing-pods: warning, mail/pods: healthy }
+  the series of a neighbour do not stand in for its own:
+    samples: *neighbours
+    answer: *mail
+    remove: '{namespace="shop",deployment="cart"}'
+    expect: { cart/pods: unknown, cart/missing-pods: unknown, cart/rollout: unknown }
+  outage, a namesake in another namespace is rated apart:
+    samples: |
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="cart"} 4
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="cart"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="false"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="true"} 0
+      kube_deployment_spec_replicas{instance="state:8080",namespace="blog",deployment="cart"} 4
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="blog",deployment="cart"} 4
+      kube_statefulset_replicas{instance="state:8080",namespace="shop",statefulset="db"} 3
+      kube_statefulset_status_replicas_ready{instance="state:8080",namespace="shop",statefulset="db"} 3
+      kube_replicaset_owner{instance="state:8080",namespace="shop",replicaset="web-7d9f8b6c5d",owner_kind="Rollout",owner_name="web"} 1
+      up{job="cart",instance="10.0.0.1:80",namespace="shop",pod="cart-7d9f8b6c5d-x2x4b"} 1
+    expect:
+      cart-shop/pods: critical
+      cart-shop/missing-pods: warning
+      cart-shop/rollout: warning
+      cart-blog/pods: healthy
+      cart-blog/missing-pods: healthy
+      cart-blog/rollout: healthy
+  a stuck rollout does not make its pods unavailable:
+    samples: |
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="cart"} 4
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="cart"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="true"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="false"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="false"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="true"} 0
+      kube_statefulset_replicas{instance="state:8080",namespace="shop",statefulset="db"} 3
+      kube_statefulset_status_replicas_ready{instance="state:8080",namespace="shop",statefulset="db"} 3
+      kube_replicaset_owner{instance="state:8080",namespace="shop",replicaset="web-7d9f8b6c5d",owner_kind="Rollout",owner_name="web"} 1
+      up{job="cart",instance="10.0.0.1:80",namespace="shop",pod="cart-7d9f8b6c5d-x2x4b"} 1
+    expect: { cart/pods: healthy, cart/rollout: warning }
+  missing pods do not make its rollout stuck:
+    samples: |
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="cart"} 4
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="cart"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="true"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Available",status="false"} 1
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="false"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="true"} 1
+      kube_statefulset_replicas{instance="state:8080",namespace="shop",statefulset="db"} 3
+      kube_statefulset_status_replicas_ready{instance="state:8080",namespace="shop",statefulset="db"} 3
+      kube_replicaset_owner{instance="state:8080",namespace="shop",replicaset="web-7d9f8b6c5d",owner_kind="Rollout",owner_name="web"} 1
+      up{job="cart",instance="10.0.0.1:80",namespace="shop",pod="cart-7d9f8b6c5d-x2x4b"} 1
+    expect: { cart/pods: warning, cart/rollout: healthy }
+  users can do without the only pod of a canary:
+    samples: &canaries |
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="cart"} 4
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="cart"} 4
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="false"} 0
+      kube_deployment_status_condition{instance="state:8080",namespace="shop",deployment="cart",condition="Progressing",status="true"} 1
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="cart-canary"} 1
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="cart-canary"} 1
+      kube_deployment_spec_replicas{instance="state:8080",namespace="shop",deployment="cart-green"} 1
+      kube_deployment_status_replicas_available{instance="state:8080",namespace="shop",deployment="cart-green"} 1
+      kube_statefulset_replicas{instance="state:8080",namespace="shop",statefulset="db"} 3
+      kube_statefulset_status_replicas_ready{instance="state:8080",namespace="shop",statefulset="db"} 3
+      kube_statefulset_replicas{instance="state:8080",namespace="shop",statefulset="db-canary"} 1
+      kube_statefulset_status_replicas_ready{instance="state:8080",namespace="shop",statefulset="db-canary"} 1
+      kube_statefulset_replicas{instance="state:8080",namespace="shop",statefulset="db-green"} 1
+      kube_statefulset_status_replicas_ready{instance="state:8080",namespace="shop",statefulset="db-green"} 1
+      kube_replicaset_owner{instance="state:8080",namespace="shop",replicaset="web-7d9f8b6c5d",owner_kind="Rollout",owner_name="web"} 1
+      up{job="cart",instance="10.0.0.1:80",namespace="shop",pod="cart-7d9f8b6c5d-x2x4b"} 1
+    set: { 'kube_deployment_status_replicas_available{deployment="cart-canary"}': 0 }
+    expect: { cart/pods: warning }
+  outage, two new versions do not outvote the pods that serve users:
+    samples: *canaries
+    set:
+      'kube_deployment_status_replicas_available{deployment="cart"}': 0
+      'kube_statefulset_status_replicas_ready{statefulset="db"}': 0
+    expect: { cart/pods: critical, db/ready-pods: critical }
+  two new versions do not make up for unusable numbers:
+    samples: *canaries
+    set:
+      'kube_deployment_status_replicas_available{deployment="cart"}': NaN
+      '{condition="Progressing"}': NaN
+      'kube_statefulset_status_replicas_ready{statefulset="db"}': NaN
+    expect: { cart/missing-pods: unknown, cart/rollout: unknown, db/unready-pods: unknown }
+  Prometheus knows only as many pods as the canary has:
+    samples: *canaries
+    answer: { cart/scraped/targets: n 1 }
+    expect: { cart/scraped: warning }
