@@ -30,6 +30,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PropertiesOfPacksIT {
   private static final Path RULES = Path.of("swarm-cluster.yaml");
 
+  /** This pack votes by a label for which its selectors allow only one value. */
+  private static final String FIXED_VOTER = "kubernetes-ready-pods.yaml";
+
   @TempDir Path folder = Path.of("");
 
   static List<Integer> sizes() {
@@ -53,7 +56,9 @@ class PropertiesOfPacksIT {
   }
 
   static Stream<Pack> packsWithoutFamilies() {
-    return packsAlone().filter(pack -> !isFamily(pack) && TestSize.includes(pack.file(), 5));
+    return packsAlone()
+        .filter(pack -> !isFamily(pack))
+        .filter(pack -> pack.file().equals(FIXED_VOTER) || TestSize.includes(pack.file(), 5));
   }
 
   private static boolean isFamily(Pack pack) {

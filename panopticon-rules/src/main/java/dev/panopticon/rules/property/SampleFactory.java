@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -61,18 +62,31 @@ final class SampleFactory {
     }
     return voters.names().isEmpty()
         ? IntStream.rangeClosed(1, Math.max(1, voters.expected()))
-            .mapToObj(i -> named("node" + i))
+            .mapToObj(i -> named(label -> selectable(source(label), "node" + i)))
+            .distinct()
             .toList()
         : voters.names();
   }
 
   /** Returns the name of a voter that is not expected. */
   String unexpectedVoter() {
-    return named("stranger");
+    return named(label -> "stranger");
   }
 
-  private String named(String name) {
-    return check.voters().by().stream().map(label -> name).collect(Collectors.joining(", "));
+  private String named(UnaryOperator<String> valueOfLabel) {
+    return check.voters().by().stream().map(valueOfLabel).collect(Collectors.joining(", "));
+  }
+
+  /** Returns the preferred value of a label, unless the first query selects only other values. */
+  private String selectable(String label, String preferred) {
+    Query query = voterQueries().get(0);
+    Map<String, String> required = selected.getOrDefault(query, Map.of());
+    String example = required.get(label);
+    if (example == null) {
+      return preferred;
+    }
+    Sample sample = Sample.of(Labels.of(required).with(label, preferred), 0);
+    return SimulatedSeries.Origin.of(query).has(sample) ? preferred : example;
   }
 
   /** Returns the names of the numbers that samples give. */
