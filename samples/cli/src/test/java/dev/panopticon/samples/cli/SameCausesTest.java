@@ -7,6 +7,7 @@ import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.watch.StatusTracker;
@@ -38,6 +39,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -85,6 +87,11 @@ class SameCausesTest {
     compare(status, StatusText.brief(status, Colours.OFF));
   }
 
+  @Test
+  void outageThatOnlyAGuessExplains_hasAnAlertToo() throws Exception {
+    generatedState_hasTheSameCausesEverywhere(-12);
+  }
+
   private static void compare(ClusterStatus status, String command) throws Exception {
     List<Cause> causes = status.causes();
     List<String> sentences = causes.stream().map(Cause::sentence).toList();
@@ -99,7 +106,9 @@ class SameCausesTest {
     if (!causes.isEmpty()) {
       assertThat(status.summary()).contains(sentences.get(0));
       String alerts = alerts(status);
-      assertThat(find("\"component\":\"(.*?)\"", alerts)).hasSameElementsAs(roots);
+      assertThat(find("\"component\":\"(.*?)\"", alerts))
+          .as(status::explain)
+          .hasSameElementsAs(Stream.concat(roots.stream(), guessedOutages(status)).toList());
       assertThat(
               find("\"node\":\"(.*?)\"", alerts).stream()
                   .flatMap(nodes -> find("(node\\d)", nodes).stream()))
@@ -110,6 +119,13 @@ class SameCausesTest {
                   .flatMap(node -> node.nodes().stream())
                   .toList());
     }
+  }
+
+  /** A guess about its cause never withholds the alert of a critical failure. */
+  private static Stream<String> guessedOutages(ClusterStatus status) {
+    return status.components().stream()
+        .filter(one -> one.own() == Rating.CRITICAL && one.isExplainedByGuess())
+        .map(one -> one.component().id());
   }
 
   private static List<String> find(String regex, String text) {
