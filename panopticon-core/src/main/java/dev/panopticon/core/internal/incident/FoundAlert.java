@@ -102,14 +102,17 @@ public record FoundAlert(
     return group.cause().isEmpty() ? alert.component() : group.cause();
   }
 
-  /** A failure that this alert does not report is yet to be announced. */
+  /**
+   * A failure that this alert does not report is yet to be announced, unless it had only paused.
+   */
   private void assign(TrackedFailure failure, TrackedIncident home) {
     if (reports(failure.place) && !failure.severity.isWorseThan(alert.severity())) {
       failure.place = Failures.with(failure.place, failure.place.target(), alert.group().nodes());
       failure.since = Times.min(failure.since, alert.since());
       failure.notice = Notice.ANNOUNCED;
       failure.moveTo(home);
-    } else if (failure.isAnnounced() && (failure.isFailing() || !home.equals(failure.incident))) {
+    } else if (failure.isAnnounced()
+        && ((failure.isFailing() && failure.returns == 0) || !home.equals(failure.incident))) {
       failure.notice = Notice.WAITING;
     }
   }

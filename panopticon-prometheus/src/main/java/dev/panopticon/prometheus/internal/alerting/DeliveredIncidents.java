@@ -2,6 +2,7 @@ package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
+import dev.panopticon.core.internal.incident.FoundAlert;
 import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.internal.incident.PagingOptions;
 import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
@@ -40,6 +41,9 @@ final class DeliveredIncidents {
   private Set<String> unclosed = Set.of();
   private boolean hasStarted;
 
+  /** The alerts that the tracker had before the first round. */
+  private List<Incident.Alert> restored = List.of();
+
   DeliveredIncidents(AlertSettings settings) {
     this.settings = settings;
   }
@@ -53,7 +57,10 @@ final class DeliveredIncidents {
     review(given, round);
     List<Incident> tracked = round.earlierIncidents();
     List<Incident> before = hasStarted ? Incidents.withAssigneesOf(tracked, incidents) : tracked;
-    hasStarted = true;
+    if (!hasStarted) {
+      restored = tracked.stream().flatMap(one -> one.alerts().stream()).toList();
+      hasStarted = true;
+    }
     incidents =
         before.equals(tracked) && options().equals(PagingOptions.DEFAULT)
             ? round.state().incidents()
@@ -135,9 +142,20 @@ final class DeliveredIncidents {
               one.hasEnded() && one.at().plus(options().grace()).isBefore(alert.startsAt())
                   ? null
                   : one);
-      incidents = alert.asFound().addTo(incidents, isUnlisted, round.status().at());
+      incidents = withTimeOfPage(alert).addTo(incidents, isUnlisted, round.status().at());
     }
     incidents = round.incidentsAfter(incidents, options());
+  }
+
+  /** Alertmanager knows when a fault began. Only a saved state knows that it paged later. */
+  private FoundAlert withTimeOfPage(Alert listed) {
+    FoundAlert found = listed.asFound();
+    return restored.stream()
+        .filter(own -> Alert.Name.of(listed.name().cluster(), own).equals(listed.name()))
+        .filter(own -> own.since().isAfter(found.alert().since()))
+        .findFirst()
+        .map(own -> new FoundAlert(own, found.checks(), found.targets()))
+        .orElse(found);
   }
 
   private PagingOptions options() {

@@ -67,6 +67,19 @@ class PagerSimulationTest {
     }
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          after a page that came late | prometheus down, wait, release flawed, prometheus up, release bad, wait, page down, settle, settle, settle, wait, page up, settle, fail probe blog, settle, fail proxy cart, %ssettle, fail proxy search, later, wait
+          as a target fails again     | fail probe login, fail probe blog, settle, wait, wait, wait, repair probe login, settle, settle, wait, fail probe login, %swait, repair-all, settle
+          """)
+  void restart_atARareMoment_changesNoNotification(String name, String story) {
+    assertThat(received(List.of(story.formatted("restart, ").split(", ", -1))))
+        .isEqualTo(received(List.of(story.formatted("").split(", ", -1))));
+  }
+
   private static List<String> received(List<String> events) {
     Simulation simulation =
         new Simulation(Rules.SITE, Routing.DOCUMENTED, UnaryOperator.identity());
