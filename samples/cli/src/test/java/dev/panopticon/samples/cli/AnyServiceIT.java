@@ -116,7 +116,10 @@ class AnyServiceIT {
   /** A quick run plays a quarter of the scenes. InitFilesTest pins the files of all of them. */
   static Stream<Scene> playedScenes() throws IOException {
     boolean areChosen = System.getProperty("scenes") != null;
-    return scenes().filter(scene -> areChosen || TestSize.includes(scene.name(), 4));
+    return scenes()
+        .filter(
+            scene ->
+                areChosen || scene.name().equals("sidecars") || TestSize.includes(scene.name(), 4));
   }
 
   @BeforeAll

@@ -78,7 +78,7 @@ public final class OtherSigns {
                 .filter(one -> !collected.contains(usual) && counts.test(pack, one))
                 .toList();
         for (Selector selector : Queries.selectors(usual)) {
-          Stream.concat(withEmptyLabel(selector), inPlaceOf(selector, pack, metrics))
+          Stream.concat(withEmptyLabel(selector), inPlaceOf(selector, usual, pack, metrics))
               .forEach(one -> signs.computeIfAbsent(usual, key -> new TreeSet<>()).add(one));
         }
       }
@@ -123,7 +123,8 @@ public final class OtherSigns {
    * unknown exporter may have a counter of requests with status codes, which is better rated as
    * such.
    */
-  private static Stream<String> inPlaceOf(Selector selector, Pack pack, List<String> metrics) {
+  private static Stream<String> inPlaceOf(
+      Selector selector, String usual, Pack pack, List<String> metrics) {
     String name = selector.name().orElse("");
     String prefix = name.replaceFirst("_.*", "_");
     return metrics.stream()
@@ -134,7 +135,21 @@ public final class OtherSigns {
         // Matchers tell the system from others that have the same metrics.
         .map(
             one ->
-                selector.matchers().isEmpty() ? one : unless(one + absentLabels(selector), name));
+                selector.matchers().isEmpty()
+                    ? one
+                    : withSameLabels(selector, usual)
+                        .reduce(one + absentLabels(selector), OtherSigns::unless));
+  }
+
+  /** Any of these metrics shows another program if its labels differ, as in a sidecar of Istio. */
+  private static Stream<String> withSameLabels(Selector selector, String alternatives) {
+    return Queries.selectors(alternatives).stream()
+        .filter(one -> labels(one).equals(labels(selector)))
+        .map(one -> one.name().orElse(""));
+  }
+
+  private static List<String> labels(Selector selector) {
+    return selector.matchers().stream().map(one -> one.label()).toList();
   }
 
   /** A label that must be absent tells programs apart in any metric, as cAdvisor from a kubelet. */
