@@ -2,8 +2,8 @@
 panopticon-tests: 1
 rules: ../istio-services.yaml
 samples: |
-  istio_requests_total{reporter="source",source_workload="web",destination_workload="cart"} 9000
-  istio_requests_total{reporter="source",source_workload="web",destination_workload="unknown"} 50
+  istio_requests_total{reporter="source",source_workload="web",destination_workload="cart",response_code="200"} 9000
+  istio_requests_total{reporter="source",source_workload="web",destination_workload="unknown",response_code="200"} 50
 answer: { cart/endpoints/refused: &none '# no sample', cart/endpoints/named: *none, cart/endpoints/served: *none }
 traffic: { cart: 10 a second }
 tests:

@@ -2,7 +2,7 @@
 panopticon-tests: 1
 rules: ../linkerd-services.yaml
 samples: |
-  response_total{direction="outbound",deployment="web",dst_deployment="cart"} 9000
+  response_total{direction="outbound",deployment="web",dst_deployment="cart",classification="success"} 9000
 answer:
   cart/endpoints/refused: '# no sample'
   cart/endpoints/served: '# no sample'

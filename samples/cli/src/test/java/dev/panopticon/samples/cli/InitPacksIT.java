@@ -184,7 +184,7 @@ class InitPacksIT {
 
     assertThat(output).contains("classpath:" + pack, "shop: HEALTHY");
     assertThat(output.contains("no request metrics found for: nginx"))
-        .as("only a plain nginx has no status codes")
+        .as("only a plain nginx has no status codes:%n%s", output)
         .isEqualTo(pack.equals("nginx.yaml"));
     assertThatTheFileFits(pack);
   }
@@ -461,11 +461,12 @@ class InitPacksIT {
     return init.out() + Files.readString(folder.resolve("cluster.yaml"));
   }
 
-  private void assertThatTheFileFits(String scene) {
+  private void assertThatTheFileFits(String scene) throws IOException {
     String file = folder.resolve("cluster.yaml").toString();
     CommandRun check = run("check", file, "--prometheus=" + prometheus.uri(), "--deadline=1m");
     assertThat(check.exitCode()).as(check.out() + check.err()).isZero();
     assertThat(run("init", "--where=scene=" + scene, "--deadline=1m").out())
+        .as(file())
         .startsWith("cluster.yaml is up to date");
   }
 
