@@ -56,7 +56,7 @@ class PackEnginesIT {
   private static final String REQUESTS = "http_server_request_duration_seconds_count";
   private static final List<String> BOUNDS =
       List.of("0.1024", "0.256", "0.5", "0.512", "1.0", "1.024", "2.5", "4.096", "10.0");
-  private static final List<String> HIGH_BOUNDS = List.of("86400.0", "604800.0");
+  private static final List<String> HIGH_BOUNDS = List.of("1000.0", "86400.0", "604800.0");
 
   private static final Cluster STACK =
       RuleFiles.load(Path.of("..", "..", "rules", "stack-cluster.yaml"));
