@@ -67,7 +67,12 @@ public final class EditedTemplates implements AutoCloseable {
     Random random = new Random(new Random(seed).nextLong());
     StringBuilder text = new StringBuilder("panopticon: 1\ncluster: site\n");
     CHOICES.forEach(lines -> text.append(lines.get(random.nextInt(lines.size()))).append('\n'));
-    Files.writeString(Files.createDirectories(folder).resolve("cluster.yaml"), text);
+    // No release accepts a hard dependency on a workload that is switched off.
+    String file =
+        text.indexOf("  cart: { enabled: false }") < 0
+            ? text.toString()
+            : text.toString().replace("  web: { depends-on: { cart: hard } }", "");
+    Files.writeString(Files.createDirectories(folder).resolve("cluster.yaml"), file);
   }
 
   /** Returns the address of the server, and the first and the last round. */
