@@ -186,7 +186,6 @@ final class Diagnosis {
                         .anyMatch(
                             effect ->
                                 isSymptomInEffect(effect)
-                                    && (!lacksOnlySamples(effect) || removesSamples(cause, effect))
                                     && !isFurtherGuess(cause, effect)
                                     && !isFurtherBackend(cause, effect)))
             .toList();
@@ -236,25 +235,6 @@ final class Diagnosis {
                 upcoming.rootsOf(one).stream()
                     .anyMatch(
                         root -> !root.isSymptom() && isMeasuredCritical(root) && !isWaiting(root)));
-  }
-
-  /** A symptom without samples does not show that users are hurt, unless all instances are lost. */
-  private static boolean lacksOnlySamples(Trouble symptom) {
-    CheckStatus check = symptom.check();
-    return check != null
-        && Signs.votes(check).silent() > 0
-        && !Signs.provesFault(check)
-        && !symptom.isAllDown();
-  }
-
-  /**
-   * The loss of instances or their machines must not be reported later than their missing samples.
-   */
-  private static boolean removesSamples(Trouble cause, Trouble symptom) {
-    CheckStatus check = cause.check();
-    return check != null
-        && (cause.showsOnlyAbsence() || Signs.isOfAvailability(check.check()))
-        && (cause.component().representsMachines() || cause.causeId().equals(symptom.causeId()));
   }
 
   /** While one address or backend is down, each of the others keeps its own hold time. */

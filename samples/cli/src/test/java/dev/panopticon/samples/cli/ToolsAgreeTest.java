@@ -170,55 +170,6 @@ class ToolsAgreeTest {
     assertThat(panopticon("check", rules).out()).contains("'redis', which is disabled");
   }
 
-  @ParameterizedTest(name = "{0}, silent: {2}, samples of {3}")
-  @CsvSource({
-    "db/queue, queued: 1000, unknown, other, healthy",
-    "db/queue, queued: 1000, critical, other, healthy",
-    "db/queue, queued: 1000, unknown, failed, critical",
-    "db/up, 'up{job=\"db\"}: 0', unknown, other, healthy",
-    "db/up, 'up{job=\"db\"}: 0', unknown, failed, critical"
-  })
-  void holdTime_isEndedOnlyByASymptomWithSamples(
-      String check, String fault, String silent, String metric, String expected)
-      throws IOException {
-    cluster(
-        """
-        voters: 1
-        components:
-          db: { jobs: db, for: 2m, checks: { queue: { query: queued, healthy: value < 100 } } }
-          web:
-            jobs: web
-            depends-on: { db: hard }
-            checks:
-              other: { query: other, healthy: value < 100, voters: 0 }
-              errors: { query: failed, healthy: value == 0, symptom: true, silent: %s }
-        """
-            .formatted(silent));
-    String tests =
-        """
-        panopticon-tests: 1
-        rules: cluster.yaml
-        samples: |
-          up{job="web",instance="a"} 1
-          up{job="db",instance="b"} 1
-          queued{instance="b"} 7
-          %3$s{instance="a"} 0
-        tests:
-          a fault:
-            steps:
-              - { at: 0m, expect: { %1$s: healthy } }
-              - at: 1m
-                set:
-                  %2$s
-                  %3$s: 1
-                expect: { %1$s: %4$s }
-              - { at: 3m, expect: { %1$s: critical } }
-        """
-            .formatted(check, fault, metric, expected);
-
-    assertThat(panopticon("test", write("tests.yaml", tests)).out()).contains("1 passed");
-  }
-
   @Test
   void export_namesTheKeysThatItCannotFollow() throws IOException {
     String rules =
