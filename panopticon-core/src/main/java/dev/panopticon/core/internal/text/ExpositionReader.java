@@ -105,6 +105,12 @@ public final class ExpositionReader {
         lexer.checkEndsWith(LAST_LINE);
         return false;
       }
+      if (isSpaced
+          && lexer.startsWith("# ")
+          && lexer.restOfLine().replace("\0", "").equals(LAST_LINE)) {
+        lexer.checkEndsWith(lexer.restOfLine()); // Prometheus skips a NUL within the word.
+        return false;
+      }
       readComment();
     }
     if (isSpaced) {
