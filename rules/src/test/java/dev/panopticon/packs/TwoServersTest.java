@@ -23,6 +23,8 @@ class TwoServersTest {
   private static final Path TESTS = Path.of("tests");
   private static final Pattern SAMPLE =
       Pattern.compile("(?m)^( *)([a-zA-Z_][\\w:]*)(?<!:)(?:\\{(.*)})?( [-+.\\w]+(?: \\d+)?)$");
+  private static final Pattern ADDED =
+      Pattern.compile("(?m)^( *add: \\{ )('\\w+\\{)([^']*': [-+.\\w]+) }$");
   private static final Pattern RECORDING = Pattern.compile("(?m)^( *given: )(.*/(.*))$");
 
   @TempDir private static Path folder;
@@ -59,7 +61,7 @@ class TwoServersTest {
 
   private static String twice(String samples) {
     return SAMPLE
-        .matcher(samples)
+        .matcher(ADDED.matcher(samples).replaceAll("$1$2replica=\"0\",$3, $2replica=\"1\",$3 }"))
         .replaceAll(
             sample -> Matcher.quoteReplacement(copy(sample, "0") + "\n" + copy(sample, "1")));
   }
