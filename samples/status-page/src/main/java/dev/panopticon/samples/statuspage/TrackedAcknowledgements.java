@@ -63,9 +63,7 @@ record TrackedAcknowledgements(AcknowledgementRepository stored) {
     return faults.components().contains(alert.component()) && !alert.since().isAfter(faults.at());
   }
 
-  /**
-   * Older pages stored notes without an end, which mute nothing. A tracker refuses a blank name.
-   */
+  /** Older pages stored notes without an end, which mute nothing. An assignee must have a name. */
   private static Optional<Coverage> coverage(Acknowledgement given, AcknowledgedFaults faults) {
     return given
         .until()
