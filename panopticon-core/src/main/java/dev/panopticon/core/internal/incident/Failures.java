@@ -153,6 +153,7 @@ final class Failures {
 
   private void change(TrackedFailure failure, State next) {
     State last = failure.state;
+    Instant lastReturn = failure.returnedAt;
     if ((last == State.PASSING || last == State.OVER)
         && (next == State.FAILING || next == State.HELD)) {
       noteReturn(failure, failure);
@@ -166,6 +167,7 @@ final class Failures {
         && failure.isCritical()
         && (failure.isAnnounced() || failure.notice == Notice.COVERED)) {
       failure.history = Recurrence.ended(failure, round.at);
+      failure.returnedAt = lastReturn; // a gap before its end does not show another return either
     }
     failure.state = next;
     failure.changedAt = next == last ? failure.changedAt : round.at;
@@ -174,8 +176,18 @@ final class Failures {
   private void noteReturn(TrackedFailure failure, TrackedFailure earlier) {
     failure.longestPause =
         Times.max(earlier.longestPause, Duration.between(earlier.changedAt, round.at));
-    failure.returns = earlier.returns + 1;
+    failure.returns = hasStoppedReturning(earlier) ? 1 : earlier.returns + 1;
     failure.returnedAt = round.at;
+  }
+
+  /**
+   * Returns whether a resolved failure has missed its next return. The time since its end does not
+   * show that, because a gap can delay the end.
+   */
+  private boolean hasStoppedReturning(TrackedFailure earlier) {
+    return !earlier.lasts()
+        && !earlier.hasAlert()
+        && !round.isWithin(Times.LASTING.plus(Times.MAX_PAUSE), earlier.returnedAt);
   }
 
   /** A check that has only improved stays in its incident, so that this is not resolved. */

@@ -101,7 +101,20 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
     Duration limit = Times.SAME_FAULT.plus(round.holdTime(failure.place));
     return failure.incident == null
         && incident.wasAnnounced
-        && !round.isWithin(limit, Times.max(failure.since, incident.pagedAt));
+        && !round.isWithin(limit, Times.max(failure.since, incident.pagedAt))
+        && !repeatsSymptom(failure, incident);
+  }
+
+  /** Returns whether a symptom belongs to a component whose paged symptom has outlasted the gap. */
+  private boolean repeatsSymptom(TrackedFailure failure, TrackedIncident incident) {
+    return isSymptomOfWhole(failure.place)
+        && incident.announced(failure.component()).stream()
+            .anyMatch(one -> one.isCritical() && one.isFailing() && isSymptomOfWhole(one.place));
+  }
+
+  private boolean isSymptomOfWhole(Place place) {
+    return place.target().isEmpty()
+        && round.check(place).filter(one -> one.check().isSymptom()).isPresent();
   }
 
   /** Returns whether a failure began too long after a page to be a part of the same fault. */

@@ -28,8 +28,7 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
 
   /** Returns why a failure must page again, if it must. */
   Optional<Reason> reason(TrackedFailure failure, Instant pagedAt) {
-    if (hasBecomeTotal(failure, pagedAt)
-        || (isWorseThanBefore(failure) && pagedAt.isBefore(failure.returnedAt))) {
+    if (hasBecomeTotal(failure, pagedAt) || hasReturnedWorse(failure, pagedAt)) {
       return Optional.of(Reason.TOTAL);
     }
     if (hasBecomeLasting(failure) && !round.isWithin(Times.UNREPORTED, pagedAt)) {
@@ -77,6 +76,13 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
                 && !round.isWithin(Times.oneAndAHalf(history.longest()), failure.returnedAt)));
   }
 
+  /** An outage that only another replica has measured has no share to compare with. */
+  private boolean hasReturnedWorse(TrackedFailure failure, Instant pagedAt) {
+    return failure.history.percent() > 0
+        && isWorseThanBefore(failure)
+        && pagedAt.isBefore(failure.returnedAt);
+  }
+
   /** Returns whether a failure is much worse than the brief outages before it. */
   boolean isWorseThanBefore(TrackedFailure failure) {
     return failure.history.briefOutages() > 0
@@ -95,10 +101,19 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
     boolean wasAcknowledged =
         round.ratings.since(failure.component(), failure.place.check()).equals(round.at)
             && isAcknowledgedSince(pagedAt, failure)
-            && !isAcknowledgedSince(failure.returnedAt, failure);
+            && !isAcknowledgedSince(visibleSince(failure), failure);
     return !acknowledgements.expects(failure, Objects.requireNonNull(failure.incident))
         && ((failure.returns == 1 && wasLong)
             || (failure.returns > 0 && failure.returns <= FLAPPING_RETURNS && wasAcknowledged));
+  }
+
+  /** A gap postpones the recorded return of a failure, but not the start of its fault. */
+  private Instant visibleSince(TrackedFailure failure) {
+    return round
+        .fault(failure.place)
+        .map(fault -> fault.since().plus(round.holdTime(failure.place)))
+        .filter(failure.returnedAt::isAfter)
+        .orElse(failure.returnedAt);
   }
 
   /**

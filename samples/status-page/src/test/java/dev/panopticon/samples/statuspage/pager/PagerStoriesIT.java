@@ -3,15 +3,20 @@ package dev.panopticon.samples.statuspage.pager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.samples.statuspage.pager.Story.Mishap;
+import dev.panopticon.samples.statuspage.pager.Story.Plan;
 import dev.panopticon.testing.TestSize;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -22,6 +27,41 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PagerStoriesIT {
   private static final int SITES = Integer.getInteger("sites", TestSize.isQuick() ? 1 : 4);
   private static final int STORIES = Integer.getInteger("stories", TestSize.isQuick() ? 2 : 8);
+
+  static Stream<Arguments> interruptions() {
+    return Stream.of(
+        Arguments.of(
+            "a gap delays the hold time of a second symptom",
+            List.of(new Outage(Outage.Kind.FAILED_REQUESTS, 300, 1_200, 300, 300, 1_680)),
+            List.of(new Plan(Mishap.BLIND, 330, 660, -1))),
+        Arguments.of(
+            "a replica takes over the alert of a fault that comes and goes",
+            List.of(new Outage(Outage.Kind.FLAKY_STORE, 360, 840, 300, 480, 1_320)),
+            List.of(new Plan(Mishap.NONE, -1, -1, -1), new Plan(Mishap.STOPPED, 540, 660, -1))),
+        Arguments.of(
+            "a gap hides the end of a fault that came and went, and a lasting one follows",
+            List.of(
+                new Outage(Outage.Kind.FLAKY_STORE, 300, 780, 300, 300, 1_320),
+                new Outage(Outage.Kind.DEAD_STORE, 1_320, 1_800, 1_320, 1_320, 2_280)),
+            List.of(new Plan(Mishap.BLIND, 795, 1_125, -1), new Plan(Mishap.NONE, -1, -1, -1))),
+        Arguments.of(
+            "a fault returns and is acknowledged, and then there is a gap",
+            List.of(
+                new Outage(Outage.Kind.DEAD_SERVICE, 300, 780, 300, 300, 1_020),
+                new Outage(Outage.Kind.DEAD_SERVICE, 1_020, 1_800, 1_020, 1_020, 2_280)),
+            List.of(
+                new Plan(Mishap.NONE, -1, -1, -1), new Plan(Mishap.BLIND, 1_200, 1_440, 1_170))));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("interruptions")
+  void interruptedOutage_pagesOnce(
+      String name, List<Outage> outages, List<Plan> plans, @TempDir Path folder) throws Exception {
+    RecordedSite site = new RecordedSite(outages, folder);
+    Iterator<Plan> next = plans.iterator();
+
+    assertThat(new Story(site, plans.size() / outages.size(), any -> next.next()).play()).isEmpty();
+  }
 
   static LongStream seeds() {
     return LongStream.iterate(Long.getLong("seed", 1), seed -> seed + 1).limit(SITES);
@@ -39,7 +79,8 @@ class PagerStoriesIT {
 
     List<String> mistakes = new ArrayList<>();
     for (int story = 0; story < STORIES; story++) {
-      for (String mistake : new Story(site, 1 + story % 2, random).play()) {
+      for (String mistake :
+          new Story(site, 1 + story % 2, outage -> Story.draw(outage, random)).play()) {
         mistakes.add("story %d: %s".formatted(story, mistake));
       }
     }

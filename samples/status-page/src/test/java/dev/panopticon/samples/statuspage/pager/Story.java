@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Function;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -24,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class Story {
   private final RecordedSite site;
-  private final Random random;
+  private final Function<Outage, Plan> planner;
   private Instant now;
   private final InstantSource clock = () -> now;
   private final AlertmanagerModel alertmanager =
@@ -33,7 +34,7 @@ final class Story {
   private final StoryJudge judge;
   private final List<Replica> replicas = new ArrayList<>();
 
-  private enum Mishap {
+  enum Mishap {
     NONE,
     STOPPED,
     BLIND,
@@ -41,7 +42,7 @@ final class Story {
   }
 
   /** What happens to one page during one outage. A negative time stands for never. */
-  private record Plan(Mishap mishap, int from, int to, int acknowledgedAt) {}
+  record Plan(Mishap mishap, int from, int to, int acknowledgedAt) {}
 
   private final class Replica {
     final SimulatedPage page =
@@ -51,9 +52,10 @@ final class Story {
     int seesSince;
   }
 
-  Story(RecordedSite site, int pages, Random random) {
+  /** The planner is called once for each outage and page, in that order. */
+  Story(RecordedSite site, int pages, Function<Outage, Plan> planner) {
     this.site = site;
-    this.random = random;
+    this.planner = planner;
     judge = new StoryJudge(pages > 1);
     now = site.snapshots.get(0).at();
     while (replicas.size() < pages) {
@@ -66,7 +68,7 @@ final class Story {
     List<String> mistakes = new ArrayList<>();
     int second = 0;
     for (Outage outage : site.outages.stream().filter(one -> !one.kind().isScripted()).toList()) {
-      replicas.forEach(replica -> replica.plan = draw(outage));
+      replicas.forEach(replica -> replica.plan = planner.apply(outage));
       for (; second < outage.next(); second += Outage.SCRAPE_SECONDS) {
         step(outage, second);
       }
@@ -79,7 +81,7 @@ final class Story {
   }
 
   /** Mishaps lie near the start or the repair, where they do most harm. */
-  private Plan draw(Outage outage) {
+  static Plan draw(Outage outage, Random random) {
     int from =
         Outage.oneOf(random, outage.start() + 90, outage.end(), outage.end())
             + Outage.SCRAPE_SECONDS * random.nextInt(-6, 7);
