@@ -140,7 +140,10 @@ class MergedQueriesIT {
         }
       }
       for (PackSeries series : all) {
-        int factor = series.labels().get("cluster").length() + series.labels().get("job").length();
+        // Some queries select only requests that took several seconds.
+        int factor =
+            (series.name().endsWith("_sum") ? 10 : 1)
+                * (series.labels().get("cluster").length() + series.labels().get("job").length());
         List<IntToDoubleFunction> values = List.of(age -> 0, age -> 1, age -> factor * (600 - age));
         request.add(series.name(), series.labels(), 420, 0, values.get(i));
       }
@@ -422,8 +425,10 @@ class MergedQueriesIT {
     for (int count : List.of(SERVICES / 2, SERVICES)) {
       Cluster shop = shop(pack, count);
       long before = requests();
-      Snapshot merged = ask(PROMETHEUS, true, shop.queries());
+      // Without joining, which depends on the length of the queries, each has its own request.
+      ask(source(PROMETHEUS).withMaxInFlight(4), shop.queries());
       requests.add(requests() - before);
+      Snapshot merged = ask(PROMETHEUS, true, shop.queries());
 
       Snapshot alone = ask(PROMETHEUS, false, shop.queries());
       shop.queries()
@@ -516,9 +521,13 @@ class MergedQueriesIT {
     return PrometheusSource.at(SERVERS.get(server).uri()).withDeadline(Duration.ofMinutes(10));
   }
 
-  /** Uses a replay of one step, so that all queries are evaluated at the same instant. */
   private static Snapshot ask(String server, boolean merges, Collection<Query> queries) {
-    try (PrometheusSource source = source(server).withQueryMerging(merges).withMaxInFlight(8)) {
+    return ask(source(server).withQueryMerging(merges).withMaxInFlight(8), queries);
+  }
+
+  /** Uses a replay of one step, so that all queries are evaluated at the same instant. */
+  private static Snapshot ask(PrometheusSource source, Collection<Query> queries) {
+    try (source) {
       return source.range(NOW, NOW, STEP).snapshots(queries).findFirst().orElseThrow();
     }
   }

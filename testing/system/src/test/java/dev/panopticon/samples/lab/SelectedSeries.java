@@ -32,11 +32,9 @@ final class SelectedSeries {
       List<PromqlExpression> parts = PromqlParser.parse(query.text()).all();
       List<String> labels = parts.stream().flatMap(part -> labels(part, query.text())).toList();
       for (PromqlExpression part : parts) {
-        if (part instanceof Selector selector && selector.metric().isPresent()) {
-          selectors.put(selector, selector.metric().get());
-          usedLabels
-              .computeIfAbsent(selector.metric().get(), key -> new HashSet<>())
-              .addAll(labels);
+        if (part instanceof Selector selector && selector.name().isPresent()) {
+          selectors.put(selector, selector.name().get());
+          usedLabels.computeIfAbsent(selector.name().get(), key -> new HashSet<>()).addAll(labels);
         }
       }
     }
@@ -48,6 +46,7 @@ final class SelectedSeries {
               .filter(label -> !NOT_ADDED.contains(label))
               .forEach(label -> labels.putIfAbsent(label, value));
           selector.matchers().forEach(matcher -> satisfy(matcher, labels, value));
+          labels.remove("__name__");
           labels.values().removeIf(String::isEmpty);
           series.add(new PackSeries(metric, labels));
         });
@@ -85,6 +84,7 @@ final class SelectedSeries {
   private static String example(String pattern) {
     String plain =
         pattern
+            .replace("(?i)", "")
             .replace("[^.]", "x")
             .replaceAll("\\[(.)[^]]*]", "$1")
             .replaceAll("\\.[*+]", "x")
