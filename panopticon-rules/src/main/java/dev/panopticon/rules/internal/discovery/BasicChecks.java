@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The checks for something that the rules leave out. They only notice an outage.
@@ -105,6 +106,18 @@ record BasicChecks(
         Optional.empty(),
         Optional.empty(),
         Optional.of(anyReady));
+  }
+
+  /** Returns a copy without the check on requests, if other rules rate its metric. */
+  BasicChecks withoutRequestsIf(Predicate<String> isRated) {
+    return new BasicChecks(
+        name,
+        matchers,
+        scrapes,
+        connection,
+        pushes,
+        requests.filter(one -> !isRated.test(one.metric())),
+        pods);
   }
 
   /** Returns the start of the ids of the checks for a name. */

@@ -99,7 +99,7 @@ final class GapSurvey {
     List<BasicRating.Rated> jobs = new ArrayList<>();
     Set<String> uncounted = new HashSet<>();
     for (RuleGaps.Gap gap : gaps) {
-      BasicChecks checks = checks(gap, rules.scope());
+      BasicChecks checks = checks(gap, rules.scope()).withoutRequestsIf(rules::isOfRatedGraph);
       if (!checks.isEmpty()) {
         jobs.add(
             new BasicRating.Rated(

@@ -55,6 +55,7 @@ record RuleGaps(
     Optional<WorkloadComponents> workloads) {
 
   private static final String TEAM = "team";
+  private static final String SERVICE_GRAPH = "traces_service_graph_";
   private static final String BATCH_PODS =
       "kube_pod_owner{owner_kind=~\"" + OtherControllers.BATCH_KINDS + "\"}";
 
@@ -200,6 +201,18 @@ record RuleGaps(
 
   private boolean isLeftOut(Target target) {
     return !target.job().pushes() && workloads.filter(all -> all.leavesOut(target)).isPresent();
+  }
+
+  /**
+   * Returns whether a metric belongs to a service graph that a family rates. It counts the calls
+   * between the members, and not those to the job that exports it.
+   */
+  boolean isOfRatedGraph(String metric) {
+    return metric.startsWith(SERVICE_GRAPH)
+        && rules.families().values().stream()
+            .flatMap(family -> Queries.selectors(family.each().written().text()).stream())
+            .flatMap(selector -> selector.name().stream())
+            .anyMatch(name -> name.startsWith(SERVICE_GRAPH));
   }
 
   /** Returns whether the file leaves out a workload, or its namespace. */

@@ -436,7 +436,7 @@ class FamiliesIT {
   void init_writesAFamily_andRatesEachServiceOnce(
       String stack, String pack, String cause, int components, @TempDir Path folder)
       throws IOException {
-    TestSize.skipUnlessFullOr(stack, "service-graph/failing", "many-deployments");
+    TestSize.skipUnlessFullOr(stack, "service-graph/failing", "pushed-graph", "many-deployments");
     RecordedSite.record("family", prometheus.uri(), "stack", stack);
     String[] words = {"init", "--cluster=shop", "--where=stack=" + stack, "--deadline=1m"};
 
@@ -450,8 +450,12 @@ class FamiliesIT {
     ClusterStatus status = RuleFiles.load(file).evaluate(source);
     assertThat(status.components())
         .as(Files.readString(file))
-        .filteredOn(one -> !one.checks().isEmpty() || !one.component().id().equals("unrated-jobs"))
+        .filteredOn(one -> !one.component().id().equals("unrated-jobs"))
         .hasSize(components);
+    assertThat(status.component("unrated-jobs").orElseThrow().checks())
+        .as("a collector must go on pushing, but the calls in its graph are rated by the family")
+        .map(one -> one.check().id())
+        .isEqualTo(stack.equals("pushed-graph") ? List.of("job-otel-pushes") : List.of());
     assertThat(status.rootCauses().stream().filter(one -> one.rating() == Rating.CRITICAL))
         .as(status.explain())
         .map(RootCause::id)
