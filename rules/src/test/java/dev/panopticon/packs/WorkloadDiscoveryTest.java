@@ -823,6 +823,40 @@ class WorkloadDiscoveryTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # in the entry          | in its check      | sample       | rating
+          title: Cart             | title: Queue      | queued{} 7   | HEALTHY
+          title: Cart             | title: Queue      | queued{} 700 | CRITICAL
+          title: Cart             | title: Queue      | misspelt{} 7 | UNKNOWN
+          title: Cart             | combine: worst    | misspelt{} 7 | UNKNOWN
+          title: Cart             | silent: critical  | misspelt{} 7 | CRITICAL
+          title: Cart             | valid: value >= 0 | queued{} -1  | CRITICAL
+          title: Cart             | voters: 0         | misspelt{} 7 | HEALTHY
+          voters: { at-least: 0 } | title: Queue      | misspelt{} 7 | HEALTHY
+          """)
+  void checkOfAnEntry_needsASample_unlessTheFileSaysOtherwise(
+      String inEntry, String inCheck, String sample, Rating expected) throws IOException {
+    rules =
+        load(
+            """
+              cart:
+                %s
+                with: { kube_pods_hold: 10m }
+                checks: { queue: { query: queued, healthy: value < 100, %s } }
+            """
+                .formatted(inEntry, inCheck));
+
+    round(0, CART + WEB + ofCart("up{} 1") + ofCart(sample));
+    assertThat(pods("cart", "queue").rating()).isEqualTo(expected);
+
+    round(5, CART.replace("} 2", "} 0") + WEB);
+    assertThat(checks("cart")).as("scaled to zero").doesNotContain("queue");
+  }
+
   private CheckStatus pods(String id, String check) throws IOException {
     return found
         .evaluate(RecordedSamples.read(folder.resolve("now.prom"), now).fetch(found.queries()))

@@ -46,7 +46,8 @@ public final class RequestReader {
     this.kind = fields.has(STEADY) ? STEADY : fields.has(DURATIONS) ? DURATIONS : REQUESTS;
   }
 
-  static boolean isRequestCheck(Mapping check) {
+  /** Returns whether the keys of a check name a counter instead of a query. */
+  public static boolean isRequestCheck(Mapping check) {
     return COUNTERS.stream().anyMatch(check::has);
   }
 

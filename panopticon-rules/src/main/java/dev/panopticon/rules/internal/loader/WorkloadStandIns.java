@@ -76,6 +76,15 @@ public final class WorkloadStandIns {
     return value.filter(one -> one.place().source().equals(template.place().source())).isPresent();
   }
 
+  /** Returns whether a check may have no voter only because {@link #addTo} has allowed that. */
+  public static boolean hasImpliedMinimum(Mapping check, ComponentSource template) {
+    return check
+        .section("voters")
+        .get("at-least")
+        .filter(one -> one.place().equals(node(0, template.place()).place()))
+        .isPresent();
+  }
+
   /** Returns the parameters of its packs for the number of instances. */
   public static List<String> sizeParameters(ComponentSource source) {
     return source.bases().stream()
