@@ -56,7 +56,7 @@ class LeaksTest {
 
   @Test
   void fetch_manyRoundsWithFaults_leavesNoThreadAndNoConnection() throws Exception {
-    Random random = new Random(7);
+    Random random = new Random(Long.getLong("seed", 7));
     long clientsOfOtherTests = threads("HttpClient-") + threads("panopticon-http");
     try (FaultServer server = new FaultServer(LeaksTest::reply, RESET_DELAY)) {
       PrometheusSource source =

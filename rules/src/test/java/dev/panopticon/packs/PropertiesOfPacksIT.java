@@ -70,7 +70,7 @@ class PropertiesOfPacksIT {
   void snapshots_ofAFamilyBeforeItsDiscovery_areNeverHealthy(Pack pack) throws IOException {
     Cluster cluster = pack.alone(folder, 3);
     RandomGenerator<Snapshot> snapshots = Snapshots.of(cluster).generator(1_000);
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("seed", 1));
 
     assertThat(Stream.generate(() -> snapshots.next(random).value()).limit(TestSize.of(200)))
         .noneMatch(snapshot -> cluster.evaluate(snapshot).rating().isHealthy());
@@ -90,7 +90,7 @@ class PropertiesOfPacksIT {
 
   private static void assertOftenHealthy(Cluster cluster) {
     RandomGenerator<Snapshot> snapshots = Snapshots.of(cluster).generator(1_000);
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("seed", 1));
 
     assertThat(
             Stream.generate(() -> snapshots.next(random).value())

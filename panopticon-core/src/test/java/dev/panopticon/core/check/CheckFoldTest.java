@@ -136,7 +136,7 @@ class CheckFoldTest {
       samples.add(Sample.of(Labels.of("a", "x", "s" + i), value));
     }
     double expected = sum(samples);
-    Random random = new Random(7);
+    Random random = new Random(Long.getLong("seed", 7));
     for (int i = 0; i < 50; i++) {
       Collections.shuffle(samples, random);
       assertThat(sum(samples)).isEqualTo(expected);

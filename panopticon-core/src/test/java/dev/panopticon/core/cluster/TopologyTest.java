@@ -18,7 +18,7 @@ class TopologyTest {
 
   @Test
   void calleesAndCallers_ofRandomGraphs_followTheRuleForPairs() {
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("seed", 1));
     for (int run = 0; run < 300; run++) {
       List<Component> all = IntStream.range(0, SIZE).mapToObj(i -> component(i, random)).toList();
       Topology topology = new Topology(all);

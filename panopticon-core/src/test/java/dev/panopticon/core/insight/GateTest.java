@@ -461,7 +461,7 @@ class GateTest {
   /** The restart returns at once, and the member goes down up to 20 seconds later. */
   @Test
   void rollingRestart_withAnyTimingAndClock_neverHasTwoMembersDown() {
-    Random random = new Random(37);
+    Random random = new Random(Long.getLong("seed", 37));
     for (int run = 0; run < TestSize.of(100); run++) {
       Server one = new Server();
       one.start = one.start.minus(Duration.ofDays(random.nextInt(5_000)));

@@ -144,7 +144,7 @@ class PartialScrapesTest {
   /** What is missing is exactly what no label of a dead target rules out. */
   @Test
   void anyTargetsThatDie_takeNothingAlongThatIsNotNamed() {
-    Random random = new Random(20261128);
+    Random random = new Random(Long.getLong("seed", 20261128));
     for (int round = 0; round < 60; round++) {
       String[] paths = IntStream.range(0, 4).mapToObj(i -> "/" + i).toArray(String[]::new);
       Stream.of(paths).forEach(path -> exporters.with(path, text(random)));

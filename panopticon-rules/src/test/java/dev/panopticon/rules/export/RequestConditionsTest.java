@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestConditionsTest {
   private static final double[] LIMITS = {0, 0.001, 0.01, 0.05, 0.2, 0.5, 0.9, 1};
 
-  private final Random random = new Random(1);
+  private final Random random = new Random(Long.getLong("seed", 1));
 
   @ParameterizedTest
   @ValueSource(strings = {"failures", "latency", "steady"})

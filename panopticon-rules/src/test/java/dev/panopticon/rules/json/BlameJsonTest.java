@@ -104,7 +104,7 @@ class BlameJsonTest {
 
   @Test
   void watch_restartedBeforeEachRound_blamesAsIfItHadNeverStopped() {
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("seed", 1));
     TrackerState state = TrackerState.empty();
     int recovering = 0;
     for (int seconds = 0; seconds < 3_000; seconds += 1 + random.nextInt(30)) {

@@ -67,7 +67,7 @@ class IncidentTest {
     cluster = RuleFiles.load(rules);
     Snapshot healthy = RuleTests.load(tests).tests().get(0).snapshot(cluster);
     var generator = Snapshots.near(cluster, healthy).generator(1_000);
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("seed", 1));
     many = Stream.generate(() -> generator.next(random)).limit(1_000).toList();
   }
 

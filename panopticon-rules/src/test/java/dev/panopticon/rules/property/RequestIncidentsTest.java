@@ -83,7 +83,7 @@ class RequestIncidentsTest {
 
   private static List<Incident> some(Incidents incidents, int count) {
     RandomGenerator<Incident> generator = incidents.arbitrary().generator(1_000);
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("seed", 1));
     return Stream.generate(() -> generator.next(random).value()).limit(count).toList();
   }
 

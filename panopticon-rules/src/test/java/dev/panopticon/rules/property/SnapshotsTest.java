@@ -63,7 +63,7 @@ class SnapshotsTest {
 
   private static List<Snapshot> many(Cluster cluster, int count) {
     SnapshotGenerator generator = new SnapshotGenerator(SimulatedCluster.of(cluster));
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("seed", 1));
     return Stream.generate(() -> generator.generate(random).snapshot()).limit(count).toList();
   }
 
@@ -337,7 +337,7 @@ class SnapshotsTest {
         snapshot ->
             !CLUSTER.evaluate(snapshot).component("consul").orElseThrow().rating().isHealthy();
     RandomGenerator<Snapshot> generator = Snapshots.of(CLUSTER).generator(1_000);
-    Random random = new Random(3);
+    Random random = new Random(Long.getLong("seed", 3));
     for (int i = 0; i < 10; i++) {
       Shrinkable<Snapshot> smallest =
           Stream.generate(() -> generator.next(random))

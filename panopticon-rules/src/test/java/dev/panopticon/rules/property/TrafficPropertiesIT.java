@@ -61,7 +61,7 @@ class TrafficPropertiesIT {
   void generate_startsBusy_andReachesIdleAndBlind() throws IOException {
     Cluster cluster = load(false, "hard");
     SnapshotGenerator generator = new SnapshotGenerator(SimulatedCluster.of(cluster));
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("seed", 1));
     List<ClusterStatus> statuses =
         Stream.generate(() -> cluster.evaluate(generator.generate(random).snapshot()))
             .limit(300)

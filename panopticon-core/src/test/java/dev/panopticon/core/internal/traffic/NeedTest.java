@@ -49,7 +49,7 @@ class NeedTest {
   @ParameterizedTest
   @MethodSource("rules")
   void rating_withoutNeedlessResults_isTheSame(TrafficRule rule, List<String> optional) {
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("seed", 1));
     int changed = 0;
     for (int i = 0; i < 10_000; i++) {
       Results all = results(random);
@@ -72,7 +72,7 @@ class NeedTest {
   void upperBound_ofUsualTraffic_standsInOnlyWhereNoLowerValueShowsALoss() {
     SteadyRule rule =
         new SteadyRule(WINDOW, new Limits(0.2, OptionalDouble.empty(), Rating.WARNING), 1);
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("seed", 1));
     int skipped = 0;
     for (int i = 0; i < 10_000; i++) {
       Results results = results(random);

@@ -151,7 +151,7 @@ class AlertSeveritiesIT {
 
   @Test
   void everyReportedRating_hasAnAlertThatIsAsSevere() {
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("seed", 1));
     List<Query> queries = List.copyOf(SHOP.queries());
     for (int i = 0; i < 2_000; i++) {
       if (random.nextInt(3) == 0) {

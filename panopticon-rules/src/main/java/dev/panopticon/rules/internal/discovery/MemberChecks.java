@@ -3,12 +3,10 @@ package dev.panopticon.rules.internal.discovery;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.check.Meaning;
-import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.Workload;
-import dev.panopticon.core.rating.Rating;
 import dev.panopticon.rules.internal.inventory.Owners;
 import dev.panopticon.rules.internal.inventory.Sign;
 import dev.panopticon.rules.internal.loader.BackendChecks;
@@ -19,7 +17,6 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.RequestReader;
 import dev.panopticon.rules.internal.loader.TestNamespaces;
 import dev.panopticon.rules.internal.loader.UpChecks;
-import dev.panopticon.rules.internal.loader.WorkloadStandIns;
 import dev.panopticon.rules.internal.loader.WorkloadTemplate;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.loader.source.PackHeader;
@@ -34,7 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -147,33 +143,6 @@ record MemberChecks(WorkloadChoice choice, WorkloadPlaces.Placement placement) {
         : check;
   }
 
-  /**
-   * Returns whether the entry of a workload adds a check that would be healthy without samples,
-   * although no file says so. A counter of requests may be missing until the first request.
-   */
-  private static boolean needsVoter(LoadedCheck one, WorkloadTemplate template) {
-    return !template.subjects().containsKey(one.check().id())
-        && one.check().voters().expected() == 0
-        && !RequestReader.isRequestCheck(one.map())
-        && WorkloadStandIns.hasImpliedMinimum(one.map(), template.loaded().source());
-  }
-
-  /**
-   * Lets a check expect one voter. Missing pods page through their own check, so silence is only
-   * unknown, unless the check uses it to report invalid or old samples.
-   */
-  private static Check withVoter(Check check, Mapping keys) {
-    Voters old = check.voters();
-    Rating silence =
-        keys.has("valid") || keys.has("max-age")
-            ? check.silence()
-            : old.silence().orElse(Rating.UNKNOWN);
-    Voters voters = new Voters(old.by(), 1, List.of(), Optional.of(silence)).withMore();
-    return Check.builder(check.id(), check.question(), voters, check.bands())
-        .settingsOf(check)
-        .build();
-  }
-
   /** Adapts the checks that were read to the state of the workload, and adds its team. */
   LoadedComponent finished(LoadedComponent loaded, WorkloadTemplate template, FamilyRules rules) {
     TestNamespaces tests = rules.workloads().orElseThrow().tests();
@@ -199,11 +168,6 @@ record MemberChecks(WorkloadChoice choice, WorkloadPlaces.Placement placement) {
         checks.put(
             check.id(),
             tests.contain(choice.name().namespace()) ? TestNamespaces.limited(own) : own);
-      }
-    }
-    for (LoadedCheck one : loaded.checks()) {
-      if (needsVoter(one, template)) {
-        checks.computeIfPresent(one.check().id(), (id, check) -> withVoter(check, one.map()));
       }
     }
     if (template.isPlain() && placement.kind() != Kind.STORE && !hasUsers(checks.values())) {

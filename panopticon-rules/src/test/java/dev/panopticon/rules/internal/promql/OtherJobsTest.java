@@ -22,7 +22,7 @@ class OtherJobsTest {
     "500, склад, aя語Ａ😀"
   })
   void than_anyNames_selectsEachOtherJobOnce(int count, String prefix, String alphabet) {
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("seed", 1));
     int[] letters = alphabet.codePoints().toArray();
     List<String> names =
         Stream.generate(() -> random.ints(1 + random.nextInt(12), 0, letters.length))
