@@ -1,6 +1,7 @@
 package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.cluster.Cause;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.incident.Failure.Notice;
 import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.rating.Rating;
@@ -102,19 +103,19 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
     return failure.incident == null
         && incident.wasAnnounced
         && !round.isWithin(limit, Times.max(failure.since, incident.pagedAt))
-        && !repeatsSymptom(failure, incident);
+        && !repeatsPagedFailures(failure, incident);
   }
 
-  /** Returns whether a symptom belongs to a component whose paged symptom has outlasted the gap. */
-  private boolean repeatsSymptom(TrackedFailure failure, TrackedIncident incident) {
-    return isSymptomOfWhole(failure.place)
+  /** Returns whether a check counts failed requests that have paged, and outlasted the gap. */
+  private boolean repeatsPagedFailures(TrackedFailure failure, TrackedIncident incident) {
+    return countsFailures(failure.place)
         && incident.announced(failure.component()).stream()
-            .anyMatch(one -> one.isCritical() && one.isFailing() && isSymptomOfWhole(one.place));
+            .anyMatch(one -> one.isCritical() && one.isFailing() && countsFailures(one.place));
   }
 
-  private boolean isSymptomOfWhole(Place place) {
+  private boolean countsFailures(Place place) {
     return place.target().isEmpty()
-        && round.check(place).filter(one -> one.check().isSymptom()).isPresent();
+        && round.check(place).filter(one -> Signs.countsFailures(one.check())).isPresent();
   }
 
   /** Returns whether a failure began too long after a page to be a part of the same fault. */

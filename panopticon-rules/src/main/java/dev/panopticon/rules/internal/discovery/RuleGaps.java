@@ -25,6 +25,7 @@ import dev.panopticon.rules.internal.inventory.OtherControllers;
 import dev.panopticon.rules.internal.inventory.Sign;
 import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
+import dev.panopticon.rules.internal.loader.Family;
 import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.JobScope;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
@@ -209,10 +210,19 @@ record RuleGaps(
    */
   boolean isOfRatedGraph(String metric) {
     return metric.startsWith(SERVICE_GRAPH)
-        && rules.families().values().stream()
-            .flatMap(family -> Queries.selectors(family.each().written().text()).stream())
-            .flatMap(selector -> selector.name().stream())
-            .anyMatch(name -> name.startsWith(SERVICE_GRAPH));
+        && rules.families().values().stream().anyMatch(this::ratesWholeGraph);
+  }
+
+  private boolean ratesWholeGraph(Family family) {
+    return Queries.selectors(family.each().written().text()).stream()
+        .filter(one -> one.name().orElse("").startsWith(SERVICE_GRAPH))
+        .anyMatch(one -> one.matchers().stream().noneMatch(matcher -> narrows(matcher, family)));
+  }
+
+  /** The names that a family excludes are ignored on purpose, unlike those that it never lists. */
+  private boolean narrows(PromqlExpression.Matcher matcher, Family family) {
+    return !(matcher.label().equals(family.label()) && matcher.operator().startsWith("!"))
+        && scope.where().stream().map(Object::toString).noneMatch(matcher.text()::equals);
   }
 
   /** Returns whether the file leaves out a workload, or its namespace. */

@@ -466,6 +466,25 @@ class FamiliesIT {
   }
 
   @Test
+  void graph_thatAFamilyRatesOnlyInPart_keepsTheBasicCheckOfItsCollector() {
+    String file =
+        """
+        panopticon: 1
+        cluster: shop
+        where: { stack: pushed-graph }
+        warn-unrated-jobs: paging
+        components:
+          services: { extends: classpath:service-graph.yaml, where: { job: tempo } }
+        """;
+
+    ClusterStatus status = RuleFiles.parse("shop.yaml", file, Map.of()).evaluate(source);
+
+    assertThat(status.component("unrated-jobs").orElseThrow().troubled())
+        .map(one -> one.check().id())
+        .containsExactly("job-otel-requests");
+  }
+
+  @Test
   void check_namesTheJobsThatNothingRates(@TempDir Path folder) throws IOException {
     Path file =
         Files.writeString(
