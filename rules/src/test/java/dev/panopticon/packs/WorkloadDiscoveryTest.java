@@ -833,7 +833,8 @@ class WorkloadDiscoveryTest {
           title: Cart             | title: Queue      | queued{} 700 | CRITICAL
           title: Cart             | title: Queue      | misspelt{} 7 | UNKNOWN
           title: Cart             | combine: worst    | misspelt{} 7 | UNKNOWN
-          title: Cart             | silent: critical  | misspelt{} 7 | CRITICAL
+          title: Cart             | title: Queue      | queued{} NaN | CRITICAL
+          title: Cart             | valid: value >= 0 | misspelt{} 7 | UNKNOWN
           title: Cart             | valid: value >= 0 | queued{} -1  | CRITICAL
           title: Cart             | voters: 0         | misspelt{} 7 | HEALTHY
           voters: { at-least: 0 } | title: Queue      | misspelt{} 7 | HEALTHY
@@ -851,10 +852,14 @@ class WorkloadDiscoveryTest {
                 .formatted(inEntry, inCheck));
 
     round(0, CART + WEB + ofCart("up{} 1") + ofCart(sample));
-    assertThat(pods("cart", "queue").rating()).isEqualTo(expected);
+    Rating rating = pods("cart", "queue").rating();
+    if (checks("cart").contains("queue-samples")) {
+      rating = Rating.worst(rating, pods("cart", "queue-samples").rating());
+    }
+    assertThat(rating).isEqualTo(expected);
 
     round(5, CART.replace("} 2", "} 0") + WEB);
-    assertThat(checks("cart")).as("scaled to zero").doesNotContain("queue");
+    assertThat(checks("cart")).as("scaled to zero").doesNotContain("queue", "queue-samples");
   }
 
   private CheckStatus pods(String id, String check) throws IOException {

@@ -170,6 +170,7 @@ record MemberChecks(WorkloadChoice choice, WorkloadPlaces.Placement placement) {
             tests.contain(choice.name().namespace()) ? TestNamespaces.limited(own) : own);
       }
     }
+    ExpectedSamples.of(loaded.checks(), template).forEach(one -> checks.putIfAbsent(one.id(), one));
     if (template.isPlain() && placement.kind() != Kind.STORE && !hasUsers(checks.values())) {
       checks.replaceAll((id, check) -> withHoldTimeOfPods(check, loaded));
     }
