@@ -3,6 +3,7 @@ package dev.panopticon.prometheus.internal.alerting;
 import dev.panopticon.core.cluster.RootCause;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,6 +68,7 @@ final class OtherReplicas {
    */
   ActiveAlerts.Notice filter(
       ActiveAlerts.Notice notice, Predicate<Alert.Name> needsRepeating, Instant now) {
+    Set<Alert.Name> replaced = replacedByOthers(notice);
     ended
         .keySet()
         .retainAll(notice.firing().stream().filter(this::staysEnded).map(Alert::name).toList());
@@ -95,6 +97,7 @@ final class OtherReplicas {
             .filter(alert -> !ended.containsKey(alert.name()) && !isOutdated(alert, now))
             .toList(),
         notice.resolved().stream()
+            .filter(one -> !replaced.contains(one.alert().name()))
             .filter(one -> !isOfSource(one.alert()) || !settings.isRecent(blindAt, now))
             .filter(
                 one ->
@@ -106,6 +109,21 @@ final class OtherReplicas {
                             && needsRepeating.test(one.alert().name())))
             .toList(),
         notice.heartbeat());
+  }
+
+  /**
+   * Returns the alerts that another replica has resolved, in a group that only it keeps firing.
+   * Resolving them again would replace the summary that they share with that group.
+   */
+  private Set<Alert.Name> replacedByOthers(ActiveAlerts.Notice notice) {
+    Set<Alert.Name> foreign = new HashSet<>(firing.keySet());
+    notice.resolved().forEach(one -> foreign.remove(one.alert().name()));
+    Set<String> groups =
+        foreign.stream().map(Alert.Name::fault).collect(Collectors.toCollection(HashSet::new));
+    notice.firing().forEach(alert -> groups.remove(alert.name().fault()));
+    return ended.keySet().stream()
+        .filter(name -> groups.contains(name.fault()))
+        .collect(Collectors.toSet());
   }
 
   /** Returns the time until which the end of the alert about the source is withheld. */
