@@ -86,6 +86,9 @@ final class Failures {
       // If its nodes are back, the check fails for another reason, which is a new failure.
       return blame.areNodesBack(failure.place) ? State.OVER : State.FAILING;
     }
+    if (isMeasuredAfterGap(failure, reading)) {
+      return State.HELD;
+    }
     // A repaired warning ends in a gap. A page goes on waiting, because its symptoms may last.
     boolean onlyWaitsForSymptoms = failure.state == State.PASSING && reading.inEffect().isHealthy();
     if (reading.isHidden() && onlyWaitsForSymptoms && !failure.isCritical()) {
@@ -98,7 +101,34 @@ final class Failures {
       return State.HELD;
     }
     boolean isInEffect = !severity.isWorseThan(reading.inEffect()) && !hasRecoveredAlone(failure);
-    return isInEffect || blame.hasLastingSymptoms(failure) ? State.PASSING : State.OVER;
+    return isInEffect || blame.hasLastingSymptoms(failure) || mayOnlyPause(failure)
+        ? State.PASSING
+        : State.OVER;
+  }
+
+  /** Returns whether samples show a paged outage again, while its check is still unknown. */
+  private boolean isMeasuredAfterGap(TrackedFailure failure, Reading reading) {
+    return failure.isCritical()
+        && failure.isAnnounced()
+        && reading.inEffect() == Rating.UNKNOWN
+        && reading.measured() == Rating.CRITICAL
+        && !round.isSourceEmpty();
+  }
+
+  /**
+   * After a gap, or with the alert of another replica, the check has yet to pass its hold time, so
+   * it is healthy with one good sample. That must not resolve an outage that comes and goes.
+   */
+  private boolean mayOnlyPause(TrackedFailure failure) {
+    Place place = failure.place;
+    Instant passesSince = failure.state == State.HELD ? round.at : failure.changedAt;
+    return failure.isCritical()
+        && failure.isAnnounced()
+        && (failure.state == State.HELD || failure.state == State.PASSING)
+        && round.check(place).filter(one -> one.rating().isHealthy()).isPresent()
+        && !round.ratings.since(place.component(), place.check()).isAfter(passesSince)
+        && round.isWithin(
+            Times.min(round.holdTime(place), Times.SCRAPE.multipliedBy(2)), passesSince);
   }
 
   /** A rule that is merely missing shows no recovery, unlike one that was switched off. */

@@ -50,7 +50,21 @@ class PagerStoriesIT {
                 new Outage(Outage.Kind.DEAD_SERVICE, 300, 780, 300, 300, 1_020),
                 new Outage(Outage.Kind.DEAD_SERVICE, 1_020, 1_800, 1_020, 1_020, 2_280)),
             List.of(
-                new Plan(Mishap.NONE, -1, -1, -1), new Plan(Mishap.BLIND, 1_200, 1_440, 1_170))));
+                new Plan(Mishap.NONE, -1, -1, -1), new Plan(Mishap.BLIND, 1_200, 1_440, 1_170))),
+        Arguments.of(
+            "a replica starts long after the page, and soon gets one good sample",
+            List.of(new Outage(Outage.Kind.FLAKY_STORE, 300, 1_020, 300, 300, 1_500)),
+            List.of(new Plan(Mishap.NONE, -1, -1, -1), new Plan(Mishap.STOPPED, 360, 720, -1))),
+        Arguments.of(
+            "one good sample follows a gap that began with the page",
+            List.of(new Outage(Outage.Kind.FLAKY_STORE, 300, 1_500, 300, 300, 1_980)),
+            List.of(new Plan(Mishap.BLIND, 450, 960, -1))),
+        Arguments.of(
+            "one replica still warns when the other sees the end",
+            List.of(new Outage(Outage.Kind.FAILED_REQUESTS, 300, 1_500, 300, 300, 2_220)),
+            List.of(
+                new Plan(Mishap.RATES_TIME_OUT, 360, 480, 450),
+                new Plan(Mishap.NONE, -1, -1, 450))));
   }
 
   @ParameterizedTest(name = "{0}")
